@@ -8,6 +8,7 @@ import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.Signal;
 import io.kittenfs.transport.StreamedBody;
 import io.kittenfs.transport.Timeouts;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.InputStream;
@@ -267,7 +268,8 @@ final class SimulatedRequest extends HttpRequest {
       if (getBody() instanceof StreamedBody upload) {
         toClient(0, upload::want);
       }
-      return arriving;
+      // As from a real server, a route that begins again gets all of a small body again.
+      return arriving.whole().<InputStream>map(ByteArrayInputStream::new).orElse(arriving);
     }
 
     @Override
