@@ -49,7 +49,7 @@ url() { # PROGRAM MACHINE
 
 s3() { # PROGRAM MACHINE PATH [OPTION...]
   on "$2" curl -q --noproxy '*' --fail-with-body -sS -m 600 --cacert "$scratch/kittenfs1/tls/ca.pem" --aws-sigv4 aws:amz:us-east-1:s3 \
-    -u "$access_key:$secret" -H 'x-amz-content-sha256: UNSIGNED-PAYLOAD' -H Expect: "${@:4}" "$(url "$1" "$2")/bench$3"
+    -u "$access_key:$secret" -H 'x-amz-content-sha256: UNSIGNED-PAYLOAD' "${@:4}" "$(url "$1" "$2")/bench$3"
 }
 
 start_kittenfs_on_hosts() {
