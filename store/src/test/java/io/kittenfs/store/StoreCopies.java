@@ -232,7 +232,9 @@ public final class StoreCopies implements AutoCloseable {
     public Replication replicate(OutgoingBlob outgoing) {
       Supplier<Boolean> once =
           Suppliers.memoize(() -> send(outgoing, outgoing.content().orElseThrow()));
-      return once::get;
+      return () -> {
+        boolean unused = once.get();
+      };
     }
 
     private boolean send(OutgoingBlob outgoing, BlobContent blob) {

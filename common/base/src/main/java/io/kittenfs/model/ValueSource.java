@@ -39,6 +39,8 @@ public sealed interface ValueSource {
     }
 
     /**
+     * One of them.
+     *
      * @param digest in hex; see {@link ValueDigests}
      */
     public record Part(String name, long size, String digest) {

@@ -1,6 +1,5 @@
 package io.kittenfs.worker.links;
 
-
 import io.kittenfs.model.Group;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;
