@@ -1,7 +1,6 @@
 package io.kittenfs.kv;
 
 import com.google.common.base.Splitter;
-import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
@@ -19,6 +18,7 @@ import java.io.OutputStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 
 /** Stores the large values that other nodes pass on to the owner of a key. Thread-safe. */
 public record ForwardedPuts(KeyOperations keys) {
@@ -51,14 +51,16 @@ public record ForwardedPuts(KeyOperations keys) {
   }
 
   /** Copies the value that the body names from the disks of this process; 404 if they lack it. */
-  public void copy(Exchange exchange, Key key, LocalWorkers local) throws IOException {
+  public void copy(
+      Exchange exchange, Key key, Function<ValueSource.Copied, Optional<InputStream>> local)
+      throws IOException {
     PutOptions options = PutHead.ofRaw(exchange);
     ValueSource.Copied source =
         JsonBodies.read(
             exchange, ValueSource.Copied.class, MAX_LIST_BYTES, "Send the source of a copy.");
     try (InputStream bytes =
         local
-            .open(source)
+            .apply(source)
             .orElseThrow(
                 () ->
                     new KittenException(

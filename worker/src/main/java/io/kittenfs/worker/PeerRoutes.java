@@ -238,7 +238,7 @@ final class PeerRoutes {
 
   private void copy(Exchange exchange, Key key) throws IOException {
     try (ProgressReports reporting = reports.apply(exchange)) {
-      new ForwardedPuts(keys.keys(key.slot())).copy(reporting, key, local);
+      new ForwardedPuts(keys.keys(key.slot())).copy(reporting, key, local::open);
     }
   }
 
