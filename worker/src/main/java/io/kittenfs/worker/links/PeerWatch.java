@@ -49,7 +49,7 @@ public final class PeerWatch {
   private static final int PROBES_UNTIL_CLOSED = 5;
 
   /** Each probe is a new connection of seven packets. */
-  private static final Duration PROBE_PAUSE = Duration.ofSeconds(10);
+  private static final Duration PROBE_PAUSE = Duration.ofMillis(2_500);
 
   private final WorkerIdentity identity;
   private final NodeHttp http;
