@@ -48,6 +48,9 @@ public final class BlobKeeper implements AutoCloseable {
   private static final Duration PAUSE_MIN = Duration.ofSeconds(1);
   private static final Duration MAX_PAUSE = Duration.ofSeconds(16);
 
+  /** A record may overtake the leader's request with its file. */
+  private static final Duration GRACE = Duration.ofMillis(500);
+
   /** How long a reader waits for a file before its request is refused. */
   private static final Duration WAIT = Duration.ofSeconds(10);
 
@@ -138,11 +141,12 @@ public final class BlobKeeper implements AutoCloseable {
     if (files.has(blob.id(), blob.size()) || !reaper.isLive(blob.id())) {
       return;
     }
-    if (missing.add(blob)) {
-      // The leader may still be sending it.
+    if (!missing.add(blob)) {
+      scanAgain = true;
+    } else if (receiver.isReceiving(blob.id())) {
       Future<?> unused = receiver.endOfTransfer(blob.id()).thenRun(task::wake);
     } else {
-      scanAgain = true;
+      task.wakeWithin(GRACE);
     }
   }
 
