@@ -181,9 +181,24 @@ final class Disks {
             .toList();
     return (!has(worker)
             || group.members().contains(worker)
-            || used(worker) + joining + bytesOf(group) <= sizes.get(worker))
+            || used(worker) + joining + mostBytesOf(group) <= sizes.get(worker))
         && (facts.snapshot().zones(remaining).size() < group.copies()
             || !facts.snapshot().zones(staying).contains(facts.snapshot().zone(worker)));
+  }
+
+  /**
+   * While slots leave a group, the estimate is too low: empty ones go first. Its copy is then at
+   * most all that a member has.
+   */
+  private double mostBytesOf(Group group) {
+    boolean isShrinking =
+        facts.snapshot().rebalance().left(facts.table()).stream()
+            .anyMatch(move -> move.from() == group.id());
+    return group.members().stream()
+        .filter(worker -> isShrinking && load(worker).isPresent())
+        .mapToDouble(worker -> Math.max(used(worker), bytesOf(group)))
+        .min()
+        .orElse(bytesOf(group));
   }
 
   /** Whether a group has a drained member whose place no worker can take. */
