@@ -62,12 +62,7 @@ public final class IncomingBlobs {
    * @throws IOException when the transfer breaks off
    */
   public void receive(BlobContent blob, BlobPeers.Source sent) throws IOException {
-    create(
-        blob,
-        () -> {
-          room.require(blob.size());
-          copy(blob, sent);
-        });
+    create(blob, () -> copy(blob, sent));
   }
 
   /**
@@ -83,17 +78,15 @@ public final class IncomingBlobs {
         id,
         () -> {
           if (!files.has(id)) {
-            room.require(expectedSize);
-            copyWithDigest(id, hasSha256, sent);
+            copyWithDigest(id, hasSha256, expectedSize, sent);
           }
         });
   }
 
-  private void copyWithDigest(BlobId id, boolean hasSha256, BlobPeers.Source sent)
-      throws IOException {
-    try (InputStream bytes = sent.open();
-        ValueWriter writer = writer(id)) {
-      writer.useSha256(hasSha256);
+  private void copyWithDigest(
+      BlobId id, boolean hasSha256, long expectedSize, BlobPeers.Source sent) throws IOException {
+    try (ValueWriter writer = writer(id, hasSha256, expectedSize);
+        InputStream bytes = sent.open()) {
       byte[] last = new byte[ValueDigests.BYTES];
       byte[] buffer = new byte[last.length + COPY_BYTES];
       if (bytes.readNBytes(buffer, 0, last.length) < last.length) {
@@ -186,9 +179,8 @@ public final class IncomingBlobs {
   }
 
   private void copy(BlobContent blob, BlobPeers.Source sent) throws IOException {
-    try (InputStream bytes = sent.open();
-        ValueWriter writer = writer(blob.id())) {
-      writer.useSha256(ValueDigests.isSha256(blob.digest()));
+    try (ValueWriter writer = writer(blob.id(), ValueDigests.isSha256(blob.digest()), blob.size());
+        InputStream bytes = sent.open()) {
       byte[] buffer = new byte[COPY_BYTES];
       long left = blob.size();
       for (int read = bytes.read(buffer); read >= 0; read = bytes.read(buffer)) {
@@ -200,6 +192,14 @@ public final class IncomingBlobs {
       }
       writer.finish(blob.digest());
     }
+  }
+
+  /** Refuses a file that cannot fit, before its bytes are requested. */
+  private ValueWriter writer(BlobId id, boolean hasSha256, long size) {
+    ValueWriter writer = writer(id);
+    writer.useSha256(hasSha256);
+    writer.expect(size);
+    return writer;
   }
 
   private ValueWriter writer(BlobId id) {

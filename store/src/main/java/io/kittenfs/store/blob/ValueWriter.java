@@ -201,7 +201,7 @@ public final class ValueWriter extends OutputStream {
     try {
       if (size >= nextSpaceCheck) {
         sizeCheck.accept(size);
-        room.require(length);
+        room.require(Math.max(length, Math.min(expectedSize - size + length, SPACE_CHECK_BYTES)));
         nextSpaceCheck = size + SPACE_CHECK_BYTES;
       }
       if (file == null) {

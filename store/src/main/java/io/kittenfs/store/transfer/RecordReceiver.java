@@ -103,6 +103,7 @@ public final class RecordReceiver implements Closeable {
     long size = header.metadata().size();
     try (ValueWriter value = values.newValue()) {
       value.useSha256(ValueDigests.isSha256(header.metadata().digest()));
+      value.expect(size);
       byte[] buffer = new byte[(int) Math.min(64 << 10, Math.max(1, size))];
       long left = size;
       while (left > 0) {
