@@ -129,7 +129,7 @@ get() { # CASE PROGRAM MACHINE COUNT CASE_OF_THE_PUT
   since "$begun" >>"$scratch/result.$1-$2"
 }
 
-# With the defaults of aws, while another client writes a small object each second.
+# With the defaults of aws but no retry, while another client writes a small object each second.
 back_up() { # CASE PROGRAM MACHINE
   local begun upload
   head -c 200MB /dev/urandom >"$scratch/backup"
@@ -187,7 +187,14 @@ for part in "$@"; do
       compare "30 ms, 50 Mbit/s: ten PUTs of 8 MiB" 30 50 put slow-many 10 8M
       compare "30 ms, 10 Mbit/s: PUT of 32 MiB" 30 10 put slow-one 1 32M
       ;;
-    backup) compare "30 ms, 20 Mbit/s: \`aws s3 cp\` of 200 MB" 30 20 back_up backup ;;
+    backup)
+      # Without Garage, for which aws would need its retries.
+      set_lines 30 20
+      for round in $(seq "$rounds"); do back_up backup kittenfs $(((round - 1) % 3 + 1)); done
+      echo "| 30 ms, 20 Mbit/s: \`aws s3 cp\` of 200 MB | $(summary backup-kittenfs 1 1 %.2f) | | |"
+      set_lines 30 1000
+      await_quiet
+      ;;
     *) echo "error: the parts are near, far, slow and backup" >&2 && exit 2 ;;
   esac
 done
