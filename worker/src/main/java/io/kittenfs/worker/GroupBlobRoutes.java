@@ -19,12 +19,12 @@ import io.kittenfs.store.SharedBlobs;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.blob.BlobReader;
-import io.kittenfs.store.blob.CancellableStream;
 import io.kittenfs.store.keys.StoreAccess;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.transfer.StoreSnapshot;
 import io.kittenfs.wire.CommandCount;
 import io.kittenfs.worker.groups.ReplicaReports;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
@@ -105,16 +105,14 @@ final class GroupBlobRoutes {
 
   /** It may take hours, for which the copy must not be kept from closing. */
   private static InputStream body(Exchange exchange, StoreAccess copy) throws IOException {
-    return new CancellableStream(exchange.body(), () -> isClosing(copy));
-  }
-
-  private static boolean isClosing(StoreAccess copy) {
-    try {
-      copy.with(store -> {});
-      return false;
-    } catch (IOException | KittenException e) {
-      return true;
-    }
+    return new FilterInputStream(exchange.body()) {
+      @Override
+      public int read(byte[] bytes, int offset, int length) throws IOException {
+        // Refuses once the copy is closing.
+        copy.with(store -> {});
+        return super.read(bytes, offset, length);
+      }
+    };
   }
 
   private void takeRelayed(Exchange exchange) throws IOException {
@@ -134,6 +132,9 @@ final class GroupBlobRoutes {
               blobs.incoming().receive(blob, () -> bytes);
             }
             return bytes != null;
+          } catch (IOException e) {
+            // The source is damaged, which its own copy reports and repairs.
+            return false;
           }
         });
   }
