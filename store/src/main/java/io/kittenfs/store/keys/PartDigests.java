@@ -15,6 +15,8 @@ import io.kittenfs.store.Store;
 import io.kittenfs.store.blob.OpenValue;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * A part of an upload is stored without a SHA-256 of its own; see {@link ValueDigests}. It gets one
@@ -36,6 +38,18 @@ final class PartDigests {
         || !options.digests().ofValue().isEmpty()
         || PartKey.of(key).isEmpty()
         || !store.knowsPartsWithCrc();
+  }
+
+  /**
+   * Describes a value with its SHA-256, and opens it only for that; empty if it is gone by then.
+   */
+  static Optional<ValueInfo> describe(Metadata metadata, Function<Key, Optional<OpenValue>> open) {
+    if (ValueDigests.isSha256(metadata.digest())) {
+      return Optional.of(ValueInfo.of(metadata));
+    }
+    try (OpenValue part = open.apply(metadata.key()).orElse(null)) {
+      return Optional.ofNullable(part).map(PartDigests::describe);
+    }
   }
 
   /** Describes a value with its SHA-256. */

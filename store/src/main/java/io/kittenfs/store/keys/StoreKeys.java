@@ -25,7 +25,6 @@ import io.kittenfs.model.Precondition;
 import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.SlotTable;
-import io.kittenfs.model.ValueDigests;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.VersionTag;
 import io.kittenfs.store.Admission;
@@ -92,7 +91,10 @@ public final class StoreKeys implements KeyOperations {
           }
           return options.wantsContent()
               ? store.get(key).map(found -> open(found, options))
-              : store.metadata(key).flatMap(found -> head(store, found, options));
+              : store
+                  .metadata(key)
+                  .flatMap(found -> PartDigests.describe(found, store::get))
+                  .map(found -> describe(found, options));
         });
   }
 
@@ -100,7 +102,10 @@ public final class StoreKeys implements KeyOperations {
   private Optional<Value> getStale(
       StaleView view, Key key, ReadOptions options, ReadSource.Listener listener) {
     Optional<OpenValue> value = options.wantsContent() ? view.get(key) : Optional.empty();
-    Optional<Metadata> metadata = options.wantsContent() ? Optional.empty() : view.metadata(key);
+    Optional<ValueInfo> info =
+        options.wantsContent()
+            ? Optional.empty()
+            : view.metadata(key).flatMap(found -> PartDigests.describe(found, view::get));
     try {
       listener.answeredBy(worker.getAsInt(), view.age());
     } catch (RuntimeException e) {
@@ -109,16 +114,7 @@ public final class StoreKeys implements KeyOperations {
     }
     return value
         .map(found -> open(found, options))
-        .or(() -> metadata.map(found -> describe(ValueInfo.of(found), options)));
-  }
-
-  private static Optional<Value> head(Store store, Metadata found, ReadOptions options) {
-    if (ValueDigests.isSha256(found.digest())) {
-      return Optional.of(describe(ValueInfo.of(found), options));
-    }
-    try (OpenValue part = store.get(found.key()).orElse(null)) {
-      return Optional.ofNullable(part).map(it -> describe(PartDigests.describe(it), options));
-    }
+        .or(() -> info.map(found -> describe(found, options)));
   }
 
   private static Value describe(ValueInfo info, ReadOptions options) {
