@@ -142,8 +142,13 @@ public final class IncomingBlobs {
    * @throws KittenException CONFLICT while another thread receives the same file
    */
   public boolean join(BlobContent blob, List<BlobId> parts) {
+    return join(blob, () -> files.join(blob, parts));
+  }
+
+  /** The same with an action that links them. */
+  boolean join(BlobContent blob, IoAction linking) {
     try {
-      create(blob, () -> files.join(blob, parts));
+      create(blob, linking);
       return true;
     } catch (IOException | UnsupportedOperationException e) {
       LOGGER.info(
@@ -155,7 +160,7 @@ public final class IncomingBlobs {
   }
 
   /** Runs an action that creates a blob, unless it is here. */
-  void create(BlobContent blob, IoAction creation) throws IOException {
+  private void create(BlobContent blob, IoAction creation) throws IOException {
     exclusively(
         blob.id(),
         () -> {

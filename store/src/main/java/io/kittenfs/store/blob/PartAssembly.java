@@ -5,19 +5,15 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.tasks.Scheduler;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Joins the parts of an upload as the leader has, on a copy that may lack some. It fetches only
  * those, from the joined value, because the parts themselves are deleted by then. Thread-safe.
  */
 public final class PartAssembly {
-  private static final Logger LOGGER = LoggerFactory.getLogger(PartAssembly.class);
 
   /** Each holds a request thread. */
   private static final int MAX_FETCHING = 4;
@@ -51,7 +47,7 @@ public final class PartAssembly {
     List<BlobId> ids = Lists.transform(parts, BlobContent::id);
     List<BlobId> fetched = new ArrayList<>();
     try {
-      incoming.create(
+      return incoming.join(
           whole,
           () ->
               files.whilePinned(
@@ -60,10 +56,6 @@ public final class PartAssembly {
                     fetchMissing(whole, parts, fetched);
                     files.join(whole, ids);
                   }));
-      return true;
-    } catch (IOException | UnsupportedOperationException e) {
-      LOGGER.info("The parts of blob {} cannot be linked: {}", whole.id().hex(), e.toString());
-      return false;
     } finally {
       fetched.forEach(reaper::discard);
     }

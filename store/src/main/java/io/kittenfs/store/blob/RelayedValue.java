@@ -70,7 +70,9 @@ public final class RelayedValue implements AutoCloseable {
     lock.run(
         () -> {
           try {
-            boolean unused = !isClosed && writer.finishAs(blob);
+            if (!isClosed) {
+              writer.finishAs(blob);
+            }
           } finally {
             close();
           }

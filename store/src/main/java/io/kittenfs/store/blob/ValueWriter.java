@@ -249,14 +249,12 @@ public final class ValueWriter extends OutputStream {
     return finish();
   }
 
-  /** Finishes it as this blob; false if it has other bytes, or no file. */
-  boolean finishAs(BlobContent blob) throws IOException {
-    if (file == null || size != blob.size() || !Arrays.equals(digest(), blob.digest().asBytes())) {
-      return false;
+  /** Finishes it as this blob, unless it has other bytes, or no file. */
+  void finishAs(BlobContent blob) throws IOException {
+    if (file != null && size == blob.size() && Arrays.equals(digest(), blob.digest().asBytes())) {
+      file.rename(blob.id());
+      StagedValue unused = finish();
     }
-    file.rename(blob.id());
-    StagedValue unused = finish();
-    return true;
   }
 
   private KittenException failed(IOException cause) {

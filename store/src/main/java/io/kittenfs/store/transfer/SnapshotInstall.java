@@ -29,10 +29,10 @@ import java.util.function.Consumer;
 
 /**
  * Replaces the content of a store with a {@link StoreSnapshot} of another copy. The large values
- * come first, one by one, so that an interrupted transfer can continue. Then all rows are written
- * to a new database beside the one in use. At the end the store switches to the new database,
- * without interrupting reads. If anything fails before that, the store is unchanged. Used by one
- * thread, but the files may be received on many.
+ * come first, so that an interrupted transfer can continue. Then all rows are written to a new
+ * database beside the one in use. At the end the store switches to the new database, without
+ * interrupting reads. If anything fails before that, the store is unchanged. Used by one thread,
+ * but the files may be received on many.
  */
 public final class SnapshotInstall implements Closeable {
   private static final int BATCH_BYTES = 1 << 20;
