@@ -148,9 +148,7 @@ final class TrainingRun {
                           "KITTEN_ROOT_USER",
                           S3_USER,
                           "KITTEN_ROOT_PASSWORD",
-                          secret,
-                          "KITTEN_KEEP_DELETED",
-                          "0"))
+                          secret))
                   .setOut(new PrintWriter(out, true))
                   .execute(
                       "serve",
