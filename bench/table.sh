@@ -96,13 +96,14 @@ put_and_get() { # CASE PROGRAM SIZE
 }
 
 in_parts() { # PROGRAM
-  local begin
+  local begin before process=$1_pid
   sync
-  begin=$(now)
+  begin=$(now) before=$(used "${!process}")
   env -u AWS_CA_BUNDLE AWS_EC2_METADATA_DISABLED=true rclone --config=/dev/null --s3-provider=Other --s3-region=us-east-1 \
     --s3-endpoint="$scheme://127.0.0.1:${!1}" --s3-access-key-id=$access_key --s3-secret-access-key="$secret" --retries=1 \
     --s3-no-check-bucket --s3-disable-checksum --s3-chunk-size=16M copyto "$scratch/400MB" ":s3:bench/large$round"
   since "$begin" | awk '{ print 400 / $1 }' >>"$scratch/result.parts-$1"
+  echo $((10 * ($(used "${!process}") - before))) >>"$scratch/result.work-$1"
 }
 
 s3() {
@@ -129,6 +130,8 @@ large() {
   use_tls
   start_kittenfs 1
   start_minio
+  # shellcheck disable=SC2034  # read by in_parts
+  minio_pid=$!
   for size in 4M 400MB; do head -c $size /dev/urandom >"$scratch/$size"; done
   for program in kittenfs minio; do prepare_bucket $program; done
   seconds=$((warm / 2)) put_and_get warming kittenfs 4M
@@ -139,6 +142,7 @@ large() {
   note_memory load-1-https
   for method in GET PUT; do row "TLS: S3 $method of 4 MiB" "s3-$method-4M" MinIO; done
   row "TLS: 400 MB in parts by rclone, MB/s" parts MinIO
+  row "the same, ms of the server's processor time" work MinIO
 }
 
 replicated_puts() { # CASE CONNECTIONS
