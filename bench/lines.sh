@@ -190,8 +190,8 @@ for part in "$@"; do
     backup)
       # Without Garage, for which aws would need its retries.
       set_lines 30 20
-      for round in $(seq "$rounds"); do back_up backup kittenfs $(((round - 1) % 3 + 1)); done
-      echo "| 30 ms, 20 Mbit/s: \`aws s3 cp\` of 200 MB | $(summary backup-kittenfs 1 1 %.2f) | | |"
+      back_up backup kittenfs 1
+      echo "| 30 ms, 20 Mbit/s: \`aws s3 cp\` of 200 MB, once | $(median backup-kittenfs 1 1 %.0f) | | |"
       set_lines 30 1000
       await_quiet
       ;;
