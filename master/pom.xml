@@ -29,7 +29,7 @@
     <dependency>
       <groupId>com.google.zxing</groupId>
       <artifactId>core</artifactId>
-      <version>3.5.4</version>
+      <version>3.6.0</version>
     </dependency>
     <dependency>
       <groupId>org.commonmark</groupId>

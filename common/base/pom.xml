@@ -34,8 +34,8 @@
     </dependency>
     <dependency>
       <groupId>io.github.hakky54</groupId>
-      <artifactId>sslcontext-kickstart-for-pem</artifactId>
-      <version>9.1.0</version>
+      <artifactId>ayza-for-pem</artifactId>
+      <version>10.1.0</version>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -23,7 +23,7 @@
     <dependency>
       <groupId>io.javalin</groupId>
       <artifactId>javalin</artifactId>
-      <version>7.2.3</version>
+      <version>7.3.0</version>
     </dependency>
     <dependency>
       <groupId>org.eclipse.jetty</groupId>

@@ -76,7 +76,7 @@
  *
  * <h2>TLS and HTTP/2</h2>
  *
- * <p>TLS is that of Java. {@code sslcontext-kickstart-for-pem} reads PEM files and replaces
+ * <p>TLS is that of Java. {@code ayza-for-pem} reads PEM files and replaces
  * certificates in clients while they are used; the server gets a whole new {@code SSLContext},
  * because a handshake asks for key and certificate separately. The library adds 10 MB (Bouncy
  * Castle) to each jar.
