@@ -1,7 +1,9 @@
 package io.kittenfs.client;
 
 import io.kittenfs.client.internal.Addresses;
+import io.kittenfs.client.internal.RetryPolicy;
 import io.kittenfs.client.internal.SettingNames;
+import io.kittenfs.client.internal.TimeLimit;
 import io.kittenfs.client.internal.Transport;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -14,6 +16,8 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
@@ -21,7 +25,6 @@ import okhttp3.OkHttpClient;
 
 /** The settings of a {@link KittenClient}. */
 public final class ClientBuilder {
-  private static final Duration PAUSE = Duration.ofSeconds(1);
   private static final SettingNames NAMES =
       new SettingNames(
           "KittenClient.at()",
@@ -35,6 +38,7 @@ public final class ClientBuilder {
   private Optional<String> token = Optional.empty();
   private Optional<Path> authorities = Optional.empty();
   private int attempts = 10;
+  private Optional<Duration> timeout = Optional.empty();
 
   ClientBuilder(String urls) {
     this.urls = urls;
@@ -62,6 +66,22 @@ public final class ClientBuilder {
   }
 
   /**
+   * Limits how long a call waits without progress, over all its attempts. With several URLs, each
+   * gets an equal share, so a silent node leaves time for the others. By default, each gets a
+   * minute.
+   *
+   * <p>A transfer takes as long as its bytes keep flowing. The time for which a call is asked to
+   * wait, for a lock or a change, comes on top. A node is silent while it copies a value.
+   */
+  public ClientBuilder timeout(Duration time) {
+    if (time.compareTo(Duration.ofMillis(1)) < 0 || time.compareTo(Duration.ofDays(1)) > 0) {
+      throw new IllegalArgumentException("The timeout must be between a millisecond and a day.");
+    }
+    timeout = Optional.of(time);
+    return this;
+  }
+
+  /**
    * Creates the client. It connects with its first request.
    *
    * @throws IllegalArgumentException if a URL, the token or the file of CAs cannot be used
@@ -73,19 +93,19 @@ public final class ClientBuilder {
     return new KittenClient(
         new Transport(
             Addresses.parse(urls, token, authorities.isPresent(), NAMES),
-            http,
-            failed -> failed < max && pause(),
+            http.build(),
+            (failed, closed) -> awaitNext(failed < max, closed),
+            new TimeLimit(timeout, System::nanoTime),
             NAMES));
   }
 
-  private static boolean pause() {
-    try {
-      Thread.sleep(PAUSE.toMillis());
-      return true;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
+  private static boolean awaitNext(boolean hasNext, CountDownLatch closed)
+      throws InterruptedException {
+    if (hasNext) {
+      // If the client is closed meanwhile, the next attempt reports that.
+      boolean unused = closed.await(RetryPolicy.PAUSE.toMillis(), TimeUnit.MILLISECONDS);
     }
+    return hasNext;
   }
 
   private static void trustOnly(Path file, OkHttpClient.Builder http) {

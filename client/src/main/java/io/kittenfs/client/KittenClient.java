@@ -15,12 +15,16 @@ import io.kittenfs.client.internal.Call;
 import io.kittenfs.client.internal.RequestFailure;
 import io.kittenfs.client.internal.Transport;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -34,16 +38,27 @@ import java.util.function.Supplier;
  * }</pre>
  *
  * <p>It asks the next node when one fails, and repeats a write only if that cannot apply it twice.
- * Each request may fail with a {@link KittenClientException}.
+ * Each request may fail with a {@link KittenClientException}: also after its {@linkplain
+ * ClientBuilder#timeout timeout}, and at once if the thread is interrupted, whose flag stays set.
  */
 public final class KittenClient implements AutoCloseable {
   private static final String VERSIONS = "/kv:versions";
   private static final int PAGE_KEYS = 1_000;
-  private static final Duration WATCH_WAIT = Duration.ofSeconds(20);
+
+  /** Where the store keeps unfinished uploads and the marks of buckets. */
+  private static final String OWN_KEYS = ".s3/";
 
   private final Transport transport;
 
-  /** For the command kittenfs. Other programs use {@link #at}. */
+  /** The transports of its watches, as long as these are in use. Guarded by itself. */
+  private final Set<Transport> watching = Collections.newSetFromMap(new WeakHashMap<>());
+
+  /**
+   * For the command kittenfs. Other programs use {@link #at}.
+   *
+   * @hidden
+   */
+  @SuppressWarnings({"exports", "InvalidBlockTag"}) // Javadoc does hide a constructor.
   public KittenClient(Transport transport) {
     this.transport = transport;
   }
@@ -64,6 +79,30 @@ public final class KittenClient implements AutoCloseable {
         () -> transport.open(Call.ofKey("GET", key).withHeaders(Map.of("If-Match", ifMatch))));
   }
 
+  /**
+   * Opens a part of the value of a key; empty if there is none. The part ends early where the value
+   * does. Parts belong together if they have the same {@link Value#etag}.
+   *
+   * @throws KittenClientException with 416 if the value has no byte at this offset
+   */
+  public Optional<Value> getRange(String key, long offset, long length) {
+    if (offset < 0 || length < 1) {
+      throw new IllegalArgumentException("A range needs an offset from 0, and a length from 1.");
+    }
+    String last = length < Long.MAX_VALUE - offset ? Long.toString(offset + length - 1) : "";
+    Call call = Call.ofKey("GET", key).withHeaders(Map.of("Range", "bytes=" + offset + "-" + last));
+    Optional<Value> part = unlessMissing(() -> transport.open(call));
+    if (part.isPresent()
+        && !part.get().header("Content-Range").orElse("").startsWith("bytes " + offset + "-")) {
+      part.get().close();
+      throw new KittenClientException(
+          "The answer is not the range that was asked for. Has a proxy removed the header Range?",
+          KittenClientException.NO_ANSWER,
+          false);
+    }
+    return part;
+  }
+
   /** Describes the value of a key. The result has no bytes, and need not be closed. */
   public Optional<Value> head(String key) {
     Optional<Value> found = unlessMissing(() -> transport.open(Call.ofKey("HEAD", key)));
@@ -79,6 +118,25 @@ public final class KittenClient implements AutoCloseable {
   /** The same with a condition, a type or a time to live. */
   public PutResult put(String key, Body body, WriteOptions options) {
     return transport.put(options.applyTo(Call.ofKey("PUT", key)), body, PutResult.class);
+  }
+
+  /** Copies a value with its headers, within the cluster. Fails with 404 if there is none. */
+  public PutResult copy(String from, String to) {
+    return copy(from, to, WriteOptions.DEFAULT);
+  }
+
+  /** The same with a condition on the target, or a time to live. Other options fail with 400. */
+  public PutResult copy(String from, String to, WriteOptions options) {
+    return transport.copy(options.applyTo(Call.ofCopy(from, to)), PutResult.class);
+  }
+
+  /**
+   * Brings back the value that a key had before it was last replaced or deleted; empty if none is
+   * kept.
+   */
+  public Optional<PutResult> undo(String key) {
+    return unlessMissing(
+        () -> transport.changeOnce(Call.ofKey("POST", "/kv:undo", key), PutResult.class));
   }
 
   /** Deletes a key, and returns whether it had a value. */
@@ -114,14 +172,36 @@ public final class KittenClient implements AutoCloseable {
 
   /**
    * The keys with a prefix, in the order of their bytes. An iterator fetches them page by page, so
-   * it is no snapshot.
+   * it is no snapshot. The store's own keys are left out, unless the prefix begins with {@code
+   * .s3/}.
    */
   public Iterable<ListingEntry> list(String prefix) {
-    Call first = Call.of("GET", "/kv").with("prefix", prefix).with("limit", PAGE_KEYS);
+    return keys(Map.of("prefix", prefix), page -> visible(prefix, page.keys(), ListingEntry::key));
+  }
+
+  /**
+   * As {@link #list}, for one level: keys with a further slash are summed up as folders.
+   *
+   * @param prefix a folder with its final slash, such as {@code photos/}; empty for the top
+   */
+  public Iterable<FolderEntry> listFolder(String prefix) {
+    return keys(
+        Map.of("prefix", prefix, "delimiter", "/"),
+        page -> visible(prefix, FolderEntry.allOf(page), FolderEntry::key));
+  }
+
+  private static <T> List<T> visible(String prefix, List<T> entries, Function<T, String> keyOf) {
+    return prefix.startsWith(OWN_KEYS)
+        ? entries
+        : entries.stream().filter(entry -> !keyOf.apply(entry).startsWith(OWN_KEYS)).toList();
+  }
+
+  private <T> Iterable<T> keys(Map<String, String> scope, Function<KeyPage, List<T>> itemsOf) {
+    Call first = Call.of("GET", "/kv").withAll(scope).with("limit", PAGE_KEYS);
     return () ->
         new Pages<>(
             transport.askWithRetries(first, KeyPage.class),
-            KeyPage::keys,
+            itemsOf,
             page ->
                 Optional.ofNullable(page.next())
                     .map(
@@ -138,7 +218,7 @@ public final class KittenClient implements AutoCloseable {
     return () ->
         new Pages<>(
             transport.askWithRetries(first, VersionPage.class),
-            VersionPage::versions,
+            page -> visible(prefix, page.versions(), VersionEntry::key),
             page ->
                 page.following()
                     .map(
@@ -155,16 +235,26 @@ public final class KittenClient implements AutoCloseable {
     return unlessMissing(() -> transport.open(Call.ofVersion("GET", key, version)));
   }
 
-  /**
-   * The changes of keys with a prefix from now on, each at least once; quick changes of one key may
-   * come as one. The iterator waits for the next change, and never ends. To stop it, close the
-   * client. To go on after a restart, use {@link #changes}.
-   */
+  /** As {@link #watch(String, String)} from now on, until the client is closed. */
   public Iterator<Change> watch(String prefix) {
-    return new Pages<>(
-        changes(prefix, "now", Duration.ZERO),
-        ChangePage::changes,
-        page -> Optional.of(changes(prefix, page.cursor(), WATCH_WAIT)));
+    return watch(prefix, "now");
+  }
+
+  /**
+   * Follows the changes of keys with a prefix. Fails with 410 if the cursor is too old.
+   *
+   * @param since {@code now}; {@code start} for all present keys first; or a {@link Watch#cursor}
+   */
+  public Watch watch(String prefix, String since) {
+    ChangePage first = changes(prefix, since, Duration.ZERO);
+    Transport own = transport.fork();
+    synchronized (watching) {
+      watching.add(own);
+    }
+    if (transport.isClosed()) {
+      own.close();
+    }
+    return new Watch(own, prefix, since, first);
   }
 
   /**
@@ -175,13 +265,7 @@ public final class KittenClient implements AutoCloseable {
    * @param wait for how long to wait if nothing has changed
    */
   public ChangePage changes(String prefix, String since, Duration wait) {
-    return transport.askWithRetries(
-        Call.of("GET", "/kv:changes")
-            .with("prefix", prefix)
-            .with("since", since)
-            .with("wait", Durations.text(wait))
-            .waiting(wait),
-        ChangePage.class);
+    return Watch.page(transport, prefix, since, wait);
   }
 
   /**
@@ -190,19 +274,15 @@ public final class KittenClient implements AutoCloseable {
    * @param ttl the time after which the lock expires, unless it is renewed
    */
   public Optional<Lock> tryLock(String key, Duration ttl) {
-    try {
-      return Optional.of(
-          new Lock(
-              transport,
-              key,
-              ttl,
-              put(key, Body.of("locked"), WriteOptions.DEFAULT.ifAbsent().ttl(ttl)).etag()));
-    } catch (KittenClientException e) {
-      if (e.code() == 412) {
-        return Optional.empty();
-      }
-      throw e;
-    }
+    return tryLock(key, ttl, Duration.ZERO);
+  }
+
+  /**
+   * The same, but waits up to this long until the key is deleted or expires. That needs the read
+   * right, too. Clients that wait get the lock in no particular order.
+   */
+  public Optional<Lock> tryLock(String key, Duration ttl, Duration wait) {
+    return Lock.acquire(transport, key, ttl, wait);
   }
 
   /**
@@ -212,7 +292,7 @@ public final class KittenClient implements AutoCloseable {
    */
   public SignedUrl sign(String method, String key, Duration ttl) {
     SignedUrl signed =
-        transport.ask(
+        transport.askWithRetries(
             Transport.post(
                 "/kv:sign", Map.of("key", key, "method", method, "ttl", Durations.text(ttl))),
             SignedUrl.class);
@@ -268,9 +348,12 @@ public final class KittenClient implements AutoCloseable {
     return transport.ask(root, ClusterStatus.class);
   }
 
-  /** Closes all connections. Requests that are running fail. */
+  /** Closes all connections. Running requests and open values fail, and watches end. */
   @Override
   public void close() {
     transport.close();
+    synchronized (watching) {
+      watching.forEach(Transport::close);
+    }
   }
 }

@@ -1,9 +1,13 @@
 package io.kittenfs.client;
 
+import io.kittenfs.api.PutResult;
 import io.kittenfs.client.internal.Call;
+import io.kittenfs.client.internal.RequestFailure;
 import io.kittenfs.client.internal.Transport;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * A lock that expires unless its holder renews it. It cannot stop a holder that has paused for
@@ -12,15 +16,82 @@ import java.util.Map;
 public final class Lock implements AutoCloseable {
   private final Transport transport;
   private final String key;
-  private final Duration ttl;
-  private final Map<String, String> ifHeld;
+  private final Call renewal;
+
+  /** The same request each time, so that a repetition after a lost answer succeeds. */
+  private final Call release;
+
   private boolean isReleased;
 
-  Lock(Transport transport, String key, Duration ttl, String etag) {
+  private Lock(Transport transport, String key, Duration ttl, String etag) {
+    Map<String, String> ifHeld = Map.of("If-Match", etag);
     this.transport = transport;
     this.key = key;
-    this.ttl = ttl;
-    this.ifHeld = Map.of("If-Match", etag);
+    this.renewal = Call.ofKey("PATCH", key).with("ttl", Durations.text(ttl)).withHeaders(ifHeld);
+    this.release = Call.ofKey("DELETE", key).withHeaders(ifHeld).idempotent();
+  }
+
+  /** Takes a lock as soon as it is free; empty if another client has it for all of the wait. */
+  static Optional<Lock> acquire(Transport transport, String key, Duration ttl, Duration wait) {
+    Supplier<Duration> left = transport.countDown(wait);
+    while (true) {
+      Call claim =
+          WriteOptions.DEFAULT.ifAbsent().ttl(ttl).applyTo(Call.ofKey("PUT", key)).idempotent();
+      try {
+        return Optional.of(take(transport, claim, key, ttl));
+      } catch (RequestFailure e) {
+        if (e.mayHaveWritten()) {
+          withdraw(transport.fork(), claim, key, ttl);
+        }
+        if (e.code() != 412) {
+          throw e;
+        }
+      }
+      if (left.get().isZero()) {
+        return Optional.empty();
+      }
+      awaitRelease(transport, key, Durations.ofOnePoll(left.get()));
+    }
+  }
+
+  private static Lock take(Transport transport, Call claim, String key, Duration ttl) {
+    return new Lock(
+        transport, key, ttl, transport.put(claim, Body.of("locked"), PutResult.class).etag());
+  }
+
+  /**
+   * Releases a lock that a failed call may have taken: the repeated claim returns its ETag. That
+   * happens in the background, because the caller has been interrupted or is out of time.
+   */
+  private static void withdraw(Transport own, Call claim, String key, Duration ttl) {
+    Thread thread =
+        new Thread(
+            () -> {
+              try (own) {
+                take(own, claim, key, ttl).close();
+              } catch (KittenClientException e) {
+                // Another client has the lock, or else it expires.
+              }
+            },
+            "kittenfs-lock-release");
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  private static void awaitRelease(Transport transport, String key, Duration wait) {
+    try {
+      transport.askWithRetries(
+          Call.ofKey("GET", key)
+              .withHeaders(Map.of("If-None-Match", "*"))
+              .with("wait", Durations.text(wait))
+              .waiting(wait),
+          Void.class);
+    } catch (KittenClientException e) {
+      // The key is gone, or it is still there at the end of the wait.
+      if (e.code() != 404 && e.code() != 304) {
+        throw e;
+      }
+    }
   }
 
   /**
@@ -29,29 +100,52 @@ public final class Lock implements AutoCloseable {
    * @throws KittenClientException with 412 if it has expired
    */
   public void renew() {
-    send(Call.ofKey("PATCH", key).with("ttl", Durations.text(ttl)));
+    send(transport, renewal);
   }
 
   /**
-   * Releases it. After a success, further calls do nothing.
+   * Releases it, also on an interrupted thread and after its client was closed. After a success,
+   * further calls do nothing.
    *
    * @throws KittenClientException with 412 if it has expired
    */
   @Override
   public synchronized void close() {
-    if (!isReleased) {
-      send(Call.ofKey("DELETE", key));
-      isReleased = true;
+    boolean wasInterrupted = false;
+    try {
+      while (!isReleased) {
+        wasInterrupted |= Thread.interrupted();
+        isReleased = tryRelease();
+      }
+    } finally {
+      if (wasInterrupted) {
+        Thread.currentThread().interrupt();
+      }
     }
   }
 
-  private void send(Call call) {
+  /** Returns false if the request was cancelled. */
+  private boolean tryRelease() {
+    try (Transport own = transport.isClosed() ? transport.fork() : null) {
+      send(own == null ? transport : own, release);
+      return true;
+    } catch (RequestFailure e) {
+      if (e.kind() != RequestFailure.Kind.CANCELLED) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  private void send(Transport through, Call call) {
     try {
-      transport.changeOnce(call.withHeaders(ifHeld), Void.class);
-    } catch (KittenClientException e) {
-      if (e.code() == 412 || e.code() == 404) {
-        throw new KittenClientException(
-            "The lock " + key + " is lost, so another client may have held it.", 412, false);
+      through.changeOnce(call, Void.class);
+    } catch (RequestFailure e) {
+      if (e.kind() == RequestFailure.Kind.REFUSED && (e.code() == 412 || e.code() == 404)) {
+        throw (KittenClientException)
+            new KittenClientException(
+                    "The lock " + key + " is lost, so another client may have held it.", 412, false)
+                .initCause(e);
       }
       throw e;
     }

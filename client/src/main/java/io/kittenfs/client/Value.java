@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /** One version of a value, open for reading once. Close it. Used by one thread. */
 public interface Value extends AutoCloseable {
-  /** The number of bytes. */
+  /** The number of bytes; for a range, of that range. */
   long size();
 
   /** Names this version in conditions; with its quotes. */
@@ -26,8 +26,8 @@ public interface Value extends AutoCloseable {
   Optional<String> header(String name);
 
   /**
-   * The bytes. The read that reaches the last one fails if their SHA-256 is not the stored one.
-   * Closing the stream closes the value.
+   * The bytes. The read that reaches the last one fails if their SHA-256 is not the stored one,
+   * except in a range. Closing the stream closes the value.
    */
   InputStream stream();
 

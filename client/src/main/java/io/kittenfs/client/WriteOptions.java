@@ -61,6 +61,11 @@ public final class WriteOptions {
                 () ->
                     new IllegalArgumentException(
                         name + " is not stored. Use one of " + STORED_HEADERS + "."));
+    if (!known.equals("Content-Disposition") && !value.matches("[\t -~]*")) {
+      throw new IllegalArgumentException(
+          known
+              + " takes only printable ASCII. Percent-encode other characters, as URLEncoder does.");
+    }
     return withHeaders(Map.of(known, value));
   }
 

@@ -700,14 +700,15 @@ class PackageArrowsTest {
         .check(CLASSES);
   }
 
-  /** Except for Jetty's threads and hooks for the JVM. */
+  /** Except for Jetty's threads, hooks for the JVM, and the Java client, which has no scheduler. */
   @Test
   void onlyTheSchedulerCreatesThreads() {
     noClasses()
         .that()
         .resideOutsideOfPackages("io.kittenfs.tasks", "io.kittenfs.app..")
         .and()
-        .haveNameNotMatching(".*\\.(RequestThread|JettyConnections|NodeProcess).*")
+        .haveNameNotMatching(
+            ".*\\.(RequestThread|JettyConnections|NodeProcess).*|.*\\.client\\.Lock")
         .should()
         .callConstructorWhere(
             target(owner(assignableTo(Thread.class).or(assignableTo(ThreadPoolExecutor.class)))))

@@ -4,6 +4,7 @@ import io.kittenfs.cli.EnvironmentDefaults;
 import io.kittenfs.client.internal.Addresses;
 import io.kittenfs.client.internal.RetryPolicy;
 import io.kittenfs.client.internal.SettingNames;
+import io.kittenfs.client.internal.TimeLimit;
 import io.kittenfs.client.internal.Transport;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.tls.CertificateDates;
@@ -11,7 +12,6 @@ import io.kittenfs.tls.NodeTls;
 import io.kittenfs.tls.TlsFiles;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -32,8 +32,6 @@ record ClusterVariables(Addresses addresses, Optional<Path> authorities) {
 
   /** Attempts for a request that is refused as unavailable, and so has no effect. */
   private static final int ATTEMPTS = 10;
-
-  private static final Duration PAUSE = Duration.ofSeconds(1);
 
   static ClusterVariables read(Map<String, String> environment) throws CommandFailure {
     Optional<Path> authorities =
@@ -61,18 +59,23 @@ record ClusterVariables(Addresses addresses, Optional<Path> authorities) {
         throw new CommandFailure("KITTEN_TLS_CA: " + e.getMessage(), CommandFailure.USAGE);
       }
     }
-    return new Transport(addresses, http, retries(context), NAMES);
+    return new Transport(
+        addresses,
+        http.build(),
+        retries(context),
+        new TimeLimit(Optional.empty(), System::nanoTime),
+        NAMES);
   }
 
   /** Once a request has used all its attempts, the command has failed, and waits no more. */
   private static RetryPolicy retries(CommandContext context) {
     AtomicBoolean hasGivenUp = new AtomicBoolean();
-    return failed -> {
+    return (failed, closed) -> {
       if (hasGivenUp.get() || failed == ATTEMPTS) {
         hasGivenUp.set(true);
         return false;
       }
-      context.pause().accept(PAUSE);
+      context.pause().accept(RetryPolicy.PAUSE);
       return true;
     };
   }

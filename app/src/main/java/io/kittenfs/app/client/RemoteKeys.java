@@ -15,10 +15,8 @@ import io.kittenfs.client.internal.CheckedStream;
 import io.kittenfs.client.internal.Transport;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.files.TextFile;
-import io.kittenfs.http.request.KeyPath;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.Metadata;
-import io.kittenfs.model.PercentEncoding;
 import io.kittenfs.wire.FolderTotals;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.WorkerStatus;
@@ -27,7 +25,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -42,9 +39,6 @@ public final class RemoteKeys {
 
   static final int PAGE = 1_000;
   private static final int BUFFER_BYTES = 64 << 10;
-
-  /** A copy is answered when all of it is stored. */
-  private static final Duration MAX_COPYING = Duration.ofHours(6);
 
   private final ClusterVariables variables;
   private final Transport node;
@@ -233,20 +227,14 @@ public final class RemoteKeys {
    */
   public void copy(Entry source, String key, GivenTimes times) throws IOException {
     Call copy =
-        Call.ofKey("PUT", key)
-            .withHeaders(
-                Map.of(
-                    KeyPath.COPY_FROM,
-                    PercentEncoding.encode(source.key()),
-                    "Kitten-Copy-If-Match",
-                    source.etag()))
+        Call.ofCopy(source.key(), key)
+            .withHeaders(Map.of("Kitten-Copy-If-Match", source.etag()))
             .withHeaders(
                 source.version() == null
                     ? Map.of()
                     : Map.of("Kitten-Copy-Version", source.version()))
-            .withAll(times.parameters())
-            .waiting(MAX_COPYING);
-    checked(() -> node.changeOnce(copy, Void.class));
+            .withAll(times.parameters());
+    checked(() -> node.copy(copy, Void.class));
   }
 
   /**

@@ -1,18 +1,20 @@
 package io.kittenfs.client.internal;
 
 import io.kittenfs.client.Body;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * A request for any node. Immutable.
  *
  * @param path percent-encoded
- * @param silence for how long the node may say nothing
+ * @param extraWait how much longer than usual the node may be silent
  */
 public record Call(
     String method,
@@ -20,25 +22,44 @@ public record Call(
     Map<String, String> parameters,
     Map<String, String> headers,
     Optional<Body> body,
-    Duration silence) {
+    Duration extraWait) {
+  private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
+
   /** A request without parameters, headers or a body. */
   public static Call of(String method, String path) {
-    return new Call(method, path, Map.of(), Map.of(), Optional.empty(), Duration.ofMinutes(1));
+    return new Call(method, path, Map.of(), Map.of(), Optional.empty(), Duration.ZERO);
   }
 
   /** The same about one key. */
   public static Call ofKey(String method, String key) {
+    return ofKey(method, "/kv", key);
+  }
+
+  /** The same at any route. */
+  public static Call ofKey(String method, String path, String key) {
     if (key.isEmpty()) {
       throw RequestFailure.ofStatus(RequestFailure.Kind.REFUSED, "The key is empty.", 400, false);
     }
-    return of(method, "/kv").with("key", key);
+    return of(method, path).with("key", key);
   }
 
   /** The same about one version of a key. */
   public static Call ofVersion(String method, String key, String version) {
-    return of(method, "/kv:versions")
-        .withAll(ofKey(method, key).parameters)
-        .with("version", version);
+    return ofKey(method, "/kv:versions", key).with("version", version);
+  }
+
+  /** A copy within the cluster. */
+  public static Call ofCopy(String from, String to) {
+    requireUnicode(from);
+    String source = URLEncoder.encode(from, StandardCharsets.UTF_8).replace("+", "%20");
+    return ofKey("PUT", to).withHeaders(Map.of("Kitten-Copy-From", source));
+  }
+
+  /** Half of a surrogate pair would be sent as a question mark, and name another key. */
+  private static void requireUnicode(String text) {
+    if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
+      throw new IllegalArgumentException("Not valid Unicode: " + text);
+    }
   }
 
   /** This request with a parameter. */
@@ -48,26 +69,34 @@ public record Call(
 
   /** This request with parameters. */
   public Call withAll(Map<String, String> more) {
-    // Half of a surrogate pair would be sent as a question mark, and name another key.
-    if (!more.values().stream().allMatch(StandardCharsets.UTF_8.newEncoder()::canEncode)) {
-      throw new IllegalArgumentException("Not valid Unicode: " + more);
-    }
-    return new Call(method, path, merged(parameters, more), headers, body, silence);
+    more.values().forEach(Call::requireUnicode);
+    return new Call(method, path, merged(parameters, more), headers, body, extraWait);
   }
 
   /** This request with headers. */
   public Call withHeaders(Map<String, String> more) {
-    return new Call(method, path, parameters, merged(headers, more), body, silence);
+    return new Call(method, path, parameters, merged(headers, more), body, extraWait);
   }
 
   /** This request with a body. */
   public Call withBody(Body bytes) {
-    return new Call(method, path, parameters, headers, Optional.of(bytes), silence);
+    return new Call(method, path, parameters, headers, Optional.of(bytes), extraWait);
   }
 
   /** This request, for an answer that takes this much longer than others. */
   public Call waiting(Duration longer) {
-    return new Call(method, path, parameters, headers, body, silence.plus(longer));
+    return new Call(method, path, parameters, headers, body, extraWait.plus(longer));
+  }
+
+  /** This change of one key with an idempotency key, by which nodes apply it only once. */
+  public Call idempotent() {
+    return isIdempotent()
+        ? this
+        : withHeaders(Map.of(IDEMPOTENCY_KEY, UUID.randomUUID().toString()));
+  }
+
+  boolean isIdempotent() {
+    return headers.containsKey(IDEMPOTENCY_KEY);
   }
 
   private static Map<String, String> merged(Map<String, String> first, Map<String, String> second) {

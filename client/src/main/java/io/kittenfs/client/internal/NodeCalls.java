@@ -6,14 +6,20 @@ import io.kittenfs.client.Body;
 import io.kittenfs.client.internal.RequestFailure.Kind;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLHandshakeException;
+import okhttp3.ConnectionPool;
+import okhttp3.Dispatcher;
 import okhttp3.Headers;
 import okhttp3.HttpUrl;
+import okhttp3.Interceptor;
 import okhttp3.OkHttpClient;
+import okhttp3.Protocol;
 import okhttp3.Request;
 import okhttp3.Response;
 
@@ -23,38 +29,64 @@ import okhttp3.Response;
 final class NodeCalls {
   private static final int MAX_PROBLEM_BYTES = 64 << 10;
 
+  /** Of a page that a proxy sends. */
+  private static final int MAX_QUOTED_CHARACTERS = 200;
+
+  /** Each running call has a connection of its own. */
+  private static final int MAX_IDLE_CONNECTIONS = 32;
+
+  private final ClientSockets sockets = new ClientSockets();
   private final OkHttpClient http;
   private final Optional<String> authorization;
   private final SettingNames names;
   private final ObjectMapper json;
+  private volatile boolean hasHadAnswer;
 
-  NodeCalls(OkHttpClient.Builder base, Addresses addresses, SettingNames names, ObjectMapper json) {
+  /** What the interceptors know of one request. */
+  private record Attempt(Duration silence, Duration extraWait, AtomicBoolean isConnected) {}
+
+  NodeCalls(OkHttpClient base, Addresses addresses, SettingNames names, ObjectMapper json) {
     this.authorization = addresses.authorization();
     this.names = names;
     this.json = json;
     this.http =
-        base
+        base.newBuilder()
             // A write would be followed with a GET, and seem to have succeeded.
             .followRedirects(false)
+            // An interrupt closes the connection, so no other call may share it.
+            .protocols(List.of(Protocol.HTTP_1_1))
+            .socketFactory(sockets)
+            .connectionPool(new ConnectionPool(MAX_IDLE_CONNECTIONS, 5, TimeUnit.MINUTES))
+            .dispatcher(new Dispatcher())
             .connectTimeout(Duration.ofSeconds(addresses.nodes().size() > 1 ? 2 : 10))
-            .writeTimeout(Duration.ofMinutes(1))
-            .addInterceptor(
-                chain ->
-                    chain
-                        .withReadTimeout(
-                            (int) chain.request().tag(Duration.class).toSeconds(), TimeUnit.SECONDS)
-                        .proceed(chain.request()))
+            .addInterceptor(NodeCalls::withTimeouts)
             .addNetworkInterceptor(
                 chain -> {
-                  chain.request().tag(AtomicBoolean.class).set(true);
+                  sockets.requireOpen(chain.connection().socket());
+                  chain.request().tag(Attempt.class).isConnected().set(true);
                   return chain.proceed(chain.request());
                 })
             .build();
   }
 
+  private static Response withTimeouts(Interceptor.Chain chain) throws IOException {
+    Attempt attempt = chain.request().tag(Attempt.class);
+    int silence = millis(attempt.silence());
+    return chain
+        .withConnectTimeout(Math.min(silence, chain.connectTimeoutMillis()), TimeUnit.MILLISECONDS)
+        .withWriteTimeout(silence, TimeUnit.MILLISECONDS)
+        .withReadTimeout(millis(attempt.silence().plus(attempt.extraWait())), TimeUnit.MILLISECONDS)
+        .proceed(chain.request());
+  }
+
+  private static int millis(Duration time) {
+    return (int) Math.min(time.toMillis(), Integer.MAX_VALUE);
+  }
+
   /** Returns a successful response, which the caller closes. */
-  Response send(HttpUrl node, Call call) {
-    Response answer = execute(node, call);
+  Response send(HttpUrl node, Call call, CallTimer timer) {
+    Response answer = execute(node, call, timer);
+    hasHadAnswer = true;
     if (answer.isSuccessful()) {
       return answer;
     }
@@ -71,7 +103,7 @@ final class NodeCalls {
             || answer.header("Content-Type", "").startsWith("application/problem+json");
     throw RequestFailure.ofStatus(
         isOfNode ? Kind.REFUSED : Kind.FOREIGN,
-        message(node, answer, detail.orElse(body)),
+        isOfNode ? refusal(answer, detail) : foreignAnswer(node, answer, body),
         answer.code(),
         call.isWrite());
   }
@@ -84,7 +116,7 @@ final class NodeCalls {
     }
   }
 
-  private Request.Builder request(HttpUrl node, Call call) {
+  private Request.Builder request(HttpUrl node, Call call, CallTimer timer) {
     HttpUrl.Builder url = HttpUrl.get(node + call.path().substring(1)).newBuilder();
     call.parameters().forEach(url::addQueryParameter);
     // Without this header OkHttp unpacks values that are stored with Content-Encoding: gzip.
@@ -103,29 +135,65 @@ final class NodeCalls {
     return new Request.Builder()
         .url(url.build())
         .headers(headers.build())
-        .tag(Duration.class, call.silence())
         .method(
             call.method(),
-            call.isRead() ? null : new OneShotBody(call.body().orElseGet(() -> Body.of(""))));
+            call.isRead()
+                ? null
+                : new OneShotBody(call.body().orElseGet(() -> Body.of("")), timer));
   }
 
-  private Response execute(HttpUrl node, Call call) {
-    AtomicBoolean isConnected = new AtomicBoolean();
-    try {
-      return http.newCall(request(node, call).tag(AtomicBoolean.class, isConnected).build())
-          .execute();
-    } catch (IOException e) {
-      String silence = "No answer from " + node + ": ";
-      if (!isConnected.get() || (e instanceof ConnectException && !call.isWrite())) {
-        throw RequestFailure.of(Kind.UNREACHABLE, silence + whyUnreachable(e), false);
+  private Response execute(HttpUrl node, Call call, CallTimer timer) {
+    Attempt attempt = new Attempt(timer.silence(), call.extraWait(), new AtomicBoolean());
+    Request request = request(node, call, timer).tag(Attempt.class, attempt).build();
+    while (!isCancelled()) {
+      try {
+        return executeOnce(request);
+      } catch (ClientSockets.StaleConnectionException e) {
+        // That connection has left the pool, so the next turn takes another.
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw RequestFailure.cancelled(false).causedBy(e);
+      } catch (IOException e) {
+        throw failure(node, call, attempt.isConnected().get(), e);
       }
-      String hint =
-          node.isHttps()
-              ? ""
-              : " If the cluster uses TLS, set " + names.url() + " to a URL with https://.";
-      throw RequestFailure.of(
-          Kind.UNANSWERED, silence + e.getMessage() + "." + hint, call.isWrite());
     }
+    throw RequestFailure.cancelled(false);
+  }
+
+  /** While it connects, OkHttp throws an InterruptedException that it does not declare. */
+  private Response executeOnce(Request request) throws IOException, InterruptedException {
+    return http.newCall(request).execute();
+  }
+
+  /** Whether the calls of this thread must end. */
+  boolean isCancelled() {
+    return sockets.isClosed() || Thread.currentThread().isInterrupted();
+  }
+
+  /**
+   * Says what a failure of a connection means, before the answer or within it.
+   *
+   * @param wasConnected whether any of the request may have been sent
+   */
+  RequestFailure failure(HttpUrl node, Call call, boolean wasConnected, IOException cause) {
+    if (isCancelled()) {
+      return RequestFailure.cancelled(wasConnected && call.isWrite()).causedBy(cause);
+    }
+    String start = "No answer from " + node + ": ";
+    return !wasConnected || (cause instanceof ConnectException && !call.isWrite())
+        ? RequestFailure.of(Kind.UNREACHABLE, start + whyUnreachable(cause), false).causedBy(cause)
+        : RequestFailure.of(Kind.UNANSWERED, start + whyUnanswered(node, cause), call.isWrite())
+            .causedBy(cause);
+  }
+
+  private String whyUnanswered(HttpUrl node, IOException failure) {
+    if (failure instanceof SocketTimeoutException) {
+      return "it was silent until the timeout. Check the load of the server, and the network.";
+    }
+    return failure.getMessage()
+        + (node.isHttps() || hasHadAnswer
+            ? ". Check the logs of the server, and of a proxy in front of it."
+            : ". If the cluster uses TLS, set " + names.url() + " to a URL with https://.");
   }
 
   private String whyUnreachable(IOException failure) {
@@ -139,24 +207,52 @@ final class NodeCalls {
         : failure.getMessage() + ". Check " + names.url() + ".";
   }
 
-  /** What a refusal means, and what to do. */
-  private String message(HttpUrl node, Response answer, String said) {
+  /** What the refusal of a node means, and what to do. The answer to a HEAD has no detail. */
+  private String refusal(Response answer, Optional<String> detail) {
+    if (answer.code() == 401 && authorization.isEmpty()) {
+      return "This cluster requires a token. Set " + names.token() + ".";
+    }
+    return detail
+        .map(this::withoutCredentials)
+        .orElse(
+            answer.code() == 404
+                ? "There is no value under this key."
+                : answer.request().url() + ": status " + answer.code() + ".");
+  }
+
+  /** The same for the answer of another program, such as a proxy. */
+  private String foreignAnswer(HttpUrl node, Response answer, String body) {
     if (answer.isRedirect()) {
       return "%s redirects to %s. Set %s to the new address of the cluster."
           .formatted(node, answer.header("Location"), names.url());
     }
-    if (answer.code() == 401 && authorization.isEmpty()) {
-      return "This cluster requires a token. Set " + names.token() + ".";
-    }
-    if (!said.isEmpty()) {
-      return said;
-    }
-    return answer.code() == 404
-        ? "There is no value under this key."
-        : answer.request().url() + ": status " + answer.code() + ".";
+    String text =
+        withoutCredentials(body).replaceAll("<[^<>]*>", " ").replaceAll("\\s+", " ").strip();
+    return "A proxy or another program at %s answered with status %d%s. %s"
+        .formatted(
+            node,
+            answer.code(),
+            text.isEmpty()
+                ? ""
+                : " (" + text.substring(0, Math.min(text.length(), MAX_QUOTED_CHARACTERS)) + ")",
+            switch (answer.code()) {
+              case 413 -> "Raise its limit for the size of a request.";
+              case 502, 503, 504 -> "Check that it reaches KittenFS.";
+              default -> "Check its settings, and " + names.url() + ".";
+            });
+  }
+
+  /** The error pages of some proxies repeat the headers of the request. */
+  private String withoutCredentials(String text) {
+    return authorization.map(it -> text.replace(it, "***")).orElse(text);
+  }
+
+  boolean isClosed() {
+    return sockets.isClosed();
   }
 
   void close() {
+    sockets.close();
     http.dispatcher().cancelAll();
     http.connectionPool().evictAll();
   }

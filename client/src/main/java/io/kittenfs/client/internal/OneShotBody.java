@@ -4,16 +4,25 @@ import io.kittenfs.client.Body;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import okhttp3.MediaType;
 import okhttp3.RequestBody;
 import okio.BufferedSink;
 
 /** Keeps OkHttp from repeating a request after a lost answer; it still tries all addresses. */
 final class OneShotBody extends RequestBody {
-  private final Body body;
+  /** The bytes of a slow source must not stay in the buffer: the node would see only silence. */
+  private static final Duration FLUSH_INTERVAL = Duration.ofMillis(100);
 
-  OneShotBody(Body body) {
+  /** Okio copies all that it is given before it sends any. */
+  private static final int STEP_BYTES = 64 << 10;
+
+  private final Body body;
+  private final CallTimer timer;
+
+  OneShotBody(Body body, CallTimer timer) {
     this.body = body;
+    this.timer = timer;
   }
 
   @Override
@@ -37,6 +46,7 @@ final class OneShotBody extends RequestBody {
     Network out = new Network(sink);
     try {
       body.writeTo(out);
+      timer.sentWhole();
     } catch (IOException e) {
       if (out.hasFailed) {
         throw e;
@@ -49,9 +59,10 @@ final class OneShotBody extends RequestBody {
   /**
    * Tells failures of the connection from those of the source. Closing it does not end the body.
    */
-  private static final class Network extends OutputStream {
+  private final class Network extends OutputStream {
     private final BufferedSink sink;
     private boolean hasFailed;
+    private long flushedAt = timer.now();
 
     Network(BufferedSink sink) {
       this.sink = sink;
@@ -64,15 +75,24 @@ final class OneShotBody extends RequestBody {
 
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
-      hasFailed = true;
-      sink.write(bytes, offset, length);
-      hasFailed = false;
+      for (int done = 0; done < length; ) {
+        int count = Math.min(length - done, STEP_BYTES);
+        timer.progressed();
+        hasFailed = true;
+        sink.write(bytes, offset + done, count);
+        hasFailed = false;
+        done += count;
+      }
+      if (timer.now() - flushedAt >= FLUSH_INTERVAL.toNanos()) {
+        flush();
+      }
     }
 
     @Override
     public void flush() throws IOException {
       hasFailed = true;
       sink.flush();
+      flushedAt = timer.now();
       hasFailed = false;
     }
   }

@@ -24,7 +24,9 @@ public final class RequestFailure extends KittenClientException {
     /** A node has refused it. */
     REFUSED,
     /** Something that is no node has answered, such as a proxy. */
-    FOREIGN
+    FOREIGN,
+    /** The thread was interrupted, or the client closed. */
+    CANCELLED
   }
 
   private final Kind kind;
@@ -37,6 +39,21 @@ public final class RequestFailure extends KittenClientException {
   /** A failure without a status. */
   static RequestFailure of(Kind kind, String message, boolean isWrite) {
     return new RequestFailure(kind, message, NO_ANSWER, isWrite && kind != Kind.UNREACHABLE);
+  }
+
+  /** The end of a call by an interrupt of this thread, or else by the end of its client. */
+  public static RequestFailure cancelled(boolean mayHaveWritten) {
+    return of(
+        Kind.CANCELLED,
+        Thread.currentThread().isInterrupted()
+            ? "The thread was interrupted."
+            : "The client is closed.",
+        mayHaveWritten);
+  }
+
+  RequestFailure causedBy(Throwable cause) {
+    initCause(cause);
+    return this;
   }
 
   /** A failure with a status. A proxy may have passed a write on before it failed. */
@@ -56,11 +73,12 @@ public final class RequestFailure extends KittenClientException {
         .orElseGet(
             () ->
                 of(
-                    Kind.UNREACHABLE,
-                    failures.stream()
-                        .map(RequestFailure::getMessage)
-                        .collect(Collectors.joining(System.lineSeparator())),
-                    false));
+                        Kind.UNREACHABLE,
+                        failures.stream()
+                            .map(RequestFailure::getMessage)
+                            .collect(Collectors.joining(System.lineSeparator())),
+                        false)
+                    .causedBy(failures.get(0).getCause()));
   }
 
   public Kind kind() {
@@ -72,10 +90,17 @@ public final class RequestFailure extends KittenClientException {
     return SOME_KEYS_CHANGED.matcher(getMessage()).find();
   }
 
+  /** Whether the store could not be reached or could not serve, as during a restart. */
+  public boolean isOutage() {
+    return isUnavailable() || (kind == Kind.FOREIGN && code() == 502);
+  }
+
+  private boolean isUnavailable() {
+    return kind == Kind.UNREACHABLE || kind == Kind.UNANSWERED || code() == 503 || code() == 504;
+  }
+
   /** Whether nothing was changed, and the same request may succeed soon, or on another node. */
   public boolean isTransient() {
-    return !mayHaveWritten()
-        && !isPartial()
-        && (kind == Kind.UNREACHABLE || kind == Kind.UNANSWERED || code() == 503 || code() == 504);
+    return !mayHaveWritten() && !isPartial() && isUnavailable();
   }
 }

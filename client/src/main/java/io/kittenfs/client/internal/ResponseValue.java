@@ -5,20 +5,27 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import okhttp3.Response;
 
 /** The value in the answer to a GET or HEAD. */
 final class ResponseValue implements Value {
   private final Response response;
   private final InputStream content;
+  private final BooleanSupplier isCancelled;
 
-  ResponseValue(Response response) {
+  ResponseValue(Response response, BooleanSupplier isCancelled) {
     this.response = response;
+    this.isCancelled = isCancelled;
+    // The digest is that of the whole value.
+    boolean isRange = response.code() == 206 && response.request().header("Range") != null;
     this.content =
-        new CheckedStream(
-            response.body().byteStream(),
-            response.body().contentLength(),
-            response.header(Sha256.HEADER));
+        isRange
+            ? response.body().byteStream()
+            : new CheckedStream(
+                response.body().byteStream(),
+                response.body().contentLength(),
+                response.header(Sha256.HEADER));
   }
 
   @Override
@@ -79,10 +86,14 @@ final class ResponseValue implements Value {
     try (response) {
       return stream().readAllBytes();
     } catch (IOException e) {
+      if (isCancelled.getAsBoolean()) {
+        throw RequestFailure.cancelled(false).causedBy(e);
+      }
       throw RequestFailure.of(
-          RequestFailure.Kind.UNANSWERED,
-          "The value did not arrive whole: " + e.getMessage(),
-          false);
+              RequestFailure.Kind.UNANSWERED,
+              "The value did not arrive whole: " + e.getMessage(),
+              false)
+          .causedBy(e);
     }
   }
 

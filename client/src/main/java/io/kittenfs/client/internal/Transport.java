@@ -9,13 +9,16 @@ import io.kittenfs.client.internal.RequestFailure.Kind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import okhttp3.HttpUrl;
 import okhttp3.OkHttpClient;
 import okhttp3.Response;
@@ -27,23 +30,54 @@ import okhttp3.Response;
 public final class Transport implements AutoCloseable {
   private static final ObjectMapper JSON = ApiJson.builder().build();
 
+  private static final RetryPolicy NO_RETRIES = (failed, closed) -> false;
+
+  /** A node sends nothing until all of a copy is stored. */
+  private static final Duration MAX_COPYING = Duration.ofHours(6);
+
+  private final Addresses addresses;
   private final List<HttpUrl> nodes;
+  private final OkHttpClient http;
   private final NodeCalls calls;
   private final RetryPolicy retries;
+  private final TimeLimit limit;
   private final SettingNames names;
+  private final CountDownLatch closed = new CountDownLatch(1);
 
   /** The position of the node that is asked first. */
   private final AtomicInteger current = new AtomicInteger();
 
   private volatile boolean hasWritten;
-  private volatile boolean isClosed;
 
   public Transport(
-      Addresses addresses, OkHttpClient.Builder http, RetryPolicy retries, SettingNames names) {
+      Addresses addresses,
+      OkHttpClient http,
+      RetryPolicy retries,
+      TimeLimit limit,
+      SettingNames names) {
+    this.addresses = addresses;
     this.nodes = addresses.nodes();
+    this.http = http;
     this.calls = new NodeCalls(http, addresses, names, JSON);
     this.retries = retries;
+    this.limit = limit;
     this.names = names;
+  }
+
+  /** A transport with the same settings and its own connections, which is closed separately. */
+  public Transport fork() {
+    Transport fork = new Transport(addresses, http, retries, limit, names);
+    fork.current.set(current.get());
+    return fork;
+  }
+
+  /** Returns what is left of a time that begins now; never less than zero. */
+  public Supplier<Duration> countDown(Duration time) {
+    long began = limit.nanoTime().getAsLong();
+    return () -> {
+      Duration left = time.minusNanos(limit.nanoTime().getAsLong() - began);
+      return left.isNegative() ? Duration.ZERO : left;
+    };
   }
 
   public SettingNames names() {
@@ -77,36 +111,35 @@ public final class Transport implements AutoCloseable {
    * @param type {@code Void} to ignore the body
    */
   public <T> T ask(Call call, Class<T> type) {
-    return parse(call, sendToAny(call), type);
+    return send(call, NO_RETRIES, answer -> parse(call, answer, type));
   }
 
   /** As {@link #ask}, but waits for an election or a takeover. */
   public <T> T askWithRetries(Call call, Class<T> type) {
-    return parse(call, sendWithRetries(call), type);
+    return send(call, retries, answer -> parse(call, answer, type));
   }
 
   /** As {@link #ask}, for an answer that is read as it arrives. The caller closes it. */
   public InputStream stream(Call call) {
-    return sendToAny(call).body().byteStream();
+    return send(call, NO_RETRIES, answer -> answer.body().byteStream());
   }
 
   /** As {@link #stream}, but waits for an election or a takeover. */
   public InputStream streamWithRetries(Call call) {
-    return sendWithRetries(call).body().byteStream();
+    return send(call, retries, answer -> answer.body().byteStream());
   }
 
   /** Sends a GET or HEAD of a value. */
   public Value open(Call call) {
-    return new ResponseValue(sendWithRetries(call));
+    return send(call, retries, answer -> new ResponseValue(answer, calls::isCancelled));
   }
 
-  /** Stores a value. After a lost answer it asks the next node, with the same idempotency key. */
+  /** Stores a value. After a lost answer it asks again, with the same idempotency key. */
   public <T> T put(Call head, Body body, Class<T> type) {
     Map<String, String> headers = new HashMap<>();
     body.sha256().ifPresent(digest -> headers.put(Sha256.HEADER, Sha256.headerValue(digest)));
     if (body.length() < 0) {
       // Until a node asks for a stream, the request can go to another.
-
       headers.put("Expect", "100-continue");
     }
     // A digest that the caller knows covers more of the way.
@@ -116,27 +149,15 @@ public final class Transport implements AutoCloseable {
 
   /** The same for any change of one key. */
   public <T> T changeOnce(Call change, Class<T> type) {
-    if (nodes.size() == 1) {
-      return askWithRetries(change, type);
-    }
-    Call call = change.withHeaders(Map.of("Idempotency-Key", UUID.randomUUID().toString()));
-    try {
-      return askWithRetries(call, type);
-    } catch (RequestFailure unknown) {
-      if (!unknown.mayHaveWritten() || !call.canSend()) {
-        throw unknown;
-      }
-      try {
-        return askWithRetries(call, type);
-      } catch (RequestFailure | UncheckedIOException e) {
-        // Whatever the second attempt met, the first may still take effect.
-        unknown.addSuppressed(e);
-        throw unknown;
-      }
-    }
+    return askWithRetries(change.idempotent(), type);
   }
 
-  private <T> T parse(Call call, Response answer, Class<T> type) {
+  /** The same for a copy within the cluster. Only a timeout that the user has set applies. */
+  public <T> T copy(Call copy, Class<T> type) {
+    return changeOnce(limit.timeout().isPresent() ? copy : copy.waiting(MAX_COPYING), type);
+  }
+
+  private <T> T parse(Call call, Response answer, Class<T> type) throws IOException {
     try (answer) {
       if (type == Void.class) {
         return null;
@@ -144,12 +165,7 @@ public final class Transport implements AutoCloseable {
       return Optional.ofNullable(JSON.readValue(answer.body().bytes(), type))
           .orElseThrow(() -> foreign(call));
     } catch (JsonProcessingException e) {
-      throw (RequestFailure) foreign(call).initCause(e);
-    } catch (IOException e) {
-      throw RequestFailure.of(
-          Kind.UNANSWERED,
-          "The answer of " + url("/") + " broke off: " + e.getMessage() + ".",
-          call.isWrite());
+      throw foreign(call).causedBy(e);
     }
   }
 
@@ -160,51 +176,139 @@ public final class Transport implements AutoCloseable {
         call.isWrite());
   }
 
-  private Response sendWithRetries(Call call) {
-    for (int attempt = 1; ; attempt++) {
+  @FunctionalInterface
+  private interface AnswerReader<T> {
+    T read(Response answer) throws IOException;
+  }
+
+  private <T> T send(Call call, RetryPolicy policy, AnswerReader<T> reader) {
+    if (!call.canSend()) {
+      throw new IllegalStateException("This body was sent before, and cannot be read again.");
+    }
+    return new Attempts<>(call, policy, reader).run();
+  }
+
+  /** The attempts of one call. Used by one thread. */
+  private final class Attempts<T> {
+    private final Call call;
+    private final RetryPolicy policy;
+    private final AnswerReader<T> reader;
+    private final CallTimer timer = new CallTimer(limit, nodes.size());
+
+    /** Whether an earlier attempt may have taken effect. */
+    private boolean isRepetition;
+
+    Attempts(Call call, RetryPolicy policy, AnswerReader<T> reader) {
+      this.call = call;
+      this.policy = policy;
+      this.reader = reader;
+    }
+
+    T run() {
       try {
-        return sendToAny(call);
-      } catch (RequestFailure e) {
-        if (!e.isTransient() || !call.canSend() || isClosed || !retries.awaitNext(attempt)) {
-          throw e;
+        return inRounds();
+      } catch (RequestFailure unknown) {
+        isRepetition = true;
+        if (!unknown.mayHaveWritten()
+            || !call.isIdempotent()
+            || calls.isCancelled()
+            || !canSendAfter(Duration.ZERO)) {
+          throw unknown;
         }
+        try {
+          return inRounds();
+        } catch (RequestFailure | UncheckedIOException e) {
+          // Whatever the repetition met, the first attempt may still take effect.
+          unknown.addSuppressed(e);
+          throw calls.isCancelled() ? RequestFailure.cancelled(true).causedBy(unknown) : unknown;
+        }
+      }
+    }
+
+    private boolean canSendAfter(Duration pause) {
+      return call.canSend()
+          && timer.hasTimeAfter(pause)
+          && (!isRepetition || timer.isRepetitionSafe());
+    }
+
+    private boolean mayRetry(RequestFailure failure, Duration pause) {
+      return failure.isOutage()
+          && !failure.isPartial()
+          && (isRepetition || !failure.mayHaveWritten())
+          && canSendAfter(pause);
+    }
+
+    private T inRounds() {
+      for (int round = 1; ; round++) {
+        try {
+          return atAnyNode();
+        } catch (RequestFailure e) {
+          if (!mayRetry(e, RetryPolicy.PAUSE) || !awaitNext(policy, round)) {
+            throw e;
+          }
+          timer.countWait(Duration.ZERO);
+        }
+      }
+    }
+
+    private T atAnyNode() {
+      int first = current.get();
+      List<RequestFailure> failures = new ArrayList<>();
+      for (int tried = 0; tried < nodes.size(); tried++) {
+        int position = (first + tried) % nodes.size();
+        try {
+          return at(nodes.get(position));
+        } catch (RequestFailure e) {
+          timer.countWait(call.extraWait());
+          if (e.kind() == Kind.UNANSWERED && e.getCause() instanceof SocketTimeoutException) {
+            timer.countSilentNode();
+          }
+          if (e.isOutage() || e.mayHaveWritten()) {
+            current.compareAndSet(position, (position + 1) % nodes.size());
+          }
+          if (!mayRetry(e, Duration.ZERO)) {
+            throw e;
+          }
+          failures.add(e);
+        }
+      }
+      throw RequestFailure.ofAll(failures);
+    }
+
+    private T at(HttpUrl node) {
+      Response answer = calls.send(node, call, timer);
+      if (call.isWrite()) {
+        hasWritten = true;
+      }
+      try {
+        return reader.read(answer);
+      } catch (IOException e) {
+        throw calls.failure(node, call, true, e);
       }
     }
   }
 
-  private Response sendToAny(Call call) {
-    if (!call.canSend()) {
-      throw new IllegalStateException("This body was sent before, and cannot be read again.");
+  private boolean awaitNext(RetryPolicy policy, int failed) {
+    try {
+      return policy.awaitNext(failed, closed);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw RequestFailure.cancelled(false).causedBy(e);
     }
-    int first = current.get();
-    List<RequestFailure> failures = new ArrayList<>();
-    for (int tried = 0; tried < nodes.size(); tried++) {
-      if (isClosed) {
-        throw RequestFailure.of(Kind.UNREACHABLE, "The client is closed.", false);
-      }
-      int position = (first + tried) % nodes.size();
-      try {
-        Response answer = calls.send(nodes.get(position), call);
-        if (call.isWrite()) {
-          hasWritten = true;
-        }
-        return answer;
-      } catch (RequestFailure e) {
-        if (e.isTransient() || e.mayHaveWritten()) {
-          current.compareAndSet(position, (position + 1) % nodes.size());
-        }
-        if (!e.isTransient() || !call.canSend()) {
-          throw e;
-        }
-        failures.add(e);
-      }
-    }
-    throw RequestFailure.ofAll(failures);
+  }
+
+  /** Waits as between two attempts, for a caller that never gives up. */
+  public void pause() {
+    boolean unused = awaitNext(retries, 0);
+  }
+
+  public boolean isClosed() {
+    return calls.isClosed();
   }
 
   @Override
   public void close() {
-    isClosed = true;
     calls.close();
+    closed.countDown();
   }
 }

@@ -1,0 +1,108 @@
+package io.kittenfs.client.internal;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.SocketException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.util.Map;
+import java.util.WeakHashMap;
+import javax.net.SocketFactory;
+
+/**
+ * The sockets of one client. They are those of channels, because an interrupt ends a wait only for
+ * these. Thread-safe.
+ */
+final class ClientSockets extends SocketFactory {
+  /** Whether each has carried a request. Guarded by this. */
+  private final Map<SocketChannel, Boolean> channels = new WeakHashMap<>();
+
+  private boolean isClosed;
+
+  /** The other side has closed an idle connection, and no byte of the request was sent. */
+  static final class StaleConnectionException extends IOException {
+    private static final long serialVersionUID = 1L;
+  }
+
+  @Override
+  public synchronized Socket createSocket() throws IOException {
+    if (isClosed) {
+      throw new SocketException("the client is closed");
+    }
+    SocketChannel channel = SocketChannel.open();
+    channels.put(channel, false);
+    return channel.socket();
+  }
+
+  @Override
+  public Socket createSocket(String host, int port) {
+    throw onlyUnconnected();
+  }
+
+  @Override
+  public Socket createSocket(String host, int port, InetAddress local, int localPort) {
+    throw onlyUnconnected();
+  }
+
+  @Override
+  public Socket createSocket(InetAddress host, int port) {
+    throw onlyUnconnected();
+  }
+
+  @Override
+  public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort) {
+    throw onlyUnconnected();
+  }
+
+  private static UnsupportedOperationException onlyUnconnected() {
+    return new UnsupportedOperationException("OkHttp connects its sockets itself.");
+  }
+
+  /**
+   * Checks a connection of HTTP/1.1 before a request, and closes it if it is stale. OkHttp does
+   * that only after ten idle seconds.
+   */
+  void requireOpen(Socket socket) throws IOException {
+    SocketChannel channel = socket.getChannel();
+    // A new connection may have session tickets of TLS to read. That of a SOCKS proxy has no
+    // channel.
+    if (channel != null && markUsed(channel) && !isQuiet(channel)) {
+      channel.close();
+      throw new StaleConnectionException();
+    }
+  }
+
+  /** Returns whether the channel was used before. */
+  private synchronized boolean markUsed(SocketChannel channel) {
+    return Boolean.TRUE.equals(channels.put(channel, true));
+  }
+
+  /** Between two requests, a server sends nothing but the end of the connection. */
+  private static boolean isQuiet(SocketChannel channel) {
+    try {
+      channel.configureBlocking(false);
+      int count = channel.read(ByteBuffer.allocate(1));
+      channel.configureBlocking(true);
+      return count == 0;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  synchronized boolean isClosed() {
+    return isClosed;
+  }
+
+  /** Closes all sockets, also those of values that are still open. */
+  synchronized void close() {
+    isClosed = true;
+    for (SocketChannel channel : channels.keySet()) {
+      try {
+        channel.close();
+      } catch (IOException e) {
+        // The channel counts as closed all the same.
+      }
+    }
+  }
+}

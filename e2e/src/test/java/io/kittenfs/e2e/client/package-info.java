@@ -1,0 +1,2 @@
+/** The Java client behind proxies and faulty connections. */
+package io.kittenfs.e2e.client;
