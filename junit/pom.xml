@@ -70,6 +70,9 @@
           <archive>
             <!-- The server's jar is compressed already, and is unpacked at each run. -->
             <compress>false</compress>
+            <manifestEntries>
+              <Automatic-Module-Name>kittenfs.junit</Automatic-Module-Name>
+            </manifestEntries>
           </archive>
         </configuration>
       </plugin>

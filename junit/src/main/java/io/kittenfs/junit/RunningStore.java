@@ -7,6 +7,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -23,17 +24,19 @@ record RunningStore(
     implements TestStore {
   private static final String ACCESS_KEY = "test";
 
-  static RunningStore start(ServerLoader loader) throws IOException {
+  static RunningStore start(ServerLoader loader, KittenFs settings) throws IOException {
     Path directory = Files.createTempDirectory("kittenfs-store");
-    String token = UUID.randomUUID().toString();
+    String secret = UUID.randomUUID().toString();
     String secretKey = UUID.randomUUID().toString();
+    // Unlike the secret, the keys of the root user can sign URLs.
+    String token = ACCESS_KEY + ":" + secretKey;
     try {
       Closeable server =
           loader.start(
               directory,
               Map.of(
                   "KITTEN_CLUSTER_SECRET_FILE",
-                  Files.writeString(Files.createTempFile(directory, "secret", ""), token)
+                  Files.writeString(Files.createTempFile(directory, "secret", ""), secret)
                       .toString(),
                   "KITTEN_ROOT_USER",
                   ACCESS_KEY,
@@ -44,7 +47,9 @@ record RunningStore(
                   "java",
                   // Machines for builds often have little space left.
                   "KITTEN_MIN_FREE",
-                  "0"));
+                  "0"),
+              flags(settings),
+              List.of(settings.buckets()));
       URI endpoint = (URI) ((Supplier<?>) server).get();
       return new RunningStore(
           directory,
@@ -59,6 +64,13 @@ record RunningStore(
     }
   }
 
+  private static List<String> flags(KittenFs settings) {
+    return Stream.concat(
+            Stream.of(settings.flags()),
+            Stream.of("--strict-buckets").filter(flag -> settings.strictBuckets()))
+        .toList();
+  }
+
   @Override
   public String accessKey() {
     return ACCESS_KEY;
@@ -66,9 +78,14 @@ record RunningStore(
 
   void stop() throws IOException {
     client.close();
+    // The flag of a test that was interrupted would cut the stop short.
+    boolean wasInterrupted = Thread.interrupted();
     try {
       server.close();
     } finally {
+      if (wasInterrupted) {
+        Thread.currentThread().interrupt();
+      }
       delete(directory);
     }
   }

@@ -11,6 +11,7 @@ import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -21,6 +22,11 @@ import java.util.Objects;
 final class ServerLoader {
   private static final String SERVER = "io.kittenfs.app.serve.EmbeddedServer";
   private static final String LOG_SETTINGS = "simplelogger.properties";
+  private static final String ONLY_ERRORS =
+      """
+      org.slf4j.simpleLogger.defaultLogLevel=error
+      org.slf4j.simpleLogger.log.org.eclipse.jetty=error
+      """;
 
   /** Jetty sets this system property when it is loaded. */
   private static final String JETTY_COMMIT = "jetty.git.hash";
@@ -45,9 +51,7 @@ final class ServerLoader {
             return name.equals(LOG_SETTINGS)
                 ? new SequenceInputStream(
                     found,
-                    new ByteArrayInputStream(
-                        "org.slf4j.simpleLogger.defaultLogLevel=error"
-                            .getBytes(StandardCharsets.US_ASCII)))
+                    new ByteArrayInputStream(ONLY_ERRORS.getBytes(StandardCharsets.US_ASCII)))
                 : found;
           }
         };
@@ -65,7 +69,9 @@ final class ServerLoader {
   /**
    * Starts a server, which is also a supplier of its URI. Its threads inherit this class loader.
    */
-  Closeable start(Path directory, Map<String, String> variables) throws IOException {
+  Closeable start(
+      Path directory, Map<String, String> variables, List<String> flags, List<String> buckets)
+      throws IOException {
     Thread thread = Thread.currentThread();
     ClassLoader before = thread.getContextClassLoader();
     thread.setContextClassLoader(classes);
@@ -74,8 +80,8 @@ final class ServerLoader {
       return classes
           .loadClass(SERVER)
           .asSubclass(Closeable.class)
-          .getConstructor(Path.class, Map.class)
-          .newInstance(directory, variables);
+          .getConstructor(Path.class, Map.class, List.class, List.class)
+          .newInstance(directory, variables, flags, buckets);
     } catch (ReflectiveOperationException e) {
       throw new IOException(
           "KittenFS did not start: " + Objects.requireNonNullElse(e.getCause(), e), e);

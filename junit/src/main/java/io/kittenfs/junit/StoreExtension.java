@@ -2,15 +2,14 @@ package io.kittenfs.junit;
 
 import io.kittenfs.client.KittenClient;
 import java.io.IOException;
-import org.junit.jupiter.api.extension.AfterAllCallback;
-import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.platform.commons.support.AnnotationSupport;
 
 /** Starts a store when a test first asks for it. Uses only what JUnit 5 and 6 have in common. */
-final class StoreExtension implements ParameterResolver, AfterEachCallback, AfterAllCallback {
+final class StoreExtension implements ParameterResolver {
   private static final ExtensionContext.Namespace NAMESPACE =
       ExtensionContext.Namespace.create(StoreExtension.class);
 
@@ -30,16 +29,42 @@ final class StoreExtension implements ParameterResolver, AfterEachCallback, Afte
     }
   }
 
-  /** A context also finds the store of the class around it. */
+  /**
+   * JUnit closes it with the context that holds it. Before 5.13, JUnit knows only the deprecated
+   * interface.
+   */
+  @SuppressWarnings("deprecation")
+  private record OwnedStore(RunningStore store)
+      implements AutoCloseable, ExtensionContext.Store.CloseableResource {
+    @Override
+    public void close() throws IOException {
+      store.stop();
+    }
+  }
+
+  /** A context also finds the store of the class around it, if that has the same settings. */
   private static TestStore storeOf(ExtensionContext context) throws IOException {
     ServerLoader loader = loaderOf(context.getRoot());
+    KittenFs settings = settingsOf(context);
     synchronized (context) {
       ExtensionContext.Store values = context.getStore(NAMESPACE);
-      if (values.get(RunningStore.class) == null) {
-        values.put(RunningStore.class, RunningStore.start(loader));
+      if (values.get(settings) == null) {
+        values.put(settings, new OwnedStore(RunningStore.start(loader, settings)));
       }
-      return values.get(RunningStore.class, RunningStore.class);
+      return values.get(settings, OwnedStore.class).store();
     }
+  }
+
+  /**
+   * An annotation of the user's own may carry it to a field or a parameter, which has no context.
+   */
+  @KittenFs
+  private interface Defaults {}
+
+  private static KittenFs settingsOf(ExtensionContext context) {
+    return AnnotationSupport.findAnnotation(context.getElement(), KittenFs.class)
+        .or(() -> context.getParent().map(StoreExtension::settingsOf))
+        .orElseGet(() -> Defaults.class.getAnnotation(KittenFs.class));
   }
 
   private static ServerLoader loaderOf(ExtensionContext root) throws IOException {
@@ -49,23 +74,6 @@ final class StoreExtension implements ParameterResolver, AfterEachCallback, Afte
         values.put(ServerLoader.class, new ServerLoader());
       }
       return values.get(ServerLoader.class, ServerLoader.class);
-    }
-  }
-
-  @Override
-  public void afterEach(ExtensionContext context) throws IOException {
-    stopOwn(context);
-  }
-
-  @Override
-  public void afterAll(ExtensionContext context) throws IOException {
-    stopOwn(context);
-  }
-
-  private static void stopOwn(ExtensionContext context) throws IOException {
-    RunningStore own = context.getStore(NAMESPACE).remove(RunningStore.class, RunningStore.class);
-    if (own != null) {
-      own.stop();
     }
   }
 }

@@ -124,6 +124,57 @@ class ClientOperationsIT {
   }
 
   @Test
+  void eachRangeIsThatPartOfTheValue(KittenClient client) {
+    String text = "abcde";
+    client.put("key", Body.of(text));
+    for (int offset = 0; offset < text.length(); offset++) {
+      for (long length : List.of(1L, 2L, 5L, 6L, Long.MAX_VALUE)) {
+        assertThat(client.getRange("key", offset, length).map(Value::text))
+            .contains(
+                text.substring(offset, offset + (int) Math.min(length, text.length() - offset)));
+      }
+    }
+    assertRefused(416, () -> client.getRange("key", 5, 1));
+    client.put("empty", Body.of(""));
+    assertRefused(416, () -> client.getRange("empty", 0, 1));
+    assertThat(client.getRange("none", 0, 1)).isEmpty();
+  }
+
+  @Test
+  @KittenFs(buckets = "notes")
+  void listsShowTheKeysOfTheStoreOnlyIfAsked(KittenClient client) {
+    List.of(".s3x", "a", "b/1", "b/c/2", "c").forEach(key -> client.put(key, Body.of("")));
+    assertThat(client.list("")).hasSize(5);
+    assertThat(client.listVersions("")).hasSize(5);
+    assertThat(client.list(".s3/")).map(ListingEntry::key).containsExactly(".s3/buckets/notes");
+    assertThat(client.listFolder("")).map(FolderEntry::key).containsExactly(".s3x", "a", "b/", "c");
+    assertThat(client.listFolder("b/"))
+        .map(entry -> entry.value().isPresent())
+        .containsExactly(true, false);
+  }
+
+  @Test
+  void aCopyCanBeUndone(KittenClient client) {
+    client.put("target", Body.of("before"));
+    for (String key : List.of(" a+b ", "%2F", "./../x", "ä\n\0")) {
+      client.put(key, Body.of(key));
+      client.copy(key, "target");
+      assertThat(client.get("target").map(Value::text)).contains(key);
+      assertThat(client.undo("target")).isPresent();
+      assertThat(client.get("target").map(Value::text)).contains("before");
+    }
+    assertRefused(404, () -> client.copy("none", "target"));
+    assertRefused(412, () -> client.copy("%2F", "target", WriteOptions.DEFAULT.ifAbsent()));
+    assertThat(client.undo("none")).isEmpty();
+  }
+
+  @Test
+  void aHeaderBeyondAsciiNamesItsRemedy() {
+    assertThatThrownBy(() -> WriteOptions.DEFAULT.header("Kitten-Metadata", "name=Zoë"))
+        .hasMessageContaining("Percent-encode");
+  }
+
+  @Test
   void aListHasSeveralPages(KittenClient client) {
     List<String> keys = IntStream.range(1000, 2001).mapToObj(number -> "a/" + number).toList();
     keys.parallelStream().forEach(key -> client.put(key, Body.of("")));

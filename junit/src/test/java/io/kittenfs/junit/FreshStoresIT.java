@@ -17,6 +17,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each test has a store of its own, which leaves nothing behind. */
 @KittenFs
@@ -29,6 +31,24 @@ class FreshStoresIT {
     assertThat(client).isSameAs(store.client());
     assertThat(client.list("")).isEmpty();
     client.put("key", Body.of("value"));
+  }
+
+  static List<String> keysOf(TestStore store) {
+    USED.add((RunningStore) store);
+    return List.of("key");
+  }
+
+  @ParameterizedTest
+  @MethodSource("keysOf")
+  void aFactoryOfArgumentsSharesItsStore(String key, TestStore store) {
+    assertThat(USED).contains((RunningStore) store);
+    assertThat(store.client().get(key)).isEmpty();
+  }
+
+  @Test
+  void aTestMayEndInterrupted(TestStore store) {
+    USED.add((RunningStore) store);
+    Thread.currentThread().interrupt();
   }
 
   @AfterAll
@@ -57,7 +77,8 @@ class FreshStoresIT {
     // The JDK sets a property when it first needs the time zone.
     TimeZone unused = TimeZone.getDefault();
     Map<Object, Object> properties = Map.copyOf(System.getProperties());
-    RunningStore store = RunningStore.start(new ServerLoader());
+    RunningStore store =
+        RunningStore.start(new ServerLoader(), getClass().getAnnotation(KittenFs.class));
     store.client().put("key", Body.of("value"));
     store.stop();
 

@@ -1,25 +1,103 @@
 package io.kittenfs.app.serve;
 
+import io.kittenfs.app.client.RemoteKeys;
+import io.kittenfs.cli.S3Options;
+import io.kittenfs.client.internal.Call;
+import io.kittenfs.model.PercentEncoding;
+import io.kittenfs.wire.KvProtocol;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import picocli.CommandLine.ParseResult;
 
 /**
  * A {@link KittenServer} for kittenfs-junit, which runs it in a class loader of its own, and so can
  * only share types of the JDK with it. It supplies its URL.
  */
 public final class EmbeddedServer implements Supplier<URI>, Closeable {
+  /** Such a store is one machine on loopback, with the credentials that its test gets. */
+  private static final List<String> REFUSED_FLAGS =
+      List.of(
+          "--host",
+          "--advertise",
+          "--join",
+          "--replicas",
+          "--tls-cert",
+          "--tls-key",
+          "--cluster-secret-file",
+          "--help",
+          "--version");
+
   private final KittenServer server;
 
   /**
-   * Starts a cluster of one machine on a free port, with these variables instead of the
-   * environment.
+   * Starts a cluster of one machine, by default on a free port.
+   *
+   * @param variables instead of the environment; they name a root user
+   * @param flags of {@code serve}, which win over the variables
+   * @param buckets are created
    */
-  public EmbeddedServer(Path directory, Map<String, String> variables) throws IOException {
-    server = KittenServer.start(ServerSettings.of(directory, 0, variables));
+  public EmbeddedServer(
+      Path directory, Map<String, String> variables, List<String> flags, List<String> buckets)
+      throws IOException {
+    server =
+        KittenServer.start(
+            flags.isEmpty()
+                ? ServerSettings.of(directory, 0, variables)
+                : settings(directory, variables, flags));
+    try {
+      create(
+          buckets,
+          variables.get(S3Options.ROOT_USER) + ":" + variables.get(S3Options.ROOT_PASSWORD));
+    } catch (IOException | RuntimeException e) {
+      server.close();
+      throw e;
+    }
+  }
+
+  private static ServerSettings settings(
+      Path directory, Map<String, String> variables, List<String> flags) {
+    ParseResult given = Serve.commandLine(Map.of()).parseArgs(flags.toArray(String[]::new));
+    Stream.concat(
+            REFUSED_FLAGS.stream().filter(given::hasMatchedOption),
+            given.matchedPositionals().stream().flatMap(it -> it.stringValues().stream()))
+        .findFirst()
+        .ifPresent(
+            refused -> {
+              throw new IllegalArgumentException(
+                  "@KittenFs does not take "
+                      + refused
+                      + ". Its store is one machine on loopback, with its own directory and secret.");
+            });
+    Map<String, String> all = new HashMap<>(variables);
+    if (given.hasMatchedOption("--minio")) {
+      all.putAll(MinioVariables.translate(all, directory, warning -> {}));
+      all.put(S3Options.MINIO, "true");
+    }
+    Capacities.parse(given.matchedOptionValue("--capacity", List.<String>of()), List.of(directory))
+        .of(directory)
+        .ifPresent(size -> all.put("KITTEN_CAPACITY", String.valueOf(size)));
+    all.putAll(NodeSettings.flagsAsVariables(given.commandSpec()));
+    return ServerSettings.of(directory, given.matchedOptionValue("--port", 0), all);
+  }
+
+  private void create(List<String> buckets, String token) throws IOException {
+    if (buckets.isEmpty()) {
+      return;
+    }
+    RemoteKeys admin =
+        new RemoteKeys(Map.of("KITTEN_URL", get().toString(), "KITTEN_TOKEN", token));
+    for (String bucket : buckets) {
+      admin.ask(
+          Call.of("POST", KvProtocol.BUCKETS + "/" + PercentEncoding.encode(bucket))
+              .withHeaders(Map.of("Connection", "close")));
+    }
   }
 
   /** With an IP address, for which S3 clients put the bucket in the path. */

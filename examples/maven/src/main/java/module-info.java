@@ -1,0 +1,4 @@
+/** Optional: without this file, the same code runs on the class path. */
+module com.example {
+  requires kittenfs.client;
+}
