@@ -21,6 +21,16 @@ before_versions() { serve "kittenfs serve"; }
 before_lock() { make_photos && export RESTIC_PASSWORD=a-password && serve "kittenfs serve --plain-http"; }
 before_lock_what_defeats_a_lock() { cmp restored/photos/cat.jpg cat.jpg && restic --no-cache check --read-data; }
 before_recipes() { serve "kittenfs serve"; }
+before_recipes_a_cache_for_compilers() {
+  nginx
+  echo '<body><script src="/sum.js"></script>' | kittenfs cp - kv:site/index.html
+  echo 'document.body.append("sum " + (1 + 2))' | kittenfs cp - kv:site/sum.js
+  expect "sum 3" "chromium --headless --no-sandbox --disable-background-networking --disable-component-update --dump-dom http://www.example.org/"
+  expect Kittens "curl -L www.example.org/about"
+  expect Lost "command curl --path-as-is www.example.org/about/%252e%252e/%252e%252e/release"
+  expect 400 "curl --path-as-is www.example.org/../release"
+  expect 403 "curl -X DELETE www.example.org/sum.js"
+}
 before_s3() { make_photos && export RESTIC_PASSWORD=a-password; }
 before_s3_end() { kittenfs cat kv:photos/cat.jpg | cmp - cat.jpg; }
 before_python() { serve "kittenfs serve --plain-http"; }

@@ -22,7 +22,7 @@ run_pages() { # PAGE...
     say "The guides need root, and namespaces of Linux." >&2
     exit 77
   fi
-  for program in age aws caddy ccache certbot gcc git mc minio nginx node pebble promtool rclone restic tofu; do
+  for program in age aws caddy ccache certbot chromium gcc git mc minio nginx node pebble promtool rclone restic tofu; do
     command -v $program >/dev/null || { say "$program is missing. .ci/run installs what the guides need." >&2 && exit 77; }
   done
   build_if_needed "$(find_java)"
@@ -40,7 +40,7 @@ isolate() {
   done
   ip link set lo up
   for n in 1 2 3 4; do ip address add 10.0.0.$n/32 dev lo; done
-  printf '127.0.0.1 localhost %s\n10.0.0.1 files.example.org minio.example.org\n' "$HOSTNAME" >/etc/hosts
+  printf '127.0.0.1 localhost %s\n10.0.0.1 files.example.org minio.example.org www.example.org\n' "$HOSTNAME" >/etc/hosts
   unset "${!KITTEN_@}" "${!AWS_@}" "${!XDG_@}" {http,https}_proxy {HTTP,HTTPS}_PROXY
   export HOME=/run/home USER=root TMPDIR=/dev/shm PATH=/run/bin:$PATH
   export AWS_EC2_METADATA_DISABLED=true MC_UPDATE=off MINIO_UPDATE=off CHECKPOINT_DISABLE=1

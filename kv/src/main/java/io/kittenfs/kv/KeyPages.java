@@ -28,7 +28,7 @@ import java.util.concurrent.atomic.AtomicReference;
 /** HTML pages for browsing the cluster's keys like directories. Safe for use by many threads. */
 final class KeyPages {
   private static final String HTML = "text/html";
-  private static final String INDEX = "index.html";
+  static final String INDEX = "index.html";
   private static final String ALL = "All keys";
   private static final Escaper TEXT = HtmlEscapers.htmlEscaper();
   private static final DateTimeFormatter TIME =
@@ -115,11 +115,24 @@ final class KeyPages {
     return null;
   }
 
-  private boolean isThere(String key) {
-    if (key.isEmpty() || key.getBytes(StandardCharsets.UTF_8).length > Key.MAX_BYTES) {
-      return false;
-    }
-    return keys.head(Key.of(key)).isPresent();
+  boolean isThere(String key) {
+    return keyOf(key).flatMap(keys::head).isPresent();
+  }
+
+  /** Empty for a text that is too short or too long for a key. */
+  static Optional<Key> keyOf(String text) {
+    return text.isEmpty() || text.getBytes(StandardCharsets.UTF_8).length > Key.MAX_BYTES
+        ? Optional.empty()
+        : Optional.of(Key.of(text));
+  }
+
+  /** Whether a browser gets a value or a page for this key. */
+  boolean exists(Exchange exchange, String key) throws IOException {
+    return isThere(key)
+        || (key.endsWith("/")
+            && (isThere(key + INDEX)
+                || (exchange.mayList()
+                    && keys.list(ListScope.of(key), Optional.empty(), 1).next().isPresent())));
   }
 
   private void write(Exchange exchange, String prefix) throws IOException {

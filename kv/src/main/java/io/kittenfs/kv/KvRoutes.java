@@ -75,11 +75,15 @@ public final class KvRoutes {
     WatchRoutes watch = new WatchRoutes(keys, feeds, routes.control(), limits.waiters(), scheduler);
     watch.addTo(routes);
     new VersionRoutes(keys, routes.control(), limits, clock).addTo(routes);
+    Sites sites = new Sites(keys, pages, routes.control(), limits.forwarding());
     Routes perKey = routes.openTo(Access.PER_KEY);
     routes
         .openTo(Access.PER_KEY_OR_SIGNED)
-        .getValue("/kv", watch.waiting((exchange, key, none) -> tryGet(exchange, key)), this::get)
-        .readValue("/kv", (exchange, key) -> tryGet(exchange, key).getNow(false))
+        .getValue(
+            "/kv",
+            watch.waiting((exchange, key, none) -> tryGet(exchange, key, sites)),
+            (exchange, key) -> get(exchange, key, sites))
+        .readValue("/kv", (exchange, key) -> tryGet(exchange, key, sites).getNow(false))
         .putKey(
             "/kv",
             this::tryPut,
@@ -133,9 +137,9 @@ public final class KvRoutes {
     limits.forwarding().run(() -> Json.write(exchange, 200, explanation.apply(key)));
   }
 
-  private CompletableFuture<Boolean> tryGet(Exchange exchange, Key key) {
+  private CompletableFuture<Boolean> tryGet(Exchange exchange, Key key, Sites sites) {
     ReadSource source = ReadConsistency.of(exchange);
-    return KeyPages.areAskedFor(exchange, key)
+    return KeyPages.areAskedFor(exchange, key) || sites.folderOf(exchange, key).isPresent()
         ? NonBlockingRoute.NEEDS_THREAD
         : new ValueHandler(keysFor(exchange)).tryGet(exchange, key, source);
   }
@@ -168,9 +172,13 @@ public final class KvRoutes {
     }
   }
 
-  private void get(Exchange exchange, Key key) throws IOException {
+  private void get(Exchange exchange, Key key, Sites sites) throws IOException {
     // Refuses an invalid ?wait=. With a valid one, the request has waited already.
     Optional<Duration> unused = WatchRoutes.waitOf(exchange);
+    Optional<String> site = sites.folderOf(exchange, key);
+    if (site.isPresent() && sites.answerIfMissing(exchange, key, site.get())) {
+      return;
+    }
     if (KeyPages.areAskedFor(exchange, key)) {
       open(exchange, key.text());
     } else {

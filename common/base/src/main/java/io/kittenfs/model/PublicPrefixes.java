@@ -7,7 +7,9 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.google.common.base.CharMatcher;
 import io.kittenfs.error.KittenException;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -79,6 +81,15 @@ public record PublicPrefixes(List<String> read, List<String> list) {
   /** Whether anybody may read all keys with a prefix. */
   public boolean mayReadAll(String prefix) {
     return read.stream().anyMatch(it -> !it.contains("*") && prefix.startsWith(it));
+  }
+
+  /** The innermost folder around a key of which anybody may read all keys. */
+  public Optional<String> folderOf(String key) {
+    return read.isEmpty()
+        ? Optional.empty()
+        : read.stream()
+            .filter(it -> it.endsWith("/") && key.startsWith(it))
+            .max(Comparator.comparing(String::length));
   }
 
   /** Whether a pattern for more than a prefix may open keys with it. */
