@@ -20,7 +20,7 @@ class ConsoleFilesTest {
   private static final int MAX_BYTES = 175_000;
 
   /** The path of another file in an attribute, or in an import. */
-  private static final Pattern LINK = Pattern.compile("(?:\"/ui/|'\\./)([a-z]+\\.[a-z]+)[\"']");
+  private static final Pattern LINK = Pattern.compile("[\"']\\./([a-z]+\\.[a-z]+)[\"']");
 
   @TempDir private Path data;
 

@@ -246,6 +246,9 @@ class RoutesOfAMasterAreGuardedTest {
             SIGN,
             "POST /kv:undo",
             "POST /kv:undo/{key}",
+            "POST /ui/uploads/{key}",
+            "PUT /ui/uploads/{key}",
+            "DELETE /ui/uploads/{key}",
             "PUT /kv/{key}",
             "UNLOCK /kv/{key}");
   }

@@ -132,6 +132,7 @@ public final class S3Routes {
       RandomGenerator random) {
     S3Routes s3 = new S3Routes(routes, keys, rules, limits, settings, clock, scheduler, random);
     routes.openTo(Access.EVERYBODY).aws(s3::tryAnswer, s3::answer);
+    new ConsoleUploads(s3.uploads, s3.control, s3.permissions, s3.forwarding).addTo(routes);
   }
 
   /**

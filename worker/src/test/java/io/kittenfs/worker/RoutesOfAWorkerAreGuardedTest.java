@@ -149,6 +149,7 @@ class RoutesOfAWorkerAreGuardedTest {
             "DELETE /kv",
             "DELETE /kv/{key}",
             "DELETE /kv:buckets/{name}",
+            "DELETE /ui/uploads/{key}",
             "GET /health",
             "GET /minio/health/cluster",
             "GET /minio/health/cluster/read",
@@ -172,8 +173,10 @@ class RoutesOfAWorkerAreGuardedTest {
             SIGN,
             "POST /kv:undo",
             "POST /kv:undo/{key}",
+            "POST /ui/uploads/{key}",
             "PUT /kv/{key}",
             "PUT /put/{key}",
+            "PUT /ui/uploads/{key}",
             "UNLOCK /kv/{key}");
   }
 

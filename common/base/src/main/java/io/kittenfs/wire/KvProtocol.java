@@ -146,5 +146,8 @@ public final class KvProtocol {
    */
   public static final String RELAYED = "Kitten-Relayed";
 
+  /** The route at which the console uploads in parts. */
+  public static final String CONSOLE_UPLOADS = "/ui/uploads";
+
   private KvProtocol() {}
 }

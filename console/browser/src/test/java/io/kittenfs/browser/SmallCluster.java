@@ -24,14 +24,14 @@ final class SmallCluster implements AutoCloseable {
 
   /** Starts both nodes, and waits until every key can be reached. */
   SmallCluster(Path directory) {
-    this(directory, Map.of());
+    this(directory, 0, Map.of());
   }
 
-  private SmallCluster(Path directory, Map<String, String> settings) {
+  SmallCluster(Path directory, int port, Map<String, String> settings) {
     Map<String, String> variables = new HashMap<>(settings);
     variables.put("KITTEN_ALLOWED_HOST", Chromium.HOST_NAME);
     try {
-      server = KittenServer.start(ServerSettings.of(directory, 0, variables));
+      server = KittenServer.start(ServerSettings.of(directory, port, variables));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -40,7 +40,7 @@ final class SmallCluster implements AutoCloseable {
 
   /** A cluster that requires a token or {@link GuardedRoutes#SECRET}. */
   static SmallCluster guarded(Path directory) {
-    return new SmallCluster(directory, Map.of("KITTEN_CLUSTER_SECRET", GuardedRoutes.SECRET));
+    return new SmallCluster(directory, 0, Map.of("KITTEN_CLUSTER_SECRET", GuardedRoutes.SECRET));
   }
 
   /** Creates a token with all rights, and waits until both nodes know it. */

@@ -5,10 +5,11 @@ import {badge, button, card, confirm, copyable, dialog, empty, field, heading, s
 import {time, visible} from './format.js';
 import {icon} from './icons.js';
 import {ask, url} from './api.js';
+import {ROOT} from './root.js';
 
 const CA_FILE = '~/Downloads/ca.pem';
 
-const certificate = () => h('a.button', {href: '/ca.pem', download: 'ca.pem'}, icon('download'), 'Download ca.pem');
+const certificate = () => h('a.button', {href: `${ROOT}/ca.pem`, download: 'ca.pem'}, icon('download'), 'Download ca.pem');
 
 /** @type {(token: NewToken, caller: Caller) => void} */
 const present = (token, caller) => {
@@ -42,7 +43,7 @@ const create = (tokens, caller, draw) => {
     action: async () => {
       if (tokens.some(token => token.name === name.value)) throw new Error('A token has this name already. Choose another one.');
       const prefix = folder.value.trim();
-      present(await ask('POST', url('/tokens', {endpoint: location.origin, ca_file: caller.has_ca ? CA_FILE : null}), {
+      present(await ask('POST', url('/tokens', {endpoint: location.origin + ROOT, ca_file: caller.has_ca ? CA_FILE : null}), {
         name: name.value,
         rights: rights.value.split(','),
         prefixes: prefix ? [prefix.endsWith('/') ? prefix : `${prefix}/`] : undefined,

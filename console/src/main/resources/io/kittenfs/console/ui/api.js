@@ -1,5 +1,7 @@
 // Sends requests to the node that served this page, with the credentials of this tab.
 
+import {ROOT, session} from './root.js';
+
 /** @typedef {Record<string, string | number | boolean | null | undefined>} Parameters */
 /** @typedef {{headers?: Record<string, string>, body?: string, signal?: AbortSignal}} Options */
 
@@ -43,7 +45,7 @@ export const hasStatus = (failure, status) => failure instanceof Refusal && fail
  * @returns {Record<string, string>}
  */
 export function credentials() {
-  const authorization = sessionStorage.getItem('authorization');
+  const authorization = session.get('authorization');
   return {'Kitten-Console': 'true', ...(authorization && {Authorization: authorization})};
 }
 
@@ -56,7 +58,7 @@ export const valueOf = (key, parameters = {}) => url('/kv', {key, ...parameters}
 
 /** @type {(method: string, path: string, options?: Options) => Promise<Response>} */
 export const send = async (method, path, {headers, body, signal} = {}) => {
-  const response = await fetch(path, {method, body, signal, cache: 'no-store', headers: {Accept: 'application/json', ...credentials(), ...headers}})
+  const response = await fetch(ROOT + path, {method, body, signal, cache: 'no-store', headers: {Accept: 'application/json', ...credentials(), ...headers}})
     .catch(() => {
       throw method === 'GET' ? new Error('KittenFS does not answer. Is it running?') : new Refusal(0, '');
     });
@@ -64,6 +66,34 @@ export const send = async (method, path, {headers, body, signal} = {}) => {
   if (!response.ok) throw new Refusal(response.status, await response.text(), /^\/kv(?!:buckets)/.test(path));
   return response;
 };
+
+/** @typedef {{headers: Record<string, string>, body?: Blob | string, signal: AbortSignal, progress?: (bytes: number) => void}} Transfer */
+
+/**
+ * Sends a body and reports the progress, which fetch cannot. The status of the result is 0 without an answer.
+ * @type {(method: string, path: string, transfer: Transfer) => Promise<XMLHttpRequest>}
+ */
+export const transmit = async (method, path, {headers, body, signal, progress}) => {
+  signal.throwIfAborted();
+  const request = new XMLHttpRequest();
+  request.open(method, ROOT + path);
+  Object.entries({...credentials(), ...headers}).forEach(([name, text]) => request.setRequestHeader(name, text));
+  const abort = () => request.abort();
+  signal.addEventListener('abort', abort);
+  request.upload.onprogress = event => progress?.(event.loaded);
+  await new Promise(done => {
+    request.onloadend = done;
+    request.send(body);
+  });
+  signal.removeEventListener('abort', abort);
+  return request;
+};
+
+/**
+ * Browsers allow hashing only for pages from localhost or over TLS.
+ * @param {Blob} blob
+ */
+export const sha256 = async blob => globalThis.crypto?.subtle && new Uint8Array(await crypto.subtle.digest('SHA-256', await blob.arrayBuffer()));
 
 /**
  * Sends a request and returns the JSON of its answer.

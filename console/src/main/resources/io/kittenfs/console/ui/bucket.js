@@ -1,7 +1,7 @@
 // The dialogs that create a bucket, and show, change or delete one.
 
 import {h} from './dom.js';
-import {button, confirm, dialog, field, notice} from './controls.js';
+import {button, confirm, dialog, field, notice, showFailure} from './controls.js';
 import {counted, number, size, time, visible} from './format.js';
 import {may, mayDestroy} from './login.js';
 import {createBucket, deleteBucket, findBucket, setQuota} from './directory.js';
@@ -89,7 +89,7 @@ const lines = texts => (texts?.length ? h('ul', {}, texts.map(text => h('li', {}
 export const showBucket = async (caller, name) => {
   const bucket = await findBucket(name);
   if (!bucket) {
-    notice(`The bucket ${name} no longer exists.`);
+    showFailure(`The bucket ${name} no longer exists.`);
     return changed();
   }
   const {usage, settings: {public_folders: open, lifecycle_rules: rules, cors, tags = {}, versioning, object_lock: lock} = {}} = bucket;

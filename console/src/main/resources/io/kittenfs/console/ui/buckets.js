@@ -5,6 +5,7 @@ import {button, card, confirm, copyable, empty, field, heading, select, table} f
 import {counted, number, size, visible} from './format.js';
 import {icon} from './icons.js';
 import {ask, url} from './api.js';
+import {ROOT} from './root.js';
 import {linkTo} from './address.js';
 import {may} from './login.js';
 import {newBucket, showBucket} from './bucket.js';
@@ -42,7 +43,7 @@ const publicFolders = folders => card('Public folders',
 /** @param {LifecycleRule[]} rules */
 const lifecycle = rules => card('Lifecycle rules',
   rules.map(({prefix, days, enabled}) => h('p', {}, h('a', {href: linkTo(prefix)}, visible(prefix)), `: deleted after ${counted(days, 'day')}`, !enabled && ' (turned off)')),
-  h('p.quiet', {}, rules.length === 0 && 'No rule deletes files. ', h('a', {href: '/ui/manual?page=s3.md#lifecycle-rules'}, 'Set rules with an S3 program.')));
+  h('p.quiet', {}, rules.length === 0 && 'No rule deletes files. ', h('a', {href: `${ROOT}/ui/manual?page=s3.md#lifecycle-rules`}, 'Set rules with an S3 program.')));
 
 /** @type {(caller: Caller, existing: Bucket[]) => boolean} whether its token is for all of a bucket that is not there yet */
 const mayCreate = (caller, existing) => may(caller, 'write') && (caller.prefixes.length === 0
@@ -77,7 +78,8 @@ export async function buckets({page, caller, left}) {
     isCounting = all.some(bucket => bucket.counting);
     show(page,
       heading('Buckets', mayCreate(caller, all) && button([icon('plus'), 'New bucket'], () => newBucket(caller), {className: 'primary'})),
-      card('S3 endpoint', copyable(location.origin, 'the endpoint'), h('p.quiet', {}, 'Use path-style addressing, and any region, such as us-east-1. ',
+      card('S3 endpoint', ROOT ? h('p', {}, `S3 does not work below ${ROOT}/. Give its programs the store’s own host name or port.`)
+        : copyable(location.origin, 'the endpoint'), h('p.quiet', {}, 'Use path-style addressing, and any region, such as us-east-1. ',
         caller.kind === 'anybody' ? 'Any access key and secret key work.' : 'Each token comes with an access key and a secret key.')),
       all.length === 0 ? empty('archive', 'No buckets yet', h('p', {}, 'A bucket is a folder at the top level.'))
         : table([['Bucket', 'name'], ['Objects', 'number'], ['Size', 'number'], ['Quota'], ['Settings', 'actions']], all.map(bucket => row(caller, bucket, draw))),

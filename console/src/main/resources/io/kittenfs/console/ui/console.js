@@ -5,6 +5,7 @@ import {badge, button, empty, heading, iconButton} from './controls.js';
 import {message, reason} from './format.js';
 import {icon} from './icons.js';
 import {ask, hasStatus} from './api.js';
+import {ROOT, session} from './root.js';
 import {login, logOut, may} from './login.js';
 import {verdict} from './health.js';
 import {address} from './address.js';
@@ -50,11 +51,11 @@ async function checkHealth() {
 
 /** @type {(caller: Caller, current: string) => void} */
 const drawFrame = (caller, current) => show(byId('frame'),
-  h('a.brand', {href: '#/'}, h('img', {src: '/ui/kitten.svg', alt: '', width: 28, height: 28}), 'KittenFS'),
+  h('a.brand', {href: '#/'}, h('img', {src: `${ROOT}/ui/kitten.svg`, alt: '', width: 28, height: 28}), 'KittenFS'),
   h('nav', {'aria-label': 'Pages'}, pagesOf(caller).filter(page => may(caller, page.right)).map(page =>
     h('a', {href: `#/${page.name}`, 'aria-current': page.name === current && 'page'}, icon(page.icon), page.label))),
   h('div.account', {}, may(caller, 'read') && health,
-    h('div.row', {}, h('a', {href: '/ui/manual', target: '_blank'}, 'Manual'), h('small', {}, `Version ${caller.version}`)), sessionStorage.getItem('authorization')
+    h('div.row', {}, h('a', {href: `${ROOT}/ui/manual`, target: '_blank'}, 'Manual'), h('small', {}, `Version ${caller.version}`)), session.get('authorization')
     && h('div.row.apart.top', {}, h('small', {}, caller.name ?? 'Cluster secret'), iconButton('logout', 'Log out', logOut))));
 
 async function open() {
@@ -88,7 +89,7 @@ addEventListener('unauthenticated', () => {
   if (main.querySelector('.login')) return;
   known = null;
   leaving.abort();
-  sessionStorage.clear();
+  session.clear();
   document.querySelectorAll('dialog').forEach(box => box.close());
   show(byId('frame'));
   show(main, login(open));

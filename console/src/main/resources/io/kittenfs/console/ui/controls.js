@@ -11,7 +11,7 @@ import {icon} from './icons.js';
  * Shows a message for a few seconds, or for a minute if it can be undone.
  * @param {string} text
  * @param {() => Promise<unknown>} [undo]
- * @param {string} [trouble] what is left half done; then the message stays until it is dismissed
+ * @param {string} [trouble] what has failed, or is left half done; then the message stays until it is dismissed
  */
 export function notice(text, undo, trouble) {
   /** @type {HTMLElement} */
@@ -21,6 +21,12 @@ export function notice(text, undo, trouble) {
   byId('notices').append(line);
   if (!trouble) setTimeout(() => line.remove(), undo ? 60_000 : 10_000);
 }
+
+/**
+ * Shows a message until it is dismissed.
+ * @param {string} text
+ */
+export const showFailure = text => notice('', undefined, text);
 
 /**
  * Runs the action of a control, unless it is running, and shows a failure where the user looks.
@@ -36,7 +42,7 @@ export async function attempt(control, action) {
     await action();
   } catch (failure) {
     if (alert?.isConnected) show(alert, message(reason(failure)));
-    else notice(reason(failure));
+    else showFailure(reason(failure));
   } finally {
     control.ariaBusy = null;
   }

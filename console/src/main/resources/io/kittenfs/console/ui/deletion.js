@@ -1,7 +1,7 @@
 // Deletes files and folders, and brings them back.
 
 import {h} from './dom.js';
-import {confirm, notice} from './controls.js';
+import {confirm, notice, showFailure} from './controls.js';
 import {counted, duration, reason, size} from './format.js';
 import {ask, changeMany, hasStatus, inParallel, send, url, valueOf} from './api.js';
 import {SETTINGS_GO, deleteEmptied} from './directory.js';
@@ -43,8 +43,8 @@ export async function restore(items, expected = items.length, deletedAt = 0) {
   const done = await changeAll(items, 'restored', ({key, value}) => (value
     ? countOne(send('POST', url('/kv:undo', {key}), {headers: {'If-None-Match': '*'}}), 404, 412)
     : changeMany('POST', url('/kv:undo', {prefix: key, since: `${Date.now() - deletedAt + 1000}ms`}), 'restored'))).finally(changed);
-  notice(done >= expected ? `Restored ${counted(done, 'file')}.`
-    : `Restored only ${done} of ${counted(expected, 'file')}. The others exist again, or are no longer kept.`);
+  if (done >= expected) notice(`Restored ${counted(done, 'file')}.`);
+  else showFailure(`Restored only ${done} of ${counted(expected, 'file')}. The others exist again, or are no longer kept.`);
 }
 
 /**
@@ -72,7 +72,7 @@ export async function remove(items) {
       // Also if the files of other items are left.
       trouble = await deleteEmptied(emptied);
       await changed().catch(() => {});
-      if (trouble && !done) notice('', undefined, trouble);
+      if (trouble && !done) showFailure(trouble);
     }
     if (done || !trouble) notice(`Deleted ${amount(done, items)}.`, kept > 0 && done > 0 ? () => restore(items, done, began) : undefined, trouble);
   };

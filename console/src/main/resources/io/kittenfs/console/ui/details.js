@@ -1,7 +1,7 @@
 // The dialog of one file.
 
 import {h, show} from './dom.js';
-import {button, confirm, dialog, field, notice} from './controls.js';
+import {button, confirm, dialog, field, showFailure} from './controls.js';
 import {counted, reason, size, time, visible} from './format.js';
 import {icon} from './icons.js';
 import {send, valueOf} from './api.js';
@@ -91,8 +91,8 @@ export function viewer({caller, left}, files, isPublic) {
     const value = await lookUp(key);
     if (left.aborted || address().open !== key) return;
     if (value) open(value);
-    else notice(`${visible(nameOf(key))} is no longer there.`);
+    else showFailure(`${visible(nameOf(key))} is no longer there.`);
   };
-  addEventListener('hashchange', () => followUrl().catch(failure => notice(reason(failure))), {signal: left});
+  addEventListener('hashchange', () => followUrl().catch(failure => showFailure(reason(failure))), {signal: left});
   return {open, followUrl};
 }

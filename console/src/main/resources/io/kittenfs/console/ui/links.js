@@ -4,6 +4,7 @@ import {h, show} from './dom.js';
 import {attempt, copyable, dialog, field, select} from './controls.js';
 import {time} from './format.js';
 import {ask, url, valueOf} from './api.js';
+import {ROOT, session} from './root.js';
 import {nameOf} from './folder.js';
 
 /** @import {Item} from './folder.js' */
@@ -23,20 +24,20 @@ const pathOf = key => (/(^|\/)\.\.?(\/|$)|\0|\/$/.test(key) ? valueOf(key) : `/k
  * @type {(caller: Caller, method: 'GET' | 'ZIP', key: string, ttl: string) => Promise<Link>}
  */
 const sign = async (caller, method, key, ttl) => {
-  if (caller.kind === 'secret' && !sessionStorage.getItem('signer')) {
-    sessionStorage.setItem('signer', (await ask('POST', '/tokens', {name: 'console-links', rights: ['read'], ttl: '30d'})).token);
+  if (caller.kind === 'secret' && !session.get('signer')) {
+    session.set('signer', (await ask('POST', '/tokens', {name: 'console-links', rights: ['read'], ttl: '30d'})).token);
   }
-  const signer = sessionStorage.getItem('signer');
+  const signer = session.get('signer');
   try {
     return await ask('POST', '/kv:sign', {key, method, ttl}, signer ? {headers: {Authorization: `Bearer ${signer}`}} : {});
   } catch (failure) {
-    sessionStorage.removeItem('signer');
+    session.remove('signer');
     throw failure;
   }
 };
 
 /** @type {(caller: Caller, key: string, ttl: string) => Promise<string>} */
-export const linkToFile = async (caller, key, ttl) => (caller.kind === 'anybody' ? pathOf(key) : (await sign(caller, 'GET', key, ttl)).url);
+export const linkToFile = async (caller, key, ttl) => ROOT + (caller.kind === 'anybody' ? pathOf(key) : (await sign(caller, 'GET', key, ttl)).url);
 
 /**
  * Saves one file as it is, and anything else as a ZIP file.
@@ -47,7 +48,7 @@ export const download = async (caller, folder, items) => {
   if (items.length === 1 && value) return h('a', {href: await linkToFile(caller, key, '1h'), download: nameOf(key)}).click();
   const prefix = items.length === 1 ? key : folder;
   const names = items.length === 1 ? [] : items.map(item => `&name=${encodeURIComponent(item.key.slice(folder.length))}`);
-  const href = (caller.kind === 'anybody' ? url('/kv:zip', {prefix}) : (await sign(caller, 'ZIP', prefix, '1m')).url) + names.join('');
+  const href = ROOT + (caller.kind === 'anybody' ? url('/kv:zip', {prefix}) : (await sign(caller, 'ZIP', prefix, '1m')).url) + names.join('');
   if (href.length > MAX_URL_LENGTH) throw new Error('That is too many names for one download. Select fewer, or download the whole folder.');
   // The browser would report a refusal without its reason.
   const {ok, status} = await fetch(href, {method: 'HEAD', headers: {'Kitten-Console': 'true'}});
@@ -73,7 +74,7 @@ export const share = async (caller, key, isPublic) => {
     show(place);
     /** @type {Link} */
     const {url: path, expires_at: end} = isSigned ? await sign(caller, 'GET', key, ttl) : {url: pathOf(key)};
-    const link = location.origin + path;
+    const link = location.origin + ROOT + path;
     const code = await qrCode(link);
     if (ttl !== lifetime.value) return draw();
     show(place, h('p', {}, end ? ['Anyone with this link can open the file until ', time(end), ', unless you delete the token that signed it.']

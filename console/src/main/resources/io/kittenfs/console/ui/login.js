@@ -3,6 +3,7 @@
 import {h} from './dom.js';
 import {field, form} from './controls.js';
 import {ask, hasStatus} from './api.js';
+import {ROOT, session} from './root.js';
 
 /** @type {(caller: Caller, right: string) => boolean} */
 export const may = (caller, right) => caller.rights.some(own => own === right || own === 'admin' || own === `safe_${right}`);
@@ -18,15 +19,15 @@ export const prefixesWithin = (caller, prefix) => (covers(caller, prefix) ? [pre
   : caller.prefixes.filter(own => own.startsWith(prefix) && !caller.prefixes.some(other => other !== own && own.startsWith(other))));
 
 /** Open tabs pass their login to a new one, so that nothing is kept once all are closed. Stored pages run no script that could listen. */
-const tabs = new BroadcastChannel('login');
+const tabs = new BroadcastChannel(`${ROOT}login`);
 
 function forget() {
-  sessionStorage.clear();
-  location.replace('/ui');
+  session.clear();
+  location.replace(`${ROOT}/ui`);
 }
 
 tabs.addEventListener('message', ({data}) => {
-  const authorization = sessionStorage.getItem('authorization');
+  const authorization = session.get('authorization');
   if (authorization && data === 'wanted') tabs.postMessage({authorization});
   if (authorization && data === 'ended') forget();
 });
@@ -47,8 +48,8 @@ export function login(then) {
     });
     if (!tabs.onmessage) return;
     tabs.onmessage = null;
-    sessionStorage.clear();
-    sessionStorage.setItem('authorization', authorization);
+    session.clear();
+    session.set('authorization', authorization);
     await then();
   };
   const submit = () => enter(`Basic ${btoa(String.fromCharCode(...new TextEncoder().encode(`${user.value.trim()}:${password.value.trim()}`)))}`);
@@ -56,7 +57,7 @@ export function login(then) {
   tabs.onmessage = ({data}) => data.authorization && enter(data.authorization).catch(() => {});
   tabs.postMessage('wanted');
   return h('div.login.stack', {},
-    h('img', {src: '/ui/kitten.svg', alt: '', width: 56, height: 56}),
+    h('img', {src: `${ROOT}/ui/kitten.svg`, alt: '', width: 56, height: 56}),
     h('h1', {}, 'Log in to KittenFS'),
     h('div.card', {}, form([
       field('Token, password or secret key', password, [h('code', {}, 'kittenfs serve'), ' printed a token at its first start. The cluster’s secret works, too.']),

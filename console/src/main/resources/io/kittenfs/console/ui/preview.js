@@ -23,7 +23,10 @@ async function text(value) {
   const encoding = {'255,254': 'utf-16le', '254,255': 'utf-16be'}[String(bytes.slice(0, 2))] ?? 'utf-8';
   const start = new TextDecoder(encoding).decode(bytes.slice(0, MAX_TEXT_BYTES), {stream: true});
   if (start.includes('\0') || (start.includes('\ufffd') && kindOf({key: value.key, value}) !== 'text')) return noPreview('Browsers cannot show this kind of file. Download it.');
-  return [h('pre.preview', {tabIndex: 0}, start), Math.max(value.size, bytes.length) > MAX_TEXT_BYTES && h('small', {}, `These are the first ${size(MAX_TEXT_BYTES)}.`)];
+  // Text without any valid sequence of UTF-8 is most likely Latin-1.
+  const isLatin = encoding === 'utf-8' && start.includes('\ufffd') && !/[\u0080-\ufffc]/.test(start);
+  const shown = isLatin ? new TextDecoder('windows-1252').decode(bytes.slice(0, MAX_TEXT_BYTES)) : start;
+  return [h('pre.preview', {tabIndex: 0}, shown), Math.max(value.size, bytes.length) > MAX_TEXT_BYTES && h('small', {}, `These are the first ${size(MAX_TEXT_BYTES)}.`)];
 }
 
 /** @type {(value: Value, caller: Caller) => Promise<import('./dom.js').Child>} */

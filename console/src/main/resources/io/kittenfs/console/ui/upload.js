@@ -1,16 +1,14 @@
 // Uploads files and folders that are chosen or dropped. They go on while the user visits other pages.
 
 import {h, byId, show} from './dom.js';
-import {button, notice} from './controls.js';
+import {button, notice, showFailure} from './controls.js';
 import {counted, number, reason, size, visible} from './format.js';
 import {icon} from './icons.js';
-import {Refusal, credentials, hasStatus, inParallel, valueOf} from './api.js';
+import {Refusal, hasStatus, inParallel, sha256, transmit, valueOf} from './api.js';
 import {lookUp} from './folder.js';
+import {MIN_PART_BYTES, PART_BYTES, UploadInParts} from './parts.js';
 
-/** @typedef {{file: File, key: string, replaces?: boolean, isTwin?: boolean}} Upload */
-
-/** Larger files get no digest, because browsers can hash only what is in memory. */
-const MAX_HASHED_BYTES = 64 << 20;
+/** @typedef {{file: File, key: string, replaces?: boolean, isTwin?: boolean, parts?: UploadInParts}} Upload */
 
 /** Asking whether a smaller file exists takes as long as sending it. */
 const MAX_UNASKED_BYTES = 64 << 10;
@@ -34,40 +32,34 @@ const collect = async (entry, folder, found) => {
   }
 };
 
-/** @param {Upload} upload */
-async function headersOf({file, replaces}) {
-  const headers = credentials();
-  if (!replaces) headers['If-None-Match'] = '*';
-  // Browsers allow hashing only for pages from localhost or over TLS.
-  if (globalThis.crypto?.subtle && file.size <= MAX_HASHED_BYTES) {
-    const hash = await crypto.subtle.digest('SHA-256', await file.arrayBuffer());
-    headers['Repr-Digest'] = `sha-256=:${btoa(String.fromCharCode(...new Uint8Array(hash)))}:`;
-  }
-  return headers;
-}
+/** @type {(upload: Upload, transfer: import('./api.js').Transfer) => Promise<void>} */
+const storeWhole = async ({file, key}, transfer) => {
+  const hash = await sha256(file);
+  const headers = {...transfer.headers, ...(hash && {'Repr-Digest': `sha-256=:${btoa(String.fromCharCode(...hash))}:`})};
+  // The browser names no charset for text. Without a type, the cluster finds both.
+  const {status, responseText} = await transmit('PUT', valueOf(key), {...transfer, headers, body: file.type.startsWith('text/') ? file.slice() : file});
+  if (status < 200 || status >= 300) throw new Refusal(status, responseText);
+};
 
 /** @type {(upload: Upload, signal: AbortSignal, progress: (bytes: number) => void) => Promise<void>} */
 const store = async (upload, signal, progress) => {
   const {file, key} = upload;
   if (upload.isTwin) throw new Error('another file of this upload has the same name');
   // Only the condition of the PUT is safe from other uploads. A token that may only write cannot ask.
-  if (!upload.replaces && file.size > MAX_UNASKED_BYTES && await lookUp(key).catch(() => false)) {
+  if (!upload.replaces && !upload.parts && file.size > MAX_UNASKED_BYTES && await lookUp(key).catch(() => false)) {
     throw new Refusal(412, '');
   }
-  const request = new XMLHttpRequest();
-  request.open('PUT', valueOf(key));
-  Object.entries(await headersOf(upload)).forEach(([name, text]) => request.setRequestHeader(name, text));
-  signal.throwIfAborted();
-  const abort = () => request.abort();
-  signal.addEventListener('abort', abort);
-  request.upload.onprogress = event => progress(event.loaded);
-  await new Promise(done => {
-    request.onloadend = done;
-    // The browser names no charset for text. Without a type, the cluster finds both.
-    request.send(file.type.startsWith('text/') ? file.slice() : file);
-  });
-  signal.removeEventListener('abort', abort);
-  if (request.status < 200 || request.status >= 300) throw new Refusal(request.status, request.responseText);
+  /** @type {import('./api.js').Transfer} */
+  const transfer = {headers: upload.replaces ? {} : {'If-None-Match': '*'}, signal, progress};
+  if (file.size > PART_BYTES) upload.parts ??= new UploadInParts(file, key);
+  if (!upload.parts) {
+    await storeWhole(upload, transfer).catch(failure => {
+      // A proxy may take less in one request.
+      if (!hasStatus(failure, 413) || file.size <= MIN_PART_BYTES) throw failure;
+      upload.parts = new UploadInParts(file, key);
+    });
+  }
+  await upload.parts?.store(transfer);
   progress(file.size);
 };
 
@@ -116,13 +108,17 @@ const run = async (uploads, stored) => {
     place.remove();
     return run(failures.map(({upload, cause}) => ({...upload, replaces: upload.replaces || (replaces && hasStatus(cause, 412))})), stored);
   };
+  const dismiss = () => {
+    place.remove();
+    failures.forEach(({upload}) => upload.parts?.discard());
+  };
   if (failures.length === 0) {
     place.remove();
     notice(`Stored ${counted(done, 'file')}.`);
   } else {
     show(place, h('strong.bad', {role: 'alert'}, `${number(failures.length)} of ${counted(uploads.length, 'file')} failed`),
       h('pre.preview', {tabIndex: 0}, describe(failures)),
-      h('div.row.end', {}, button('Dismiss', () => place.remove()), button('Try again', () => retry(false)),
+      h('div.row.end', {}, button('Dismiss', dismiss), button('Try again', () => retry(false)),
         failures.some(({cause}) => hasStatus(cause, 412)) && button('Replace', () => retry(true), {className: 'primary'})));
   }
   await stored();
@@ -142,7 +138,7 @@ export function uploadControls(folder, area, stored) {
       upload.isTwin = keys.has(upload.key);
       keys.add(upload.key);
     }
-    if (uploads.length) run(uploads, stored).catch(failure => notice(reason(failure)));
+    if (uploads.length) run(uploads, stored).catch(failure => showFailure(reason(failure)));
   };
   const [files, folders] = ['files', 'folder'].map(id => {
     const input = h('input', {id, type: 'file', multiple: true, hidden: true, webkitdirectory: id === 'folder'});
@@ -166,7 +162,8 @@ export function uploadControls(folder, area, stored) {
     /** @type {Upload[]} */
     const found = [];
     await Promise.all(entries.map(entry => collect(entry, folder, found)))
-      .then(() => start(found), failure => notice(`Nothing was uploaded: ${reason(failure)}`));
+      .then(() => (found.length || !entries.length ? start(found) : showFailure('Nothing was uploaded: there are no files in that folder.')),
+        failure => showFailure(`Nothing was uploaded: ${reason(failure)}`));
   });
   return [files, folders, button('Upload folder', () => folders.click(), {className: 'desktop'}),
     button([icon('upload'), 'Upload'], () => files.click(), {className: 'primary'})];

@@ -5,6 +5,7 @@ import {button, card, confirm, copyable, dialog, heading, legend, notice, table}
 import {counted, number, size, time} from './format.js';
 import {icon} from './icons.js';
 import {ask} from './api.js';
+import {ROOT} from './root.js';
 import {disk, health, isUp, keepDrawing, progress, state} from './health.js';
 
 /** @typedef {(method: string, path: string) => Promise<void>} Change sends a request, and draws the page again */
@@ -90,7 +91,7 @@ const slots = (owners, rebalance, change) => card('Slots',
 const explainJoining = caller => dialog('Add a machine', caller.kind === 'anybody'
   ? [h('p', {}, 'First restart KittenFS with an address that other machines reach. It prints the command for them.'), copyable('kittenfs serve --host ADDRESS', 'the command')]
   : [h('p', {}, 'Run this on the new machine. The secret is in the file cluster-secret, in the data directory of this one.'),
-    copyable(`KITTEN_CLUSTER_SECRET=… kittenfs serve --join ${location.host}${location.protocol === 'http:' ? ' --plain-http' : ''}`, 'the command')]);
+    copyable(`KITTEN_CLUSTER_SECRET=… kittenfs serve --join ${ROOT ? 'HOST:PORT' : location.host}${location.protocol === 'http:' ? ' --plain-http' : ''}`, 'the command')]);
 
 /** @param {import('./console.js').Visit} visit */
 export async function workers({page, caller, left}) {

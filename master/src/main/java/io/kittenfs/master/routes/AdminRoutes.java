@@ -86,7 +86,7 @@ public final class AdminRoutes {
         .getHealth(exchange -> Json.write(exchange, 200, new Health("master", "ok")));
     routes
         .openTo(Access.READERS)
-        .getOrPage("/", this::status, () -> Console.PATH)
+        .getOrPage("/", this::status, () -> "." + Console.PATH)
         .getMetrics("/metrics", this::clusterFigures);
     Routes forwarded = routes.wrappedBy(proxy::toActing);
     forwarded

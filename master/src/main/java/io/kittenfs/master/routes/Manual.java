@@ -27,10 +27,10 @@ final class Manual {
       <html lang="en">
       <meta name="viewport" content="width=device-width, initial-scale=1">
       <title>KittenFS manual</title>
-      <link rel="icon" href="/ui/kitten.svg">
-      <link rel="stylesheet" href="/ui/console.css">
+      <link rel="icon" href="kitten.svg">
+      <link rel="stylesheet" href="console.css">
       <main class="manual">
-      <p><a href="/ui">Console</a> · <a href="/ui/manual">Contents</a></p>
+      <p><a href="./">Console</a> · <a href="manual">Contents</a></p>
       """;
 
   private Manual() {}

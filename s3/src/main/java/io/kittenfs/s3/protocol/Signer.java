@@ -41,6 +41,11 @@ public record Signer(
           "",
           "");
 
+  /** A client that has sent its token itself, and signs nothing. */
+  public static Signer ofBearer(AccessToken token) {
+    return new Signer(Optional.of(token), ANYBODY.key, "", "");
+  }
+
   /**
    * The signing key of a day.
    *

@@ -22,6 +22,9 @@ public record Target(String bucket, String object, boolean isInHost) {
       "Use path style, or start the node with --s3-domain to have the bucket in the host name."
           + " Nothing was changed.";
 
+  /** For a key that is in no bucket. It is no valid name, so no request of S3 can have it. */
+  private static final String NO_BUCKET = "-";
+
   /** The target of a request. */
   public static Target of(Exchange exchange, HostNames names) {
     Optional<String> inHost = exchange.header("Host").flatMap(names::bucketIn);
@@ -33,6 +36,13 @@ public record Target(String bucket, String object, boolean isInHost) {
       throw invalid(inHost.get());
     }
     return new Target(inHost.get(), PercentDecoding.decode(path, "key"), true);
+  }
+
+  /** The target for a key of the cluster, even if S3 cannot name it. */
+  public static Target ofAny(Key key) {
+    return BucketName.of(key)
+        .map(bucket -> new Target(bucket, key.text().substring(bucket.length() + 1), false))
+        .orElseGet(() -> new Target(NO_BUCKET, key.text(), false));
   }
 
   /** Another object of this bucket, or the bucket itself for an empty key. */
@@ -81,7 +91,7 @@ public record Target(String bucket, String object, boolean isInHost) {
 
   /** The key of an object in the cluster, or the prefix of all keys of a bucket. */
   public String text() {
-    return bucket + "/" + object;
+    return bucket.equals(NO_BUCKET) ? object : bucket + "/" + object;
   }
 
   /** The URL of an object on the node that a client has asked. */

@@ -384,6 +384,13 @@ public final class MultipartUploads {
     exchange.status(204);
   }
 
+  /** Deletes the parts of an upload that has ended. One that was on its way outlasts the abort. */
+  public void deleteLateParts(String id) throws IOException {
+    if (keys.head(Key.of(PLACE + id)).isEmpty()) {
+      tryDelete(id, parts(id).stream().map(Part::key).toList());
+    }
+  }
+
   /**
    * Marks an upload as complete and deletes it, as far as that is possible now. Its value is
    * stored, so a failure here must not reach the client. Parts that stay expire.

@@ -23,9 +23,11 @@ final class SafeWriteExchange extends ForwardingExchange {
    */
   static Exchange ofChange(Exchange exchange) {
     String path = exchange.rawPath();
-    if (!(path.equals("/kv") || path.startsWith("/kv/"))
-        || !Set.of("PUT", "DELETE").contains(exchange.method())
-        || REFUSED.stream().anyMatch(name -> exchange.query().get(name).isPresent())) {
+    boolean holds =
+        path.equals(KvProtocol.CONSOLE_UPLOADS)
+            || ((path.equals("/kv") || path.startsWith("/kv/"))
+                && Set.of("PUT", "DELETE").contains(exchange.method()));
+    if (!holds || REFUSED.stream().anyMatch(name -> exchange.query().get(name).isPresent())) {
       throw new KittenException(
           ErrorCode.FORBIDDEN,
           "The right safe_write allows only PUT and DELETE at /kv, without "

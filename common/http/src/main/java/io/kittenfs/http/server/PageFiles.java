@@ -7,6 +7,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.access.Access;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /**
@@ -59,7 +60,7 @@ public final class PageFiles {
     if (type == null || !name.matches("[a-z]+\\.[a-z]+")) {
       throw missing();
     }
-    byte[] content = read(name);
+    byte[] content = exchange.rawPath().equals(path) ? fromParent(read(name)) : read(name);
     String etag = '"' + Hashing.sha256().hashBytes(content).toString().substring(0, 16) + '"';
     exchange.header("ETag", etag);
     exchange.header("Cache-Control", "no-cache");
@@ -73,6 +74,13 @@ public final class PageFiles {
     exchange.header("Content-Type", type);
     exchange.header("Content-Length", Integer.toString(content.length));
     exchange.output().write(content);
+  }
+
+  /** Links are relative, for proxies. Without a final slash, they begin one level higher. */
+  private byte[] fromParent(byte[] page) {
+    return new String(page, StandardCharsets.UTF_8)
+        .replace("=\"./", "=\"." + path + "/")
+        .getBytes(StandardCharsets.UTF_8);
   }
 
   private byte[] read(String name) throws IOException {

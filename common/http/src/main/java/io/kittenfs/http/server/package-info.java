@@ -76,10 +76,9 @@
  *
  * <h2>TLS and HTTP/2</h2>
  *
- * <p>TLS is that of Java. {@code ayza-for-pem} reads PEM files and replaces
- * certificates in clients while they are used; the server gets a whole new {@code SSLContext},
- * because a handshake asks for key and certificate separately. The library adds 10 MB (Bouncy
- * Castle) to each jar.
+ * <p>TLS is that of Java. {@code ayza-for-pem} reads PEM files and replaces certificates in clients
+ * while they are used; the server gets a whole new {@code SSLContext}, because a handshake asks for
+ * key and certificate separately. The library adds 10 MB (Bouncy Castle) to each jar.
  *
  * <p>HTTP/2 is offered only over TLS: clients hardly use it in clear, and its {@code Upgrade} is a
  * known way past proxies. {@code Http2Connections} turns each request into what HTTP/1.1 would

@@ -1,0 +1,97 @@
+package io.kittenfs.s3;
+
+import com.google.common.base.Ascii;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Bulkhead;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.access.Access;
+import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.http.server.Routes;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.PartKey;
+import io.kittenfs.s3.operations.Operation;
+import io.kittenfs.s3.operations.Permissions;
+import io.kittenfs.s3.protocol.Parameters;
+import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.Signer;
+import io.kittenfs.s3.protocol.Target;
+import io.kittenfs.s3.uploads.MultipartUploads;
+import io.kittenfs.wire.KvProtocol;
+import java.io.IOException;
+import java.util.Set;
+
+/**
+ * S3's uploads in parts for the console: with a token, and for any key. The console cannot use S3
+ * itself, because a proxy that removes a path breaks the signature. POST begins an upload, PUT
+ * stores a part or without a number completes it, and DELETE aborts it. Safe for use by many
+ * threads.
+ */
+record ConsoleUploads(
+    MultipartUploads uploads, AccessControl control, Permissions permissions, Bulkhead forwarding) {
+  private static final String PATH = KvProtocol.CONSOLE_UPLOADS;
+  private static final String UPLOAD = "uploadId";
+  private static final String PART = "partNumber";
+
+  /** Others could ask for a copy or a lock, which only the routes of S3 check. */
+  private static final Set<String> AWS_HEADERS =
+      Set.of("x-amz-content-sha256", "x-amz-mp-object-size");
+
+  void addTo(Routes routes) {
+    routes
+        .openTo(Access.PER_KEY)
+        .postKey(PATH, (exchange, key) -> answer(exchange, key, Operation.BEGIN_UPLOAD))
+        .putKey(PATH, this::put, UPLOAD, PART)
+        .deleteKey(PATH, (exchange, key) -> answer(exchange, key, Operation.ABORT_UPLOAD), UPLOAD);
+  }
+
+  private void put(Exchange exchange, Key key) throws IOException {
+    answer(
+        exchange,
+        key,
+        exchange.query().get(PART).isPresent() ? Operation.PUT_PART : Operation.COMPLETE_UPLOAD);
+  }
+
+  private void answer(Exchange exchange, Key key, Operation operation) throws IOException {
+    requirePlain(exchange, key);
+    Signer signer = control.tokenOf(exchange).map(Signer::ofBearer).orElse(Signer.ANYBODY);
+    Target target = Target.ofAny(key);
+    try {
+      Parameters parameters = Parameters.of(exchange);
+      permissions.require(exchange, signer, operation, target, parameters);
+      String id = parameters.text(UPLOAD);
+      forwarding.run(
+          () -> {
+            switch (operation) {
+              case BEGIN_UPLOAD -> uploads.begin(exchange, signer, target);
+              case PUT_PART -> uploads.put(exchange, signer, target, id);
+              case COMPLETE_UPLOAD -> uploads.complete(exchange, signer, target, id);
+              default -> uploads.abort(exchange, target, id);
+            }
+            if (operation == Operation.PUT_PART || operation == Operation.ABORT_UPLOAD) {
+              // A tab that closes cannot wait for its last part before it aborts.
+              uploads.deleteLateParts(id);
+            }
+          });
+    } catch (S3Error e) {
+      e.about(target).answer(exchange);
+    }
+  }
+
+  private static void requirePlain(Exchange exchange, Key key) {
+    if (key.text().startsWith(PartKey.PREFIX)) {
+      throw KittenException.invalid(
+          "The folder " + PartKey.PREFIX + " belongs to the store. Choose another one.");
+    }
+    // CloudFront adds headers of its own to each request.
+    if (exchange.headerNames().stream()
+        .map(Ascii::toLowerCase)
+        .anyMatch(
+            name ->
+                name.startsWith("x-amz-")
+                    && !name.startsWith("x-amz-cf-")
+                    && !AWS_HEADERS.contains(name))) {
+      throw KittenException.invalid(
+          "This route is for the console, and takes no further headers of S3. Use S3 itself.");
+    }
+  }
+}
