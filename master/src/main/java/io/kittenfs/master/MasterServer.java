@@ -325,7 +325,7 @@ public final class MasterServer implements Closeable {
     return node.view();
   }
 
-  /** Whether it acts, and if not, what it does. */
+  /** The role of this master. */
   public Role role() {
     return node.use(MasterStore::election).role();
   }

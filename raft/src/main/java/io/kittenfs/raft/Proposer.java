@@ -189,7 +189,7 @@ final class Proposer {
         });
   }
 
-  /** This node does not lead. */
+  /** Called when this node loses its leadership. */
   void following() {
     act(
         answers -> {

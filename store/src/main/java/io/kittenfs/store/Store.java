@@ -400,7 +400,7 @@ public final class Store implements Closeable {
    * Soon removes the kept values that were deleted or replaced up to a time, in milliseconds since
    * 1970, if this copy leads.
    */
-  public void forgetDeleted(long upToMillis) {
+  public void purgeUndoValues(long upToMillis) {
     if (role().leads()) {
       parts.janitor.forgetDeletedUpTo(upToMillis);
     }

@@ -112,7 +112,7 @@ final class StoreWriter {
               if (stored.isRepeated()) {
                 values.discard(value);
               } else {
-                values.handOver(value);
+                values.endStaging(value);
               }
               return stored;
             });
@@ -128,7 +128,7 @@ final class StoreWriter {
     } catch (KittenException e) {
       if (e.code() == ErrorCode.OUTCOME_UNKNOWN) {
         // A record may or may not name the value; only the search for orphans can find out.
-        values.handOver(value);
+        values.endStaging(value);
       } else {
         values.discard(value);
       }

@@ -326,7 +326,7 @@ public final class StoreCopies implements AutoCloseable {
     }
 
     @Override
-    public void forgetDeleted(long upToMillis) {}
+    public void purgeUndoValues(long upToMillis) {}
 
     @Override
     public CompletableFuture<Long> commandsAtLeader() {

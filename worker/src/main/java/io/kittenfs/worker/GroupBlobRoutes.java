@@ -65,7 +65,7 @@ final class GroupBlobRoutes {
         .post("/local/groups/{group}/blobs/{id}/joined", this::joinParts, "size", "sha256")
         .get("/local/groups/{group}/blobs/{id}", this::send)
         .delete("/local/groups/{group}/blobs/{id}", this::discard)
-        .delete("/local/groups/{group}/kept", this::forgetDeleted, "up_to")
+        .delete("/local/groups/{group}/kept", this::purgeUndoValues, "up_to")
         .get("/local/groups/{group}/copy", this::sendRows)
         .get("/local/groups/{group}/commands", this::commands)
         .get("/local/groups/{group}/status", this::status);
@@ -225,10 +225,10 @@ final class GroupBlobRoutes {
   }
 
   /** Gives up deleted values for a member that needs their space. */
-  private void forgetDeleted(Exchange exchange) throws IOException {
+  private void purgeUndoValues(Exchange exchange) throws IOException {
     StoreAccess copy = copy(exchange);
     long upTo = exchange.query().requiredNumber("up_to", 0);
-    copy.with(store -> store.forgetDeleted(upTo));
+    copy.with(store -> store.purgeUndoValues(upTo));
     exchange.status(202);
   }
 

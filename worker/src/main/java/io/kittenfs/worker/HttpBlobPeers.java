@@ -226,7 +226,7 @@ final class HttpBlobPeers implements BlobPeers {
   }
 
   @Override
-  public void forgetDeleted(long upToMillis) {
+  public void purgeUndoValues(long upToMillis) {
     leader
         .get()
         .ifPresent(

@@ -54,7 +54,7 @@ class MembersNameWhomTheyAskTest {
     calls.put("fetch", to -> to.fetch(BLOB.id(), bytes -> {}));
     calls.put("isDropped", to -> to.isDropped(BLOB.id(), LogPosition.NONE));
     calls.put("isLost", to -> to.isLost(BLOB.id(), false));
-    calls.put("forgetDeleted", to -> to.forgetDeleted(1));
+    calls.put("purgeUndoValues", to -> to.purgeUndoValues(1));
     calls.put("fetchRows", MembersNameWhomTheyAskTest::fetchRows);
     calls.put(
         "commandsAtLeader",

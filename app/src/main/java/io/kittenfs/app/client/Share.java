@@ -28,7 +28,7 @@ public final class Share extends ClientCommand {
       defaultValue = "7d",
       showDefaultValue = Visibility.ALWAYS,
       description = "How long the URL is valid, such as 10m, 12h or 30d.")
-  private Duration time;
+  private Duration validity;
 
   public Share(CommandContext context) {
     super(context);
@@ -44,7 +44,7 @@ public final class Share extends ClientCommand {
     keys.send("HEAD", key).close();
     SignedUrl signed;
     try {
-      signed = keys.use(client -> client.sign("GET", key, time));
+      signed = keys.use(client -> client.sign("GET", key, validity));
     } catch (CommandFailure e) {
       boolean isPublic = e.is(ErrorCode.UNAUTHENTICATED);
       if (keys.hasToken() || !(isPublic || e.is(ErrorCode.CONFLICT))) {
@@ -61,7 +61,7 @@ public final class Share extends ClientCommand {
     }
     out().println(signed.url());
     Instant end = signed.expiresAt();
-    if (end.plus(CLOCKS_APART).isBefore(context().clock().instant().plus(time))) {
+    if (end.plus(CLOCKS_APART).isBefore(context().clock().instant().plus(validity))) {
       messages()
           .println("The URL works only until " + Ls.seconds(end) + ", when your token expires.");
     }

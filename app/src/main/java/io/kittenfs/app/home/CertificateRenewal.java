@@ -55,7 +55,7 @@ public final class CertificateRenewal {
     }
   }
 
-  /** Renews it if that is due. Called by one thread at a time. */
+  /** Renews the certificate when it is due. Called by one thread at a time. */
   void poll() {
     Instant now = clock.instant();
     Instant begin = present.getNotBefore().toInstant();

@@ -114,7 +114,7 @@ public final class ClusterListing implements KeyListing {
           if (e.code() == ErrorCode.INTERNAL) {
             throw e;
           }
-          missing = worse(missing, explain(each.getKey(), e));
+          missing = worse(missing, listFailure(each.getKey(), e));
         }
       }
       if (isPartition(pages) && merge(pages)) {
@@ -185,7 +185,7 @@ public final class ClusterListing implements KeyListing {
     return one instanceof WorkerDownException ? one : other;
   }
 
-  private KittenException explain(int group, KittenException why) {
+  private KittenException listFailure(int group, KittenException why) {
     if (why instanceof WorkerDownException) {
       return why;
     }

@@ -331,7 +331,7 @@ public final class Database implements Closeable {
       endCursors();
       orFail(durably);
       before = db;
-      db = next.handOver();
+      db = next.detachEngine();
       failure = next.failure;
       resident.takeOver(next.resident);
       versions.changeAll();
@@ -343,7 +343,7 @@ public final class Database implements Closeable {
   }
 
   /** Closes this database without closing the engine's, which the caller takes over. */
-  private EngineDatabase handOver() {
+  private EngineDatabase detachEngine() {
     closed = true;
     endCursors();
     return db;

@@ -7,7 +7,7 @@ import io.kittenfs.master.registry.RegisterOutcome;
 import io.kittenfs.master.registry.RegistrationRefusedException;
 import io.kittenfs.master.registry.Registry;
 import io.kittenfs.master.registry.RegistrySnapshot;
-import io.kittenfs.master.registry.Reserve;
+import io.kittenfs.master.registry.ReserveIndex;
 import io.kittenfs.model.Member;
 import io.kittenfs.wire.Heartbeat;
 import io.kittenfs.wire.RejectionReason;
@@ -159,7 +159,7 @@ public final class Registrar {
     return directory
         .atAddress(url)
         .map(Member::index)
-        .or(() -> Optional.of(registry.change(new Reserve(url))));
+        .or(() -> Optional.of(registry.change(new ReserveIndex(url))));
   }
 
   /** Forgets all workers. Those that are running register again with their next heartbeat. */

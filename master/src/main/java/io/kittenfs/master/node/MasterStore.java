@@ -170,7 +170,7 @@ public final class MasterStore implements Closeable {
     election.start();
   }
 
-  /** What the election needs of this store. */
+  /** Adapts this store to {@link Election.Master}. */
   private final class Elected implements Election.Master {
     private final Dependencies parts;
 

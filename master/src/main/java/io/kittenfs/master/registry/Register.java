@@ -107,7 +107,7 @@ public record Register(
     }
     if (claimed == null) {
       MemberRecord reserved = now.reservedFor(heartbeat.url());
-      return reserved == null ? Reserve.nextIndex(now) : reserved.index();
+      return reserved == null ? ReserveIndex.nextIndex(now) : reserved.index();
     }
     checkFree(now.members().get(claimed));
     return claimed;

@@ -95,7 +95,7 @@ public final class MasterPeers implements AutoCloseable {
     job.start();
   }
 
-  /** Asks now instead of at the next turn. */
+  /** Polls the other masters now. */
   public void askNow() {
     job.wake();
   }

@@ -107,7 +107,7 @@ class HeartbeatWithoutNewsTest {
     assertThat(registry.change(worker.registration(null, true))).isEqualTo(FIRST);
     assertThat(registry.snapshot()).isSameAs(before);
 
-    assertThat(registry.change(new Reserve("http://a:1"))).isOne();
+    assertThat(registry.change(new ReserveIndex("http://a:1"))).isOne();
     assertThat(registry.snapshot()).isNotSameAs(before);
   }
 

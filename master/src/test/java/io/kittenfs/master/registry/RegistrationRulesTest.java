@@ -82,14 +82,14 @@ class RegistrationRulesTest {
 
   @Test
   void theWorkerFromAReservedAddressGetsTheReservedIndex() {
-    assertThat(master.apply(new Reserve("http://a:1"))).isZero();
-    assertThat(master.apply(new Reserve("http://b:1"))).isEqualTo(1);
-    assertThat(master.apply(new Reserve("http://a:1"))).isZero();
+    assertThat(master.apply(new ReserveIndex("http://a:1"))).isZero();
+    assertThat(master.apply(new ReserveIndex("http://b:1"))).isEqualTo(1);
+    assertThat(master.apply(new ReserveIndex("http://a:1"))).isZero();
 
     assertThat(new FakeMember("http://c:1").register(master)).isEqualTo(new Registered(2));
     assertThat(new FakeMember("http://b:1").register(master)).isEqualTo(new Registered(1));
     assertThat(new FakeMember("http://a:1").register(master)).isEqualTo(new Registered(0));
-    assertThat(master.apply(new Reserve("http://a:1"))).isEqualTo(3);
+    assertThat(master.apply(new ReserveIndex("http://a:1"))).isEqualTo(3);
   }
 
   @Test
@@ -114,7 +114,7 @@ class RegistrationRulesTest {
 
   @Test
   void anIndexReservedForAnotherAddressIsRefused() {
-    master.apply(new Reserve("http://a:1"));
+    master.apply(new ReserveIndex("http://a:1"));
     FakeMember other = new FakeMember("http://b:1");
     other.index = 0;
 
@@ -182,7 +182,7 @@ class RegistrationRulesTest {
 
   @Test
   void clearForgetsWorkersButNeverReusesAnIndex() {
-    master.apply(new Reserve("http://r:1"));
+    master.apply(new ReserveIndex("http://r:1"));
     FakeMember worker = new FakeMember("http://a:1");
     worker.register(master);
     master.apply(new RecordFigures(Map.of(1, new SavedFigures(UsageStats.NONE, Instant.EPOCH))));
@@ -232,7 +232,8 @@ class RegistrationRulesTest {
 
     assertThatThrownBy(() -> new FakeMember("http://b:1").register(master))
         .hasMessageContaining("65535");
-    assertThatThrownBy(() -> master.apply(new Reserve("http://b:1"))).hasMessageContaining("65535");
+    assertThatThrownBy(() -> master.apply(new ReserveIndex("http://b:1")))
+        .hasMessageContaining("65535");
   }
 
   private static void assertRefused(
@@ -252,7 +253,7 @@ class RegistrationRulesTest {
 
     assertThat(master.view().version()).isEqualTo(Long.MAX_VALUE);
     assertThat(new FakeMember("http://b:1").register(master)).isEqualTo(new Registered(1));
-    assertThat(master.apply(new Reserve("http://c:1"))).isEqualTo(2);
+    assertThat(master.apply(new ReserveIndex("http://c:1"))).isEqualTo(2);
     master.apply(new Clear());
     assertThat(master.view().members()).isEmpty();
   }

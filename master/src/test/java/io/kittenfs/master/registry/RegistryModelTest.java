@@ -59,7 +59,7 @@ class RegistryModelTest {
     }
 
     void reserve(String url) {
-      int index = master.apply(new Reserve(url));
+      int index = master.apply(new ReserveIndex(url));
       Object owner = owners.putIfAbsent(index, url);
       assertThat(owner == null || owner.equals(url)).isTrue();
     }

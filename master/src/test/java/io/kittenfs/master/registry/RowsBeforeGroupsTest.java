@@ -111,8 +111,8 @@ class RowsBeforeGroupsTest {
   @Test
   void anEarlierVersionFindsWorkersByTheirIdAndReservationsByTheirAddress() {
     RegistryFixture master = new RegistryFixture();
-    master.apply(new Reserve("http://a:1"));
-    master.apply(new Reserve("http://b:1"));
+    master.apply(new ReserveIndex("http://a:1"));
+    master.apply(new ReserveIndex("http://b:1"));
     assertThat(master.rows('A')).containsExactly("http://a:1 = 0", "http://b:1 = 1");
 
     FakeMember worker = new FakeMember("http://a:1");

@@ -77,8 +77,8 @@ public interface BlobPeers {
    */
   CompletableFuture<Long> commandsAtLeader();
 
-  /** Asks the leader for {@link Store#forgetDeleted}. Does not wait, and ignores failures. */
-  void forgetDeleted(long upToMillis);
+  /** Asks the leader for {@link Store#purgeUndoValues}. Does not wait, and ignores failures. */
+  void purgeUndoValues(long upToMillis);
 
   /** The sending of one file. Used by one thread at a time. */
   @FunctionalInterface

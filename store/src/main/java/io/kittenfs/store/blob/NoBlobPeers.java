@@ -53,7 +53,7 @@ final class NoBlobPeers implements BlobPeers {
   }
 
   @Override
-  public void forgetDeleted(long upToMillis) {}
+  public void purgeUndoValues(long upToMillis) {}
 
   @Override
   public CompletableFuture<Long> commandsAtLeader() {

@@ -199,7 +199,7 @@ public final class StagedValues {
   }
 
   /** Ends the staging of a value when a record names it, or may name it. */
-  public void handOver(StagedValue value) {
+  public void endStaging(StagedValue value) {
     if (value instanceof BlobValue blob) {
       replications.remove(blob.id());
     }

@@ -202,7 +202,7 @@ public final class Janitor implements Leadership, AutoCloseable {
     }
   }
 
-  /** As {@link Store#forgetDeleted}. */
+  /** As {@link Store#purgeUndoValues}. */
   public void forgetDeletedUpTo(long millis) {
     unwantedUpTo.accumulateAndGet(millis, Math::max);
     wake();
@@ -230,7 +230,7 @@ public final class Janitor implements Leadership, AutoCloseable {
   /** Always returns false, because commands do not report that they left work behind. */
   private boolean run() {
     rules.catchUp();
-    options.keepDeleted().get().ifPresent(this::forgetDeleted);
+    options.keepDeleted().get().ifPresent(this::purgeUndoValues);
     long now = log.commandIndex();
     if (now != quietAt) {
       removeWhatNobodySees(now);
@@ -242,7 +242,7 @@ public final class Janitor implements Leadership, AutoCloseable {
   }
 
   /** Removes deleted values after their time, or when there is no more room, and old results. */
-  private void forgetDeleted(Duration keep) {
+  private void purgeUndoValues(Duration keep) {
     SlotSweep sweep = sweep();
     clock.millisForDeleting().ifPresent(now -> forgetOld(sweep, keep, now));
     long upTo = unwantedUpTo.get();

@@ -137,7 +137,7 @@ public final class StoreReserve implements SpaceGuard.Reserve, AutoCloseable {
     if (log.role().leads()) {
       janitor.forgetDeletedUpTo(upToMillis);
     } else {
-      peers.forgetDeleted(upToMillis);
+      peers.purgeUndoValues(upToMillis);
     }
   }
 

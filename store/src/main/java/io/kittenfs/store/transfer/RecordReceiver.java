@@ -130,16 +130,16 @@ public final class RecordReceiver implements Closeable {
     } catch (KittenException e) {
       if (e.code() == ErrorCode.OUTCOME_UNKNOWN) {
         // The records may name their blobs; only the search for orphans can find out.
-        handOver();
+        endStaging();
       }
       throw e;
     }
-    handOver();
+    endStaging();
     batchBytes = 0;
   }
 
-  private void handOver() {
-    stagedValues().forEach(values::handOver);
+  private void endStaging() {
+    stagedValues().forEach(values::endStaging);
     batch.clear();
   }
 

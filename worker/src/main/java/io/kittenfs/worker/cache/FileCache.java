@@ -229,7 +229,7 @@ public final class FileCache implements Closeable {
     return new LinkedHashMap<>(files);
   }
 
-  /** Frees this many bytes at once, if it has them. */
+  /** Evicts files until the wanted bytes are freed, or none are left. */
   private void free(long wanted) {
     long freed = 0;
     for (Map.Entry<CachedFile, Key> entry : files().entrySet()) {

@@ -40,7 +40,7 @@ final class OwnershipTransfer {
     boolean all = true;
     for (Map.Entry<Integer, StoreAccess> led : groups.led().entrySet()) {
       try {
-        all &= led.getValue().call(store -> handOver(led.getKey(), store.slots()));
+        all &= led.getValue().call(store -> transferOwnership(led.getKey(), store.slots()));
       } catch (KittenException e) {
         // The store is closed.
         LOGGER.debug("No slot is handed over now", e);
@@ -52,14 +52,14 @@ final class OwnershipTransfer {
     return all;
   }
 
-  private boolean handOver(int group, Slots slots) {
+  private boolean transferOwnership(int group, Slots slots) {
     slots.all().stream()
         .filter(SlotStatus::isGivenAway)
         .forEach(status -> settle(group, slots, status));
     boolean all = true;
     for (int peer : released(slots).map(SlotStatus::peer).collect(Collectors.toSet())) {
       Optional<Destination> destination = groups.find(peer);
-      all &= destination.isPresent() && handOver(slots, destination.get(), peer);
+      all &= destination.isPresent() && transferOwnership(slots, destination.get(), peer);
     }
     return all;
   }
@@ -98,12 +98,12 @@ final class OwnershipTransfer {
    * Hands over all slots that were released for this group. If it does not answer, it is asked
    * again later: by then another worker may lead it.
    */
-  private boolean handOver(Slots slots, Destination destination, int peer) {
+  private boolean transferOwnership(Slots slots, Destination destination, int peer) {
     // Read again: the mover may have handed some over while another group did not answer.
     List<SlotArrival> released =
         released(slots).filter(status -> status.peer() == peer).map(SlotStatus::arrival).toList();
     try {
-      int owned = SlotMove.handOver(slots, destination, released, observer).size();
+      int owned = SlotMove.transferOwnership(slots, destination, released, observer).size();
       if (owned < released.size()) {
         LOGGER.warn(
             "Group {} lost what it had received of {} of {} released slots; they stay here",

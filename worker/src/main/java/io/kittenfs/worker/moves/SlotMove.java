@@ -95,7 +95,7 @@ final class SlotMove {
   private List<Integer> run(List<SlotArrival> begun, Supplier<List<SlotArrival>> preparation) {
     try {
       reached(observer, MoveStep.BEGUN, begun);
-      List<SlotArrival> owned = handOver(slots, destination, preparation.get(), observer);
+      List<SlotArrival> owned = transferOwnership(slots, destination, preparation.get(), observer);
       owned.forEach(arrival -> meter.arrived(arrival.slot()));
       return without(begun, owned).stream().map(SlotArrival::slot).toList();
     } catch (RuntimeException | Error e) {
@@ -199,7 +199,7 @@ final class SlotMove {
    * @return the slots that the destination owns; the source owns the others again
    * @throws KittenException when the destination does not answer: try again
    */
-  static List<SlotArrival> handOver(
+  static List<SlotArrival> transferOwnership(
       Slots slots, Destination destination, List<SlotArrival> frozen, MoveObserver observer) {
     long lastVersion = slots.outgoing().release(frozen);
     reached(observer, MoveStep.RELEASED, frozen);

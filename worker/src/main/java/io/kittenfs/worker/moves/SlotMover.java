@@ -56,7 +56,7 @@ public final class SlotMover implements Closeable {
   private final Runnable onIdle;
   private final Jitter jitter;
   private final Scheduler scheduler;
-  private final Job handOver;
+  private final Job ownershipTransfers;
   private final Job starter;
   private final MovePace pace;
   private final MoveQueue orders = new MoveQueue();
@@ -121,7 +121,7 @@ public final class SlotMover implements Closeable {
     this.observer = observer;
     this.onIdle = onIdle;
     OwnershipTransfer transfer = new OwnershipTransfer(groups, observer);
-    this.handOver =
+    this.ownershipTransfers =
         new TaskQueue(scheduler, "slot-hand-over")
             .job(HAND_OVER_RETRY, () -> transfer.run() ? HAND_OVER_REST : HAND_OVER_RETRY);
     this.starter = new TaskQueue(scheduler, "move-starter").job(PAUSE, this::startMoves);
@@ -129,7 +129,7 @@ public final class SlotMover implements Closeable {
 
   /** Starts the mover; call once. */
   public void start() {
-    handOver.start();
+    ownershipTransfers.start();
     starter.start();
   }
 
@@ -273,7 +273,7 @@ public final class SlotMover implements Closeable {
   }
 
   private void failed(int to, List<Integer> moving, String why) {
-    handOver.wake();
+    ownershipTransfers.wake();
     for (int slot : moving) {
       failures.put(slot, failed.incrementAndGet());
       meter.failed(slot, why);
@@ -295,7 +295,7 @@ public final class SlotMover implements Closeable {
     closed = true;
     starter.close();
     groups.cancelAll();
-    handOver.close();
+    ownershipTransfers.close();
     placeFreed.awaitUninterruptibly(scheduler, () -> places.availablePermits() == SLOTS_PER_BATCH);
   }
 }

@@ -142,7 +142,8 @@ class SlotMoveTest {
     List<SlotArrival> released = List.of(source.status(SLOT).arrival());
     assertEquals(
         released,
-        SlotMove.handOver(source, fixture.destination.destination(), released, MoveObserver.NONE));
+        SlotMove.transferOwnership(
+            source, fixture.destination.destination(), released, MoveObserver.NONE));
     assertSame(fixture.destination, fixture.owner().orElseThrow());
     assertEquals(List.of(), fixture.wrongAtOwner());
     assertEquals(SlotRole.NONE, fixture.roleAtSource());

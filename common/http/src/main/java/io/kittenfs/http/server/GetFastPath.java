@@ -121,7 +121,7 @@ final class GetFastPath {
       if (answer(sent, begun)) {
         return true;
       }
-      connection.handOver(in);
+      connection.passToJetty(in);
       return false;
     } catch (IOException e) {
       // Jetty meets the same failure.

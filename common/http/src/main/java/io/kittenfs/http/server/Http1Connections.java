@@ -78,7 +78,7 @@ final class Http1Connections extends HttpConnectionFactory {
     }
 
     /** Lets Jetty continue with bytes that were read. */
-    void handOver(ByteBuffer read) {
+    void passToJetty(ByteBuffer read) {
       isHandedOver = true;
       onUpgradeTo(read);
     }
@@ -130,7 +130,7 @@ final class Http1Connections extends HttpConnectionFactory {
     /** Starts an {@link InputWatch}, for a request that was read to its end. */
     InputWatch watchInput(Runnable listener) {
       InputWatch watch =
-          new InputWatch((AbstractEndPoint) getEndPoint(), reading, this::handOver, listener);
+          new InputWatch((AbstractEndPoint) getEndPoint(), reading, this::passToJetty, listener);
       watch.start();
       return watch;
     }

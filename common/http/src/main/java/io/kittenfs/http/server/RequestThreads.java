@@ -6,9 +6,8 @@ import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
 /**
- * The threads of a node's server, which may wait. When another thread completes a response, such as
- * that of a log, it also does the work for the connection until the next request, which then needs
- * none of these.
+ * The threads of a node's server, which may wait. A thread that completes a response, such as that
+ * of a log, runs the tasks of that connection inline instead of passing them to this pool.
  */
 final class RequestThreads extends QueuedThreadPool {
   private static final int MIN_THREADS = 8;

@@ -212,7 +212,7 @@ class SnapshotDownloadTest {
     }
 
     @Override
-    public void forgetDeleted(long upToMillis) {}
+    public void purgeUndoValues(long upToMillis) {}
 
     @Override
     public CompletableFuture<Long> commandsAtLeader() {

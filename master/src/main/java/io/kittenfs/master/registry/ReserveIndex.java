@@ -5,7 +5,7 @@ import io.kittenfs.error.Refusal;
 import io.kittenfs.model.Member;
 
 /** Reserves an index for the worker that will register from an address, and returns it. */
-public record Reserve(String url) implements RegistryCommand<Integer> {
+public record ReserveIndex(String url) implements RegistryCommand<Integer> {
 
   @Override
   public Applied<Integer> applyTo(RegistrySnapshot now) {
