@@ -58,8 +58,8 @@ public final class Restore extends ClientCommand {
       names = "--settings",
       negatable = true,
       description =
-          "Add the tokens and bucket settings also to a cluster in use; or not even"
-              + " to an empty one.")
+          "Add the tokens and bucket settings also to a cluster in use. --no-settings"
+              + " never restores them.")
   private Boolean wantsSettings;
 
   @Option(
