@@ -33,6 +33,26 @@ final class ServerLoader {
 
   private final ClassLoader classes;
 
+  /** The platform's class loader also finds the modules of a program on the module path. */
+  private static final class OnlyJdk extends ClassLoader {
+    OnlyJdk() {
+      super(getPlatformClassLoader());
+    }
+
+    @Override
+    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+      Class<?> found = getParent().loadClass(name);
+      Module module = found.getModule();
+      // Agents, such as that for coverage, add classes without a module.
+      if (module.isNamed()
+          && !module.getName().startsWith("java.")
+          && !module.getName().startsWith("jdk.")) {
+        throw new ClassNotFoundException(name);
+      }
+      return found;
+    }
+  }
+
   ServerLoader() throws IOException {
     Path jar = Files.createTempFile("kittenfs-server", ".jar");
     jar.toFile().deleteOnExit();
@@ -42,8 +62,7 @@ final class ServerLoader {
           .transferTo(out);
     }
     classes =
-        new URLClassLoader(
-            "kittenfs", new URL[] {jar.toUri().toURL()}, ClassLoader.getPlatformClassLoader()) {
+        new URLClassLoader("kittenfs", new URL[] {jar.toUri().toURL()}, new OnlyJdk()) {
           /** The server's own logger reports only errors. */
           @Override
           public InputStream getResourceAsStream(String name) {
