@@ -22,9 +22,11 @@ packages_of() { # PROGRAM
     ip) echo apt iproute2 ;;
     nginx) echo apt nginx-light ;;
     nix) echo apt nix-bin ;;
+    pgbackrest) echo apt pgbackrest postgresql ;;
     pip) echo apt python3-pip ;;
     promtool) echo apt prometheus ;;
     wine) echo apt wine wine64 ;;
+    duckdb) echo conda duckdb-cli duckdb-extension-httpfs ;;
     gitea | litestream | s5cmd) echo conda "$1" ;;
     mc) echo conda minio-client ;;
     minio) echo conda minio-server ;;

@@ -3,7 +3,7 @@
 # What a reader has or does between the code blocks of a guide, and the checks of the result. test-guides.sh calls
 # before_PAGE, before_PAGE_HEADING and before_PAGE_end.
 
-sudo() { "$@"; }
+sudo() { if [ "$1" = -u ]; then runuser -u "$2" -- "${@:3}"; else "$@"; fi; }
 python3() { /usr/bin/python3 "$@"; }
 terraform() { tofu "$@"; }
 pg_dump() { seq 200000; }
@@ -123,6 +123,41 @@ before_cluster_grow_and_shrink() {
   serve "kittenfs serve --join 10.0.0.1,10.0.0.2,10.0.0.3"
 }
 before_cluster_end() { kittenfs cat kv:photos/cat.jpg | cmp - cat.jpg; }
+
+# ---------------------------------------------------------------- applications
+
+# The extension that conda-forge builds has no signature of DuckDB.
+duckdb() { command duckdb -unsigned -cmd 'SET autoinstall_known_extensions = false' "$@"; }
+
+hadoop() { [ "$1" = fs ] && java -cp ".:$(cat "$ROOT/target/hadoop.classpath")" org.apache.hadoop.fs.FsShell "${@:2}"; }
+
+before_applications() {
+  make_photos
+  echo 'resource "terraform_data" "kitten" {}' >resource.tf
+  echo "<configuration/>" >core-site.xml
+  serve "kittenfs serve --plain-http --strict-buckets"
+}
+
+before_applications_pgbackrest() {
+  local programs=(/usr/lib/postgresql/*/bin)
+  umount mounted
+  kittenfs cat kv:apps/state | grep terraform_data
+  kittenfs cat kv:apps/{cat,copy}.jpg | cmp - <(cat cat.jpg cat.jpg)
+  stop_servers
+  serve "kittenfs serve --host files.example.org"
+  install -m 644 kittenfs-data/tls/ca.pem /etc/kittenfs-ca.pem
+  PGDATA=/run/postgresql/data
+  export PGBACKREST_LOCK_PATH=/run/postgresql
+  install -d -o postgres /run/postgresql
+  sudo -u postgres "${programs[0]}/initdb" --no-sync "$PGDATA"
+  printf '%s\n' 'archive_mode = on' "archive_command = 'pgbackrest --stanza=main archive-push %p'" >>"$PGDATA/postgresql.conf"
+  sudo -u postgres "${programs[0]}/pg_ctl" -D "$PGDATA" start
+}
+
+before_applications_end() {
+  sudo -u postgres pgbackrest --stanza=main --pg1-path=/run/postgresql/restored restore
+  cmp "$PGDATA/PG_VERSION" /run/postgresql/restored/PG_VERSION
+}
 
 # ---------------------------------------------------------------- a domain, with Pebble in place of Let's Encrypt
 

@@ -13,7 +13,7 @@ self=$(readlink -f "${BASH_SOURCE[0]}")
 
 help_if_asked "$@"
 PATH=$PATH:/usr/sbin:/sbin
-PAGES=(cluster domain security recipes recovery changes tour README minio s3 python javascript backup monitoring tls
+PAGES=(applications cluster domain security recipes recovery changes tour README minio s3 python javascript backup monitoring tls
   node-local-keys api versions lock disks)
 
 run_pages() { # PAGE...
@@ -22,12 +22,15 @@ run_pages() { # PAGE...
     say "The guides need root, and namespaces of Linux." >&2
     exit 77
   fi
-  for program in age aws caddy ccache certbot chromium gcc git mc minio nginx node pebble promtool rclone restic tofu; do
+  for program in age aws caddy ccache certbot chromium duckdb gcc git mc minio nginx node pebble pgbackrest promtool rclone \
+    restic s3fs tofu; do
     command -v $program >/dev/null || { say "$program is missing. .ci/run installs what the guides need." >&2 && exit 77; }
   done
   build_if_needed "$(find_java)"
   # The recipe for Maven has no network.
   [[ " $* " != *" recipes "* ]] || (cd / && mvn -B -q deploy:help >/dev/null)
+  [[ " $* " != *" applications "* ]] ||
+    mvn -B -q -f "$ROOT/scripts/hadoop.xml" dependency:build-classpath -Dmdep.outputFile="$ROOT/target/hadoop.classpath"
   printf '%s\n' "$@" | xargs -P 2 -n 1 timeout -s KILL 600 unshare --net --mount --pid --fork --kill-child --mount-proc "$self"
 }
 
