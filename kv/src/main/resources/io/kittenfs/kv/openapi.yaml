@@ -1024,10 +1024,10 @@ components:
           type: array
           items:
             type: object
-            required: [key, version, kind, latest]
+            required: [key, kind, latest]
             properties:
               key: {type: string}
-              version: {type: string}
+              version: {type: string, description: missing only for the kind lost}
               kind: {enum: [version, marker, undo, lost], description: "a marker is a deletion; undo is kept only for undo; lost, with at, is no longer kept"}
               latest: {type: boolean}
               null_version: {type: boolean, description: whether S3 calls it null}
