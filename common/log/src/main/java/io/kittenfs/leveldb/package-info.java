@@ -63,5 +63,12 @@
  * another boot id, it shows a loss of power. Other systems treat every crash as one. Afterwards the
  * store compares its counters with its records in the background and logs the result. A torn page
  * of LevelDB's manifest is not covered: the database then refuses to open.
+ *
+ * <h2>Damage</h2>
+ *
+ * <p>LevelDB stops at the compaction of a damaged table, which could otherwise bring an overwritten
+ * value back. A backup still works, unless the index of names is damaged. Damage looks like an
+ * unfinished write in the last 32 KiB of a log after a crash, and anywhere in it after a loss of
+ * power. The native engine does not check the index of a table.
  */
 package io.kittenfs.leveldb;

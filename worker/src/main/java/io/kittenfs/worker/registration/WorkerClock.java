@@ -18,6 +18,10 @@ import org.slf4j.LoggerFactory;
  * heartbeats have the time of the master's steady clock and how far the median is from it. Between
  * replies this worker's own steady clock is used, so a change of the wall clock is noticed at once.
  * Safe for use by many threads.
+ *
+ * <p>After a start, writes, lists and reads of keys with a time to live wait up to four seconds for
+ * the first comparison, and deletions in the background up to a minute. Then this clock is trusted.
+ * A skew of over 2 s counts until it is below 1.5 s.
  */
 public final class WorkerClock implements InstantSource {
   private static final Logger LOGGER = LoggerFactory.getLogger(WorkerClock.class);
