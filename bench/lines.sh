@@ -97,7 +97,8 @@ END
   } >>"$scratch/garage.log"
 }
 
-sent_bytes() { awk '/cable/ { sum += $2 } END { printf "%d\n", sum }' /proc/net/dev; }
+# In mawk, %d ends at 2 GiB.
+sent_bytes() { awk '/cable/ { sum += $2 } END { printf "%.0f\n", sum }' /proc/net/dev; }
 
 # Waits until the third copies have arrived, so that the next case has the lines to itself.
 await_quiet() {
