@@ -2,6 +2,7 @@ package io.kittenfs.e2e.doors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.primitives.Bytes;
 import io.kittenfs.e2e.cluster.CarelessSender;
@@ -104,6 +105,19 @@ class AwsSdkTest {
                     return CompletedPart.builder().partNumber(number).eTag(etag).build();
                   })
               .toArray(CompletedPart[]::new);
+      // Only the join can check a condition, so the answer must wait for it.
+      s3.putObject(it -> it.bucket(BUCKET).key("parts"), RequestBody.empty());
+      assertThatThrownBy(
+              () ->
+                  s3.completeMultipartUpload(
+                      it ->
+                          it.bucket(BUCKET)
+                              .key("parts")
+                              .uploadId(upload)
+                              .ifNoneMatch("*")
+                              .multipartUpload(all -> all.parts(parts))))
+          .isInstanceOfSatisfying(
+              S3Exception.class, e -> assertThat(e.statusCode()).isEqualTo(412));
       CompleteMultipartUploadResponse done =
           s3.completeMultipartUpload(
               it ->
