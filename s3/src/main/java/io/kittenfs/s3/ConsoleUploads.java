@@ -1,6 +1,7 @@
 package io.kittenfs.s3;
 
 import com.google.common.base.Ascii;
+import com.google.common.primitives.Longs;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
@@ -31,10 +32,10 @@ record ConsoleUploads(
   private static final String PATH = KvProtocol.CONSOLE_UPLOADS;
   private static final String UPLOAD = "uploadId";
   private static final String PART = "partNumber";
+  private static final String SIZE = "x-amz-mp-object-size";
 
   /** Others could ask for a copy or a lock, which only the routes of S3 check. */
-  private static final Set<String> AWS_HEADERS =
-      Set.of("x-amz-content-sha256", "x-amz-mp-object-size");
+  private static final Set<String> AWS_HEADERS = Set.of("x-amz-content-sha256", SIZE);
 
   void addTo(Routes routes) {
     routes
@@ -62,7 +63,14 @@ record ConsoleUploads(
       forwarding.run(
           () -> {
             switch (operation) {
-              case BEGIN_UPLOAD -> uploads.begin(exchange, signer, target);
+              case BEGIN_UPLOAD -> {
+                exchange
+                    .header(SIZE)
+                    .map(Longs::tryParse)
+                    .filter(size -> size > 0)
+                    .ifPresent(size -> uploads.requireQuotaFor(target, size));
+                uploads.begin(exchange, signer, target);
+              }
               case PUT_PART -> uploads.put(exchange, signer, target, id);
               case COMPLETE_UPLOAD -> uploads.complete(exchange, signer, target, id);
               default -> uploads.abort(exchange, target, id);

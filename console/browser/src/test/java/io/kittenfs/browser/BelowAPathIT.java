@@ -134,16 +134,17 @@ class BelowAPathIT {
     assertThat(
             cluster
                 .master()
-                .send("POST", "/kv:buckets/small?quota_bytes=10000000", WithAndWithoutSecret.ADMIN)
+                .send("POST", "/kv:buckets/small?quota_objects=1", WithAndWithoutSecret.ADMIN)
                 .status())
         .isEqualTo(201);
+    cluster.put("small/only", "text", WithAndWithoutSecret.ADMIN);
     page.open("keys/small/");
     Path file = upload("file.bin", 20);
     page.awaitText("1 of 1 file failed");
     assertThat(page.texts("#uploads pre").get(0)).contains("quota");
     cluster
         .master()
-        .send("PUT", "/kv:buckets/small/quota?quota_bytes=none", WithAndWithoutSecret.ADMIN);
+        .send("PUT", "/kv:buckets/small/quota?quota_objects=none", WithAndWithoutSecret.ADMIN);
     page.press("Try again");
     awaitStored(file, "small/file.bin");
     assertThat(page.requests()).filteredOn(url -> url.endsWith("partNumber=1")).hasSize(1);

@@ -68,13 +68,14 @@ export class UploadInParts {
    */
   async store(transfer) {
     const {headers, signal} = transfer;
+    const size = {'X-Amz-Mp-Object-Size': String(this.#file.size)};
     try {
-      this.#id ??= await this.#send('POST', {headers: {'Content-Type': await typeOf(this.#file)}, signal}, answer => textOf(answer, 'UploadId'));
+      this.#id ??= await this.#send('POST', {headers: {'Content-Type': await typeOf(this.#file), ...size}, signal}, answer => textOf(answer, 'UploadId'));
       addEventListener('pagehide', this.discard);
       while (this.#storedBytes < this.#file.size) await this.#storePart(transfer);
       const parts = this.#etags.map((etag, index) => `<Part><PartNumber>${index + 1}</PartNumber><ETag>${etag}</ETag></Part>`);
       const body = `<CompleteMultipartUpload>${parts.join('')}</CompleteMultipartUpload>`;
-      await this.#send('PUT', {headers: {...headers, 'Amz-Sdk-Invocation-Id': this.#id, 'X-Amz-Mp-Object-Size': String(this.#file.size)}, body, signal},
+      await this.#send('PUT', {headers: {...headers, 'Amz-Sdk-Invocation-Id': this.#id, ...size}, body, signal},
         answer => textOf(answer, 'CompleteMultipartUploadResult > ETag'));
       this.#forget();
     } catch (failure) {

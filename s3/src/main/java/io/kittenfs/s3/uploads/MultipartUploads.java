@@ -28,7 +28,9 @@ import io.kittenfs.model.Digests;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.PartKey;
+import io.kittenfs.model.Quota;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.Usage;
 import io.kittenfs.s3.body.CheckedBody;
 import io.kittenfs.s3.body.Checks;
 import io.kittenfs.s3.operations.CopySource;
@@ -138,6 +140,16 @@ public final class MultipartUploads {
 
   private static Key part(String id, int number, Target target) {
     return new PartKey(PLACE + id + "/", number).in(target.key().slot());
+  }
+
+  /** Refuses an upload of this size before its parts fill the quota in vain. */
+  public void requireQuotaFor(Target target, long bytes) {
+    String bucket = target.bucket();
+    Quota quota = buckets.settings(bucket).quota();
+    if (!quota.equals(Quota.NONE)) {
+      Usage used = keys.usage(bucket, 1).buckets().getOrDefault(bucket, Usage.ZERO);
+      quota.require(bucket, used, Usage.of(0, bytes));
+    }
   }
 
   /** Begins an upload. */
