@@ -7,14 +7,15 @@ import io.kittenfs.model.BucketName;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Usage;
 import io.kittenfs.simulation.checks.Reply;
+import io.kittenfs.store.maintenance.ImportSilence;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** Compares the counters of the buckets of a cluster at rest with a list of its keys. */
 record BucketCounters(SimulatedCluster cluster) {
-  /** Enough to sweep the slots that have moved, and for writes without an answer to end. */
-  private static final int MAX_SECONDS = 30;
+  /** Enough for broken moves and writes without an answer to end, and to sweep their slots. */
+  private static final long MAX_SECONDS = ImportSilence.MAX.plusSeconds(30).toSeconds();
 
   /** Gives a bucket a quota that is never reached, so that its writes are checked. */
   void limit(String bucket) {

@@ -34,6 +34,7 @@ import io.kittenfs.store.database.WatchedMachine;
 import io.kittenfs.store.feed.Horizons;
 import io.kittenfs.store.feed.RecentChanges;
 import io.kittenfs.store.feed.StoreFeed;
+import io.kittenfs.store.maintenance.ImportSilence;
 import io.kittenfs.store.maintenance.IndexBuilder;
 import io.kittenfs.store.maintenance.Janitor;
 import io.kittenfs.store.maintenance.LiveMoves;
@@ -168,6 +169,7 @@ final class StoreParts implements Closeable {
                     recent),
                 damage));
     LiveMoves moves = new LiveMoves();
+    ImportSilence silence = new ImportSilence(clock.steady());
     this.view = new StoreView(database::get);
     Horizons horizons = new Horizons(log, view, options, clock);
     this.feed = new StoreFeed(database, recent, horizons, !peers.hasOthers());
@@ -183,7 +185,8 @@ final class StoreParts implements Closeable {
             new QuotaGuard(view, log, new OwnedSlots(slotReader), options, scheduler, random),
             slotStates);
     this.janitor =
-        new Janitor(slotReader, options, log, pins, moves, horizons, indexes, usage, clock);
+        new Janitor(
+            slotReader, options, log, pins, moves, silence, horizons, indexes, usage, clock);
     this.reclaimer = new Reclaimer(database, space, damage, upkeep);
     this.reserve =
         new StoreReserve(database, log, janitor, reaper, reclaimer, peers, space, upkeep);
@@ -214,7 +217,7 @@ final class StoreParts implements Closeable {
             view,
             submitter,
             new OutgoingMoves(submitter, moves, this::export),
-            new IncomingMoves(submitter, values, view),
+            new IncomingMoves(submitter, values, view, silence),
             rules);
   }
 

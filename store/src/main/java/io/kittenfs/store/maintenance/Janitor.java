@@ -10,10 +10,12 @@ import io.kittenfs.log.Command;
 import io.kittenfs.log.CommandLog;
 import io.kittenfs.log.Leadership;
 import io.kittenfs.model.KeyHash;
+import io.kittenfs.model.SlotArrival;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.command.FormatCommand;
 import io.kittenfs.store.command.IdempotentPut;
 import io.kittenfs.store.command.ImportCommand;
+import io.kittenfs.store.command.MoveInCommand;
 import io.kittenfs.store.command.MoveOutCommand;
 import io.kittenfs.store.command.SweepCommand;
 import io.kittenfs.store.database.ExportPins;
@@ -62,6 +64,7 @@ public final class Janitor implements Leadership, AutoCloseable {
   private final CommandLog log;
   private final ExportPins pins;
   private final LiveMoves moves;
+  private final ImportSilence silence;
   private final SlotReader slots;
   private final StoreClock clock;
   private final Horizons horizons;
@@ -105,6 +108,7 @@ public final class Janitor implements Leadership, AutoCloseable {
       CommandLog log,
       ExportPins pins,
       LiveMoves moves,
+      ImportSilence silence,
       Horizons horizons,
       IndexBuilder indexes,
       UsageCount usage,
@@ -114,6 +118,7 @@ public final class Janitor implements Leadership, AutoCloseable {
     this.log = log;
     this.pins = pins;
     this.moves = moves;
+    this.silence = silence;
     this.slots = slots;
     this.clock = clock;
     this.horizons = horizons;
@@ -145,7 +150,7 @@ public final class Janitor implements Leadership, AutoCloseable {
   }
 
   /**
-   * Imports of a move stay, because the source of the move decides about them. Every other import
+   * Imports of a move stay, because the source of the move may go on with them. Every other import
    * ended together with the process that ran it.
    */
   private void abortImports() {
@@ -179,6 +184,7 @@ public final class Janitor implements Leadership, AutoCloseable {
       task.close();
       task = null;
       moves.clear();
+      silence.clear();
     }
   }
 
@@ -284,6 +290,7 @@ public final class Janitor implements Leadership, AutoCloseable {
 
   private void removeWhatNobodySees(long now) {
     endDeadMoves();
+    endSilentImports();
     clock.millisForDeleting().ifPresent(millis -> expired += sweep().expire(millis));
     sweep().removeChanges();
     sweepGenerations();
@@ -301,21 +308,42 @@ public final class Janitor implements Leadership, AutoCloseable {
         }
       }
     }
-    return slots.overview().all().stream().noneMatch(status -> status.role().isLeaving());
+    return slots.overview().all().stream()
+        .noneMatch(status -> status.role().isLeaving() || status.role() == SlotRole.IMPORTING);
   }
 
   /** Abandons the moves that no thread leads: their slots would refuse writes forever. */
   private void endDeadMoves() {
     for (SlotStatus status : slots.overview().all()) {
       if (status.role().isLeaving() && !moves.isLive(status.slot())) {
-        try {
-          submit(new MoveOutCommand.Abandon(status.slot(), status.move()));
-        } catch (Refusal e) {
-          // A conflict means that the move has ended meanwhile.
-          if (e.code() != ErrorCode.CONFLICT) {
-            throw e;
-          }
-        }
+        abandon(new MoveOutCommand.Abandon(status.slot(), status.move()));
+      }
+    }
+  }
+
+  /**
+   * Abandons the imports whose source is silent. That is safe at every step: a source keeps its
+   * records until the slot is owned here, and takes the slot back if the import is gone.
+   */
+  private void endSilentImports() {
+    List<SlotArrival> importing =
+        slots.overview().all().stream()
+            .filter(status -> status.role() == SlotRole.IMPORTING)
+            .map(SlotStatus::arrival)
+            .toList();
+    for (SlotArrival arrival : silence.overdue(importing)) {
+      LOGGER.info("The move of slot {} to this store ends: its source is silent", arrival.slot());
+      abandon(new MoveInCommand.Abandon(arrival.slot(), arrival.epoch(), arrival.move()));
+    }
+  }
+
+  private void abandon(Command<?> command) {
+    try {
+      submit(command);
+    } catch (Refusal e) {
+      // A conflict means that the move has ended meanwhile.
+      if (e.code() != ErrorCode.CONFLICT) {
+        throw e;
       }
     }
   }

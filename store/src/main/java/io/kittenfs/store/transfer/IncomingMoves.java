@@ -5,6 +5,7 @@ import io.kittenfs.model.SlotArrival;
 import io.kittenfs.model.SlotDigest;
 import io.kittenfs.store.blob.StagedValues;
 import io.kittenfs.store.command.MoveInCommand;
+import io.kittenfs.store.maintenance.ImportSilence;
 import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.runtime.Submitter;
 import java.util.Collection;
@@ -20,12 +21,15 @@ public final class IncomingMoves {
   private final Submitter submitter;
   private final StagedValues values;
   private final StoreView view;
+  private final ImportSilence silence;
   private final Map<Integer, SlotImport> imports = new ConcurrentHashMap<>();
 
-  public IncomingMoves(Submitter submitter, StagedValues values, StoreView view) {
+  public IncomingMoves(
+      Submitter submitter, StagedValues values, StoreView view, ImportSilence silence) {
     this.submitter = submitter;
     this.values = values;
     this.view = view;
+    this.silence = silence;
   }
 
   /**
@@ -70,13 +74,18 @@ public final class IncomingMoves {
     view.importing(arrival.slot(), arrival.epoch(), arrival.move());
     values.checkSpace();
     SlotImport[] opened = new SlotImport[1];
-    opened[0] =
-        new SlotImport(submitter, values, arrival, () -> imports.remove(arrival.slot(), opened[0]));
+    opened[0] = new SlotImport(submitter, values, arrival, () -> closed(arrival, opened[0]));
+    silence.opened(opened[0], arrival);
     SlotImport older = imports.put(arrival.slot(), opened[0]);
     if (older != null) {
       older.supersede();
     }
     return opened[0];
+  }
+
+  private void closed(SlotArrival arrival, SlotImport stream) {
+    imports.remove(arrival.slot(), stream);
+    silence.closed(stream);
   }
 
   /**

@@ -48,7 +48,8 @@ import java.util.function.Supplier;
  * with CONFLICT, or leaves the slot out if it takes many. A caller that begins a move must end it
  * by {@link OutgoingMoves#abandon} or {@link OutgoingMoves#release}. A slot that is MOVING or
  * FROZEN without such a caller, such as after a restart, becomes OWNED again automatically, and its
- * move starts again. The states IMPORTING and RELEASED stay. Thread-safe.
+ * move starts again. RELEASED stays, and IMPORTING ends once the source has been silent for a
+ * minute. Thread-safe.
  */
 public final class Slots {
   private final Database database;

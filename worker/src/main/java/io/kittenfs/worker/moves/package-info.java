@@ -44,7 +44,8 @@
  * slot is nowhere for some milliseconds, and requests wait.
  *
  * <p><b>Before the release the move can be given up at any time</b>, without effect. It is not
- * resumed: a slot is a thousandth of the keys, and copying it again is cheap.
+ * resumed: a slot is a thousandth of the keys, and copying it again is cheap. A source that fails
+ * cannot give up, so the destination drops an import after a minute without a stream.
  *
  * <p><b>After the release it only goes forward.</b> The destination may own the slot already, with
  * its answer lost. {@code OwnershipTransfer} repeats the steps from the release on until it
