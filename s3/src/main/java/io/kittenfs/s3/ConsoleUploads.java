@@ -75,10 +75,6 @@ record ConsoleUploads(
               case COMPLETE_UPLOAD -> uploads.complete(exchange, signer, target, id);
               default -> uploads.abort(exchange, target, id);
             }
-            if (operation == Operation.PUT_PART || operation == Operation.ABORT_UPLOAD) {
-              // A tab that closes cannot wait for its last part before it aborts.
-              uploads.deleteLateParts(id);
-            }
           });
     } catch (S3Error e) {
       e.about(target).answer(exchange);

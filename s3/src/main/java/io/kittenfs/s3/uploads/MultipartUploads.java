@@ -183,7 +183,11 @@ public final class MultipartUploads {
         return upload.get().info();
       }
     }
-    throw new S3Error(
+    throw noSuchUpload(id);
+  }
+
+  private static S3Error noSuchUpload(String id) {
+    return new S3Error(
         404, "NoSuchUpload", "There is no upload " + id + ": it ended, or has expired.");
   }
 
@@ -191,11 +195,12 @@ public final class MultipartUploads {
   public void put(Exchange exchange, Signer signer, Target target, String id) throws IOException {
     int number = Parameters.of(exchange).number("partNumber", 0, 1, MAX_PARTS);
     PutOptions options = ofPart(upload(id, target), target);
+    Key part = part(id, number, target);
     if (!ObjectRoutes.isCopy(exchange)) {
-      Key part = part(id, number, target);
       CheckedBody body = CheckedBody.of(exchange, signer);
       WriteResult stored = keys.forRequest(exchange.requestId()).put(part, options, body);
       partChecksums.save(part, stored.tags().etag(), body.checksums());
+      refuseIfLate(id, part);
       ObjectRoutes.answerStored(exchange, stored.tags());
       return;
     }
@@ -210,12 +215,30 @@ public final class MultipartUploads {
                   .body(keys)
                   .add(source.object().key(), value, range(range.get(), value.size()))
               : source.body(keys).add(source.object().key(), value);
-      String etag =
-          ObjectFields.etag(answer.await(() -> keys.put(part(id, number, target), options, body)));
+      String etag = ObjectFields.etag(answer.await(() -> keys.put(part, options, body)));
+      refuseIfLate(id, part);
       answer.end(Xml.of("CopyPartResult").add("LastModified", clock.instant()).add("ETag", etag));
     } catch (S3Error | KittenException e) {
       answer.refuse(objects.refusalOfCopy(exchange, e, source).about(target));
     }
+  }
+
+  /**
+   * Deletes and refuses a stored part whose upload has ended meanwhile. The end of an upload lists
+   * its parts after it has deleted the upload, so one of the two finds each part.
+   */
+  private void refuseIfLate(String id, Key part) {
+    try {
+      if (keys.head(Key.of(PLACE + id)).isPresent()) {
+        return;
+      }
+    } catch (KittenException e) {
+      // The part is stored, and at worst stays until it expires.
+      LOG.debug("The state of the upload {} is unknown", id, e);
+      return;
+    }
+    tryDelete(id, List.of(part));
+    throw noSuchUpload(id);
   }
 
   /** A part expires with its upload: afterwards it would count, and nobody could delete it. */
@@ -277,8 +300,7 @@ public final class MultipartUploads {
     List<ObjectChecksum> checksums = ObjectChecksum.of(exchange);
     KeepAliveResponse answer = new KeepAliveResponse(exchange, scheduler);
     try {
-      List<Part> uploaded = parts(id);
-      List<Part> parts = chosen(uploaded, wanted);
+      List<Part> parts = chosen(parts(id), wanted);
       RepresentationFields all = withMd5Of(parts, fields);
       long bytes = parts.stream().mapToLong(part -> part.entry().size()).sum();
       Optional<String> size = exchange.header("x-amz-mp-object-size");
@@ -302,7 +324,7 @@ public final class MultipartUploads {
                     PutOptions.of(sums.isEmpty() ? all : Iterables.getLast(sums).addTo(all))
                         .with(change);
                 WriteResult stored = join(cluster, parts, target.key(), options);
-                finish(id, ObjectFields.etag(stored) + target.text(), uploaded);
+                finish(id, ObjectFields.etag(stored) + target.text());
                 return stored;
               });
       Versions.announce(exchange, object.version());
@@ -392,22 +414,18 @@ public final class MultipartUploads {
   /** Ends an upload without a value. */
   public void abort(Exchange exchange, Target target, String id) throws IOException {
     var unused = upload(id, target);
-    delete(id, parts(id));
+    // The upload goes after its parts, so that an abort can be repeated after a failure.
+    deleteAll(keysOfParts(id));
+    keys.delete(Key.of(PLACE + id), ChangeOptions.NONE, true);
+    tryDeleteParts(id);
     exchange.status(204);
-  }
-
-  /** Deletes the parts of an upload that has ended. One that was on its way outlasts the abort. */
-  public void deleteLateParts(String id) throws IOException {
-    if (keys.head(Key.of(PLACE + id)).isEmpty()) {
-      tryDelete(id, parts(id).stream().map(Part::key).toList());
-    }
   }
 
   /**
    * Marks an upload as complete and deletes it, as far as that is possible now. Its value is
    * stored, so a failure here must not reach the client. Parts that stay expire.
    */
-  private void finish(String id, String result, List<Part> parts) {
+  private void finish(String id, String result) {
     try {
       keys.put(
           Key.of(COMPLETED + id),
@@ -417,8 +435,19 @@ public final class MultipartUploads {
       LOG.info("The completion of the upload {} cannot be repeated: {}", id, e.getMessage());
     }
     tryDelete(id, List.of(Key.of(PLACE + id)));
-    List<Key> left = parts.stream().map(Part::key).toList();
-    cleanup.execute(() -> tryDelete(id, left));
+    cleanup.execute(() -> tryDeleteParts(id));
+  }
+
+  private void tryDeleteParts(String id) {
+    try {
+      tryDelete(id, keysOfParts(id));
+    } catch (IOException | KittenException e) {
+      LOG.info("The parts of the upload {} cannot be listed, and expire: {}", id, e.getMessage());
+    }
+  }
+
+  private List<Key> keysOfParts(String id) throws IOException {
+    return parts(id).stream().map(Part::key).toList();
   }
 
   private void tryDelete(String id, List<Key> left) {
@@ -427,12 +456,6 @@ public final class MultipartUploads {
     } catch (KittenException e) {
       LOG.info("Parts of the upload {} stay until they expire: {}", id, e.getMessage());
     }
-  }
-
-  /** The upload itself goes last, so that an abort can be repeated after a failure. */
-  private void delete(String id, List<Part> parts) {
-    deleteAll(parts.stream().map(Part::key).toList());
-    keys.delete(Key.of(PLACE + id), ChangeOptions.NONE, true);
   }
 
   private void deleteAll(List<Key> all) {
