@@ -23,6 +23,9 @@ public final class Lock implements AutoCloseable {
 
   private boolean isReleased;
 
+  /** Whether a release was sent whose outcome is unknown. */
+  private boolean mayBeReleased;
+
   private Lock(Transport transport, String key, Duration ttl, String etag) {
     Map<String, String> ifHeld = Map.of("If-Match", etag);
     this.transport = transport;
@@ -130,10 +133,11 @@ public final class Lock implements AutoCloseable {
       send(own == null ? transport : own, release);
       return true;
     } catch (RequestFailure e) {
-      if (e.kind() != RequestFailure.Kind.CANCELLED) {
-        throw e;
+      mayBeReleased |= e.mayHaveWritten();
+      if (e.kind() == RequestFailure.Kind.CANCELLED) {
+        return false;
       }
-      return false;
+      throw mayBeReleased ? e.afterUnknownAttempt() : e;
     }
   }
 

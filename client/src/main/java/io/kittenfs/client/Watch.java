@@ -114,17 +114,33 @@ public final class Watch implements Iterator<Change>, AutoCloseable {
   /**
    * Returns the next change; empty if none comes within this time.
    *
-   * @throws KittenClientException also if the store cannot be reached, or this watch is closed
+   * @throws KittenClientException also if the store cannot be reached, or this watch is closed;
+   *     with 503 if no change came, and those of some keys cannot be read now
    */
   public Optional<Change> poll(Duration wait) {
+    if (transport.isClosed()) {
+      throw RequestFailure.cancelled(false);
+    }
     Supplier<Duration> left = transport.countDown(wait);
-    boolean asksAgain = true;
-    while (unread.isEmpty() && asksAgain) {
+    while (unread.isEmpty()) {
       ChangePage page = page(transport, prefix, endOfPage, Durations.ofOnePoll(left.get()));
       add(page);
-      asksAgain = page.more() || !left.get().isZero();
+      if (unread.isEmpty() && !page.more() && left.get().isZero()) {
+        requireComplete(page);
+        break;
+      }
     }
     return Optional.ofNullable(unread.poll());
+  }
+
+  private static void requireComplete(ChangePage page) {
+    if (page.delayed() != null) {
+      throw RequestFailure.ofStatus(
+          RequestFailure.Kind.REFUSED,
+          "The changes of some keys cannot be read now. " + page.delayed(),
+          503,
+          false);
+    }
   }
 
   /**

@@ -2,6 +2,7 @@ package io.kittenfs.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -15,6 +16,8 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
@@ -48,6 +51,7 @@ class ClientBehindFaultsIT {
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final Queue<Fault> faults = new ConcurrentLinkedQueue<>();
   private final Set<String> versions = ConcurrentHashMap.newKeySet();
+  private volatile Runnable afterForwarding = () -> {};
   private HttpServer proxy;
   @AutoClose private KittenClient client;
 
@@ -94,6 +98,7 @@ class ClientBehindFaultsIT {
     HttpResponse<byte[]> answer =
         http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArray()).join();
     answer.headers().firstValue("ETag").ifPresent(versions::add);
+    afterForwarding.run();
     return answer;
   }
 
@@ -149,6 +154,21 @@ class ClientBehindFaultsIT {
     } catch (KittenClientException e) {
       return e.mayHaveWritten() ? List.of("old", "new") : List.of("old");
     }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"UNAVAILABLE", "FOREIGN_404", "LOST_REQUEST"})
+  void anInterruptedReleaseStaysUnknownAfterAFailedRepetition(Fault fault, KittenClient direct) {
+    Lock lock = client.tryLock("lock", Duration.ofHours(1)).orElseThrow();
+    afterForwarding = Thread.currentThread()::interrupt;
+    faults.add(Fault.LOST_ANSWER);
+    faults.addAll(Collections.nCopies(10, fault));
+    Throwable failure = catchThrowable(lock::close);
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(failure)
+        .isInstanceOfSatisfying(
+            KittenClientException.class, e -> assertThat(e.mayHaveWritten()).isTrue());
+    assertThat(direct.get("lock")).isEmpty();
   }
 
   @ParameterizedTest

@@ -81,6 +81,13 @@ public final class RequestFailure extends KittenClientException {
                     .causedBy(failures.get(0).getCause()));
   }
 
+  /** This failure, for a change that an earlier attempt may have made. */
+  public RequestFailure afterUnknownAttempt() {
+    return mayHaveWritten()
+        ? this
+        : new RequestFailure(kind, getMessage(), code(), true).causedBy(this);
+  }
+
   public Kind kind() {
     return kind;
   }

@@ -114,6 +114,15 @@ class LongCallsIT {
   }
 
   @Test
+  void aClosedWatchReturnsNoChangeThatItHasRead() {
+    Watch watch = client.watch("read/", "now");
+    client.put("read/key", Body.of(""));
+    assertThat(watch.hasNext()).isTrue();
+    watch.close();
+    assertThatThrownBy(() -> watch.poll(Duration.ZERO)).hasMessageContaining("closed");
+  }
+
+  @Test
   void aWaitForALockEndsWithItsReleaseItsExpiryOrTheTime() {
     Lock first = client.tryLock("lock", HOUR).orElseThrow();
     CompletableFuture<Optional<Lock>> second =
