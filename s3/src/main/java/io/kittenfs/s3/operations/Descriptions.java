@@ -68,8 +68,7 @@ public final class Descriptions {
     RequestFields fields = new RequestFields(exchange);
     Optional<String> name = fields.nonEmpty("x-amz-acl");
     boolean isPrivate;
-    if (fields
-        .names()
+    if (fields.names().stream()
         .anyMatch(it -> it.startsWith("x-amz-grant-") && fields.nonEmpty(it).isPresent())) {
       isPrivate = false;
     } else if (name.isPresent() || exchange.contentLength() <= 0) {

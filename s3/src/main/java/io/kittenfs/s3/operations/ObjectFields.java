@@ -249,8 +249,7 @@ public final class ObjectFields {
   }
 
   private static String metadata(RequestFields request) {
-    return request
-        .names()
+    return request.names().stream()
         .filter(name -> name.startsWith(META))
         .sorted()
         .map(

@@ -7,10 +7,8 @@ import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Target;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Refuses requests for features of S3 that KittenFS lacks, and that it must not just ignore. */
 public final class Unsupported {
@@ -141,17 +139,21 @@ public final class Unsupported {
    * @param names in lower case
    * @param hasValue whether the field of this name is not empty
    */
-  public static void refuseDemands(Stream<String> names, Predicate<String> hasValue) {
-    Optional<String> demand = names.filter(Unsupported::isDemand).filter(hasValue).findFirst();
-    if (demand.isPresent()) {
-      throw S3Error.notImplemented(demand.get());
+  public static void refuseDemands(Iterable<String> names, Predicate<String> hasValue) {
+    for (String name : names) {
+      if (isDemand(name) && hasValue.test(name)) {
+        throw S3Error.notImplemented(name);
+      }
     }
   }
 
   private static boolean isDemand(String name) {
-    return name.startsWith("x-")
-        && !name.equals(BUCKET_KEY)
-        && DEMANDS.stream().anyMatch(name::startsWith);
+    for (String demand : DEMANDS) {
+      if (name.startsWith(demand)) {
+        return !name.equals(BUCKET_KEY);
+      }
+    }
+    return false;
   }
 
   /** MinIO's administration looks like requests for objects of a bucket. */

@@ -2,15 +2,16 @@ package io.kittenfs.s3.protocol;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.Utf8;
+import com.google.common.collect.Iterables;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.RequestHeaders;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * The fields of a request, wherever they have travelled: as headers, or as parameters of a signed
@@ -42,7 +43,8 @@ public final class RequestFields implements RequestHeaders {
                 inUrl.put(Ascii.toLowerCase(name), asBytes(value));
               }
             });
-    if (!inUrl.isEmpty() && Parameters.of(exchange).isSignedWithV2(exchange)) {
+    if ((inUrl.containsKey("content-type") || inUrl.containsKey("expires"))
+        && Parameters.of(exchange).isSignedWithV2(exchange)) {
       // Version 2 signs the header, and not the parameter.
       inUrl.remove("content-type");
       // This is the end of its signature.
@@ -62,9 +64,11 @@ public final class RequestFields implements RequestHeaders {
 
   /** A value that asks for something: clients send an empty one for a setting that is not set. */
   public Optional<String> nonEmpty(String name) {
-    return Stream.concat(inUrl(name).stream(), exchange.headers(name).stream())
+    return inUrl(name)
         .filter(value -> !value.isBlank())
-        .findFirst();
+        .or(
+            () ->
+                Iterables.tryFind(exchange.headers(name), value -> !value.isBlank()).toJavaUtil());
   }
 
   /** The value in the URL alone. */
@@ -75,10 +79,13 @@ public final class RequestFields implements RequestHeaders {
   }
 
   /** All names, in lower case. */
-  public Stream<String> names() {
-    return Stream.concat(
-            exchange.headerNames().stream().map(Ascii::toLowerCase), inUrl.keySet().stream())
-        .distinct();
+  public Set<String> names() {
+    Set<String> names = new LinkedHashSet<>();
+    for (String name : exchange.headerNames()) {
+      names.add(Ascii.toLowerCase(name));
+    }
+    names.addAll(inUrl.keySet());
+    return names;
   }
 
   /** A value that is text in UTF-8. */

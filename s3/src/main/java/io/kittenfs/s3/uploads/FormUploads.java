@@ -74,7 +74,7 @@ public final class FormUploads {
     exchange.notes().about("POST_OBJECT", target.text());
     signer.token().ifPresent(token -> control.require(token, "PUT", target.text()));
     Unsupported.refuseDemands(
-        form.fields().keySet().stream().map(Ascii::toLowerCase),
+        form.fields().keySet().stream().map(Ascii::toLowerCase).toList(),
         name -> form.field(name).filter(it -> !it.isBlank()).isPresent());
     buckets.require(exchange, bucket);
     FormExchange put = new FormExchange(exchange, form, allowedLengths(form, named));

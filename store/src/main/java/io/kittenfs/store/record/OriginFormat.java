@@ -26,7 +26,11 @@ final class OriginFormat {
 
   static byte[] encode(Origin origin) {
     ByteBuffer out = ByteBuffer.allocate(size(origin)).putLong(origin.born());
-    out.put((byte) origin.traits().stream().mapToInt(trait -> 1 << TRAITS.indexOf(trait)).sum());
+    int bits = 0;
+    for (Origin.Trait trait : origin.traits()) {
+      bits |= 1 << TRAITS.indexOf(trait);
+    }
+    out.put((byte) bits);
     for (String name : List.of(origin.storedBy(), origin.endedBy())) {
       out.put((byte) name.length()).put(name.getBytes(StandardCharsets.US_ASCII));
     }
