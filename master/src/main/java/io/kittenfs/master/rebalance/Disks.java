@@ -149,6 +149,15 @@ final class Disks {
             .allMatch(other -> isFull(other, group));
   }
 
+  /**
+   * Whether a worker may get a copy of this group for the balance of equal disks. After a relief,
+   * that would undo it. Then only a worker without other copies gets one, if it has enough room.
+   */
+  boolean mayBalance(int worker, Group group) {
+    return !facts.snapshot().rebalance().byRoom()
+        || (facts.groupsWith(worker).isEmpty() && !isTight(worker, bytesOf(group)));
+  }
+
   /** The size of a worker's disk; 0 if it is unknown. */
   double sizeOf(int worker) {
     return sizes.getOrDefault(worker, 0.0);

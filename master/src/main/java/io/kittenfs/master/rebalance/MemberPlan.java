@@ -206,7 +206,7 @@ public final class MemberPlan {
       return gained > 0
           || (gained == 0
               && disks.areEqual()
-              && !facts.snapshot().rebalance().byRoom()
+              && disks.mayBalance(other.worker(), group)
               && member.worker() != group.preferred()
               && copiesBesides(group, other) < copiesBesides(group, member));
     }

@@ -148,7 +148,8 @@ public final class Obstacles {
 
   /** Why workers have no slots although they are up; empty when all have slots, or can get some. */
   static Optional<String> toShares(ClusterFacts facts) {
-    if (!new Disks(facts).areEqual()) {
+    Disks disks = new Disks(facts);
+    if (!disks.areEqual()) {
       // An unequal disk rightly gets no copies while those of other machines limit the cluster.
       return Optional.empty();
     }
@@ -157,6 +158,9 @@ public final class Obstacles {
             .filter(worker -> facts.isReplicated() && !worker.member().draining())
             .map(MemberFacts::index)
             .filter(worker -> !facts.isDown(worker) && facts.groupsWith(worker).isEmpty())
+            .filter(
+                worker ->
+                    facts.replicatedGroups().stream().anyMatch(it -> disks.mayBalance(worker, it)))
             .toList();
     return outside.isEmpty()
         ? Optional.empty()

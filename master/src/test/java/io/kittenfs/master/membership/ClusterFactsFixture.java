@@ -12,6 +12,8 @@ import io.kittenfs.master.registry.SetReplicas;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.MemberState;
 import io.kittenfs.model.PeerId;
+import io.kittenfs.wire.DiskLoad;
+import io.kittenfs.wire.DiskSpace;
 import io.kittenfs.wire.GroupReport;
 import io.kittenfs.wire.Heartbeat;
 import io.kittenfs.wire.MoveProgress;
@@ -43,6 +45,7 @@ public final class ClusterFactsFixture {
   private final RegistryFixture registry = new RegistryFixture();
   private final List<FakeMember> workers = new ArrayList<>();
   private final Map<Integer, MoveProgress> progress = new HashMap<>();
+  private final Map<Integer, DiskSpace> disks = new HashMap<>();
   private final SortedSet<Integer> pending = new TreeSet<>();
   private final SortedSet<Integer> late = new TreeSet<>();
   private final SortedSet<Integer> down = new TreeSet<>();
@@ -181,6 +184,14 @@ public final class ClusterFactsFixture {
         index, new MoveProgress(List.of(new MovingSlot(slot, group, 0, 0, 0)), 0, 0, 0, null));
   }
 
+  /** Reports that a worker's disk, which has no data, has room for this many of its 1,000 bytes. */
+  public void room(int index, long bytes) {
+    DiskLoad load = new DiskLoad("data", "disk", 0, bytes, new TreeMap<>());
+    disks.put(
+        index,
+        new DiskSpace(bytes, 1000, false, 0, false, false, null, 10, false, null, false, 0, load));
+  }
+
   /** The current state of the registry. */
   public RegistrySnapshot snapshot() {
     return registry.snapshot();
@@ -207,7 +218,7 @@ public final class ClusterFactsFixture {
         .forEach((group, since) -> absences.put(group, new Absence(since, null, null)));
     Liveness.Heard last =
         new Liveness.Heard(
-            moving(workers.get(index).heartbeat(), progress.get(index)),
+            moving(workers.get(index).heartbeat(), progress.get(index), disks.get(index)),
             closed.contains(index) ? null : Samples.slotReport(List.of()),
             FIGURES,
             absences,
@@ -218,7 +229,7 @@ public final class ClusterFactsFixture {
         member, state, pending.contains(index) ? null : last, FIGURES, Instant.EPOCH);
   }
 
-  private static Heartbeat moving(Heartbeat last, MoveProgress moves) {
+  private static Heartbeat moving(Heartbeat last, MoveProgress moves, DiskSpace disk) {
     return new Heartbeat(
         last.uuid(),
         last.process(),
@@ -235,7 +246,7 @@ public final class ClusterFactsFixture {
         last.groups(),
         null,
         null,
-        null,
+        disk,
         null,
         null,
         null,

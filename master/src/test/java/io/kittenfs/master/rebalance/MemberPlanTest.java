@@ -138,14 +138,37 @@ class MemberPlanTest {
     cluster.report(0, Samples.withAgreed(copy(FIRST_GROUP, true, 20, 0), four));
     take();
     assertThat(change(0)).as("not its leader").isEqualTo(removing(1));
-    cluster.report(
-        0, Samples.withAgreed(copy(FIRST_GROUP, true, 20, 0), configuration(40, 0, 2, 3)));
-    cluster.report(
-        2, Samples.withAgreed(copy(FIRST_GROUP, false, 20, 0), configuration(40, 0, 2, 3)));
-    cluster.report(
-        3, Samples.withAgreed(copy(FIRST_GROUP, false, 20, 0), configuration(40, 0, 2, 3)));
+    agreeInFirstWithout1();
     take();
     assertThat(change(1)).as("three, two, three and one copies").isEqualTo(adding(3));
+  }
+
+  private void agreeInFirstWithout1() {
+    for (int worker : List.of(0, 2, 3)) {
+      cluster.report(
+          worker,
+          Samples.withAgreed(copy(FIRST_GROUP, worker == 0, 20, 0), configuration(40, 0, 2, 3)));
+    }
+  }
+
+  @Test
+  void afterAReliefAWorkerWithoutCopiesGetsOneAsSoonAsItHasRoom() {
+    allAreWhole();
+    spare();
+    Rebalance before = cluster.snapshot().rebalance();
+    assertThat(cluster.apply(new ChangeRebalance(before, before.withByRoom(true)))).isTrue();
+    cluster.room(3, 0);
+    assertThat(steps()).isEmpty();
+    assertThat(Obstacles.toShares(cluster.facts())).as("a promise that it joins").isEmpty();
+
+    cluster.room(3, 900);
+    take();
+    assertThat(change(0)).isEqualTo(adding(3));
+    cluster.report(
+        0, Samples.withAgreed(copy(FIRST_GROUP, true, 20, 0), configuration(30, 0, 1, 2, 3)));
+    take();
+    agreeInFirstWithout1();
+    assertThat(steps()).as("further copies, which would undo the relief").isEmpty();
   }
 
   @Test
