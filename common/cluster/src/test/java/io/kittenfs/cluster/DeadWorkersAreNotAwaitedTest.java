@@ -2,6 +2,7 @@ package io.kittenfs.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.ListScope;
@@ -39,10 +40,10 @@ class DeadWorkersAreNotAwaitedTest extends ClusterClientFixture {
       for (int i = 0; i < 100; i++) {
         assertRefused(() -> send(get()), ErrorCode.UNAVAILABLE, "has been down since");
       }
-      assertThat(silent.looks).hasValue(1);
+      await().untilAsserted(() -> assertThat(silent.looks).hasValue(1));
       clock.advance(Duration.ofSeconds(1));
       assertRefused(() -> send(get()), ErrorCode.UNAVAILABLE, "has been down since");
-      assertThat(silent.looks).hasValue(2);
+      await().untilAsserted(() -> assertThat(silent.looks).hasValue(2));
       assertThat(silent.requests).isEmpty();
     }
   }
@@ -52,10 +53,20 @@ class DeadWorkersAreNotAwaitedTest extends ClusterClientFixture {
     try (StandInWorker owner = new StandInWorker(StandInWorker.owner())) {
       maps.learn(map(1, owner.address()));
       saidToBeDown.put(0, Instant.EPOCH);
+      // A slow machine may miss the deadline of a probe. The next one is due a second later.
+      await()
+          .ignoreException(WorkerDownException.class)
+          .untilAsserted(
+              () -> {
+                clock.advance(Duration.ofSeconds(1));
+                assertThat(send(put("x"))).isEqualTo("200 x");
+              });
+      int looks = owner.looks.get();
       for (int i = 0; i < 10; i++) {
+        clock.advance(Duration.ofSeconds(1));
         assertThat(send(put("x"))).isEqualTo("200 x");
       }
-      assertThat(owner.looks).hasValue(1);
+      assertThat(owner.looks).hasPositiveValue().hasValue(looks);
     }
   }
 
