@@ -32,6 +32,16 @@ class OnlyFalseSuccessIsRefusedTest {
 
   @ParameterizedTest
   @CsvSource({
+    "/demo?default-storage-class, 501",
+    "/demo/a?part&uploadId=1&partNumber=1, 501",
+    "/demo/a?part=1&default-storage-class, 200"
+  })
+  void anOperationThatIsLackingGetsNoList(String target, int status) {
+    assertThat(SERVER.send("GET", target, "").status()).isEqualTo(status);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "accelerate, AccelerateConfiguration, <Status>Suspended</Status>, <Status>Enabled</Status>",
     "logging, BucketLoggingStatus, '', <LoggingEnabled><TargetBucket>a</TargetBucket></LoggingEnabled>",
     "notification, NotificationConfiguration, '', <EventBridgeConfiguration/>",

@@ -53,7 +53,7 @@ public final class Unsupported {
 
   /** The same only for a bucket: a link to an object may have them for its own purposes. */
   private static final Set<String> UNKNOWN_OF_BUCKETS =
-      Set.of("abac", "metadataConfiguration", "metadataTable", "session");
+      Set.of("abac", "default-storage-class", "metadataConfiguration", "metadataTable", "session");
 
   /** How the names of header fields begin that a client relies on. */
   private static final List<String> DEMANDS =
@@ -116,6 +116,7 @@ public final class Unsupported {
       }
       if (UNKNOWN.contains(name)
           || (!target.isObject() && UNKNOWN_OF_BUCKETS.contains(name))
+          || (operation == Operation.LIST_PARTS && name.equals("part"))
           || (isChange && !WRITE_PARAMETERS.contains(name) && !Parameters.isPlain(name))) {
         throw S3Error.notImplemented("?" + name);
       }
