@@ -11,7 +11,6 @@ import java.io.Closeable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,7 +54,7 @@ public final class HandOvers implements Closeable {
   // Only the queue uses these.
   private final ReopenBackoff pauses;
   private final Map<Integer, Doubt> doubts = new HashMap<>();
-  private final Set<Integer> unsound = new HashSet<>();
+  private final Map<Integer, List<Integer>> lastFaults = new HashMap<>();
 
   /** For how many rounds in a row a group has had a better leader, and how many were asked. */
   private static final class Doubt {
@@ -97,12 +96,12 @@ public final class HandOvers implements Closeable {
 
   private void check(LeaderChoice choice) {
     Group group = choice.group();
-    if (choice.isLeaderSound()) {
-      unsound.remove(group.id());
-    } else if (unsound.add(group.id())) {
+    List<Integer> faults = choice.faultsOfLeader();
+    if (!lastFaults.getOrDefault(group.id(), List.of()).containsAll(faults)) {
       // A new fault must not wait for the pause that an earlier hand-over has left.
       pauses.reset(group.id());
     }
+    lastFaults.put(group.id(), faults);
     List<Integer> better = leads(group) ? choice.better() : List.of();
     if (better.isEmpty()) {
       doubts.remove(group.id());

@@ -59,9 +59,11 @@ record LeaderChoice(Group group, int leader, Map<Integer, PeerReport> reports) {
     return isWorse ? Optional.empty() : Optional.of(member);
   }
 
-  /** Whether the leader has no broken link, and no slow disk. */
-  boolean isLeaderSound() {
-    return broken(leader) == 0 && !hasSlowDisk(leader);
+  /** The members to which the leader has a broken link, and the leader if its disk is slow. */
+  List<Integer> faultsOfLeader() {
+    return group.members().stream()
+        .filter(it -> it == leader ? hasSlowDisk(it) : eitherNames(leader, it, Reach::silent))
+        .toList();
   }
 
   private boolean isBehind(int member) {

@@ -52,6 +52,16 @@ class LeaderChoiceTest {
     Seeds.each(100, LeaderChoiceTest::check);
   }
 
+  /** Only a new fault ends the pause between hand-overs. */
+  @Test
+  void aLinkThatBreaksIsANewFaultOfALeaderWithASlowDisk() {
+    Map<Integer, PeerReport> reports = new HashMap<>(Map.of(0, report(0, Fault.SLOW_DISK)));
+    assertThat(new LeaderChoice(GROUP, 0, reports).faultsOfLeader()).containsExactly(0);
+
+    reports.put(2, report(2, Fault.CUT_OFF));
+    assertThat(new LeaderChoice(GROUP, 0, reports).faultsOfLeader()).containsExactly(0, 2);
+  }
+
   private static void check(Choices choices) {
     int sound = choices.between(1, 2);
     int faulty = 3 - sound;
