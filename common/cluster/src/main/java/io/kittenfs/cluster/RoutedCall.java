@@ -25,6 +25,9 @@ final class RoutedCall {
   /** Longer than the members of a group take to elect a leader. */
   private static final Duration ELECTION = Duration.ofSeconds(1);
 
+  /** With the pauses between them, up to a second: longer than a group takes to accept a slot. */
+  private static final int MAX_WAITS_FOR_SLOT = 10;
+
   private final KnownCluster known;
   private final OwnerClient calls;
   private final LeaderSearch search;
@@ -49,6 +52,8 @@ final class RoutedCall {
 
   /** Whether the slot is moving between two groups, which does not affect their other slots. */
   private boolean isBetweenGroups;
+
+  private int waitsForSlot;
 
   RoutedCall(
       KnownCluster known,
@@ -187,6 +192,13 @@ final class RoutedCall {
     }
     String text = member.text() + " does not own slot " + slot + " now: the slot is moving.";
     if (member.isAlone()) {
+      tryAgainOr(text);
+    } else if (member.leads()
+        && refusal.successor().isEmpty()
+        && waitsForSlot < MAX_WAITS_FOR_SLOT) {
+      // The leader gets a slot first. Its followers could only refuse, and at one that is silent,
+      // the outcome of a write would be unknown.
+      waitsForSlot++;
       tryAgainOr(text);
     } else {
       // Or it does not know yet that its group owns the slot.

@@ -3,6 +3,7 @@ package io.kittenfs.cluster;
 import static io.kittenfs.cluster.StandInWorker.closed;
 import static io.kittenfs.cluster.StandInWorker.leader;
 import static io.kittenfs.cluster.StandInWorker.notLeader;
+import static io.kittenfs.cluster.StandInWorker.notOwner;
 import static io.kittenfs.cluster.StandInWorker.owner;
 import static io.kittenfs.cluster.StandInWorker.reading;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -342,8 +343,26 @@ class ReplicatedGroupsTest extends ClusterClientFixture {
 
   @WaitingTest
   void aMemberThatHasNotHeardOfItsSlotIsPassedOver() {
-    try (StandInWorker first = new StandInWorker(StandInWorker.notOwner())) {
+    try (StandInWorker first = new StandInWorker(notOwner())) {
       learn(first.address(), null);
+      assertThat(send(put("x"))).isEqualTo("200 x");
+    }
+  }
+
+  @WaitingTest
+  void followersAreNotAskedWhileTheLeaderTakesTheSlot() {
+    try (StandInWorker first = new StandInWorker(notOwner(), notOwner(), owner())) {
+      learn(first.address(), 0);
+      assertThat(send(put("x"))).isEqualTo("200 x");
+      assertThat(second.requests).isEmpty();
+      assertThat(third.requests).isEmpty();
+    }
+  }
+
+  @WaitingTest
+  void aFormerLeaderThatNeverHearsOfItsSlotIsPassedOver() {
+    try (StandInWorker first = new StandInWorker(notOwner())) {
+      learn(first.address(), 0);
       assertThat(send(put("x"))).isEqualTo("200 x");
     }
   }
