@@ -68,7 +68,7 @@ public final class ClusterClient {
       LocalWorkers local,
       UnreachableWorkers down,
       Jitter jitter) {
-    this(client, maps, others, local, down, jitter, TIMEOUT);
+    this(client, maps, others, local, down, jitter, TIMEOUT, new OwnerClient(client.http()));
   }
 
   ClusterClient(
@@ -78,12 +78,13 @@ public final class ClusterClient {
       LocalWorkers local,
       UnreachableWorkers down,
       Jitter jitter,
-      Duration timeout) {
+      Duration timeout,
+      OwnerClient calls) {
     this.client = client;
     this.retries = new RetryPolicy(timeout, jitter, client.http().scheduler());
     this.search = new LeaderSearch(scheduler());
     this.known = new KnownCluster(maps, client, others, local, down, jitter);
-    this.calls = new OwnerClient(client.http());
+    this.calls = calls;
     this.first = new FirstAttempt(client.http(), calls, known);
     this.manyKeysThreads = new ThreadShare(scheduler().threads("many-keys"), MANY_KEYS_THREADS);
     this.nearest = new NearestBytes(local, scheduler());

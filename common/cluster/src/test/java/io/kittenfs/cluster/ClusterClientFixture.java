@@ -58,20 +58,25 @@ abstract class ClusterClientFixture {
    */
   final ClusterClient impatient = clientWith(Duration.ofMillis(400));
 
+  /** Passes over a member that is silent for a second. The other clients wait for it. */
+  final ClusterClient skippingSilentMembers =
+      client(new LocalWorkers(), GenerousWaits.TIMEOUT, Duration.ofSeconds(1));
+
   ClusterClient clientWith(Duration timeout) {
-    return client(new LocalWorkers(), timeout);
+    return client(new LocalWorkers(), timeout, GenerousWaits.TIMEOUT);
   }
 
   /** The client of a node that is a worker itself. */
   ClusterClient clientOf(LocalWorker worker) {
     LocalWorkers local = new LocalWorkers();
     local.add(worker);
-    return client(local, GenerousWaits.TIMEOUT);
+    return client(local, GenerousWaits.TIMEOUT, GenerousWaits.TIMEOUT);
   }
 
-  private ClusterClient client(LocalWorkers local, Duration timeout) {
+  private ClusterClient client(LocalWorkers local, Duration timeout, Duration brief) {
+    OwnerClient calls = new OwnerClient(nodes.http(), brief);
     return new ClusterClient(
-        nodes, maps, List::of, local, down, new Jitter(new Random(1)), timeout);
+        nodes, maps, List::of, local, down, new Jitter(new Random(1)), timeout, calls);
   }
 
   @AfterEach

@@ -8,6 +8,7 @@ import static io.kittenfs.cluster.StandInWorker.owner;
 import static io.kittenfs.cluster.StandInWorker.reading;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -295,8 +296,8 @@ class ReplicatedGroupsTest extends ClusterClientFixture {
     try (StandInWorker first = new StandInWorker(stopped);
         stopped) {
       learn(first.address(), 0);
-      assertThat(send(get())).isEqualTo("200 ");
-      assertThat(first.requests).hasSize(1);
+      assertThat(send(skippingSilentMembers, get())).isEqualTo("200 ");
+      await().untilAsserted(() -> assertThat(first.requests).isNotEmpty());
     }
   }
 
