@@ -44,7 +44,7 @@ record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioni
 
   /**
    * The value that the key had just before a version; empty if it had none. It counts as the latest
-   * one if the present value equals it, so that restoring it can be repeated.
+   * one if restoring it would change nothing, so that restoring it can be repeated.
    */
   Optional<VersionEntry> at(long end) {
     Optional<HistoryEntry> then =
@@ -121,18 +121,22 @@ record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioni
                     null));
   }
 
+  /**
+   * The times must be equal, too. The same bytes that were stored again may expire, and a recovery
+   * deletes them with everything else that is new.
+   */
   private boolean isLikePresent(HistoryEntry entry) {
+    Metadata then = entry.metadata();
     return history
         .newest(Set.of(Layer.VALUES))
         .filter(present -> !time.isOver(present.record()))
         .map(HistoryEntry::metadata)
         .filter(
             present ->
-                present.digest().equals(entry.metadata().digest())
-                    && present
-                        .fields()
-                        .withoutLock()
-                        .equals(entry.metadata().fields().withoutLock()))
+                present.digest().equals(then.digest())
+                    && present.fields().withoutLock().equals(then.fields().withoutLock())
+                    && present.modified().equals(then.modified())
+                    && present.expires().equals(then.expires()))
         .isPresent();
   }
 

@@ -41,6 +41,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Time, a full disk and long histories lose no version silently. */
@@ -217,6 +218,30 @@ class VersionsOfAStoreTest {
 
     assertThat(store.undo(key, ChangeOptions.NONE, Optional.of(VersionId.of(then.version()))))
         .isPresent();
+    assertThat(at(key, good).orElseThrow().latest()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"box/key, false", "plain/key, false", "box/key, true", "plain/key, true"})
+  void theSameBytesWithOtherTimesAreNotTheValueOfATime(String name, boolean expires) {
+    Key key = Key.of(name);
+    Metadata first = put(key, 1, false);
+    Instant good = tick();
+    if (expires) {
+      GivenTimes sameDate = new GivenTimes(Optional.of(first.modified()), Optional.empty());
+      put(key, 1, Optional.of(Duration.ofHours(1)), sameDate, false);
+    } else {
+      put(key, 1, true);
+    }
+    VersionEntry then = at(key, good).orElseThrow();
+    assertThat(then.latest()).isFalse();
+
+    Metadata restored =
+        store
+            .undo(key, ChangeOptions.NONE, Optional.of(VersionId.of(then.version())))
+            .orElseThrow();
+    assertThat(restored.modified()).isEqualTo(first.modified());
+    assertThat(restored.expires()).isEmpty();
     assertThat(at(key, good).orElseThrow().latest()).isTrue();
   }
 

@@ -122,6 +122,19 @@ class SafeWriteCannotDestroyTest {
   }
 
   @Test
+  void aRecoveryKeepsAValueThatTheThiefStoredAgain() {
+    SigningClient job = client(admin, "job");
+    job.basic("PUT", "/kv/again/key", "same");
+    ahead.updateAndGet(before -> before.plusMillis(5));
+    Instant theft = clock.instant();
+    job.basic("DELETE", "/kv/again/key", "");
+    assertThat(job.basic("PUT", "/kv/again/key", "same").status()).isEqualTo(201);
+
+    recover("again/", theft);
+    assertThat(admin.send("GET", "/kv/again/key").text()).isEqualTo("same");
+  }
+
+  @Test
   void theSequencesHaveAllThatTheTokenCanChange() throws IOException, ClassNotFoundException {
     String token = "Authorization: " + Credentials.basic("job", "of-the-job");
     List<String> callable = new ArrayList<>();
@@ -165,6 +178,14 @@ class SafeWriteCannotDestroyTest {
   private void change(String method, String target) {
     Reply reply = admin.send(method, target);
     assertThat(reply.status()).as(reply::text).isBetween(200, 204);
+  }
+
+  /** The three requests that the manual gives for a stolen token. */
+  private void recover(String prefix, Instant theft) {
+    String scope = "?prefix=" + prefix + "&since=" + theft;
+    change("POST", "/kv:undo" + scope + "&replaced");
+    change("DELETE", "/kv" + scope + "&held");
+    change("DELETE", "/kv" + scope);
   }
 
   /** Otherwise held values do not notice a jump. */
@@ -322,10 +343,7 @@ class SafeWriteCannotDestroyTest {
     }
 
     private void checkRecovery() {
-      String scope = "?prefix=vault/&since=" + recoveredTo;
-      change("POST", "/kv:undo" + scope + "&replaced");
-      change("DELETE", "/kv" + scope + "&held");
-      change("DELETE", "/kv" + scope);
+      recover("vault/", recoveredTo);
       assertThat(state()).as("recovered after %s", sent).containsAllEntriesOf(recovered);
       assertThat(list("prefix=vault/").values())
           .allMatch(entry -> time(entry, "modified_at").isBefore(recoveredTo));
