@@ -126,11 +126,10 @@ class QuotasUnderFaultsIT {
 
   @Test
   void withOneGroup() throws IOException {
-    Scenario.play(
+    Scenario.playWithOneGroup(
         directory,
-        3,
-        3,
         test -> {
+          assertThat(test.groups()).hasSize(1);
           create(test);
           Writers writers = new Writers(test);
 

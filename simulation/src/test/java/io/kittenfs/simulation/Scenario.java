@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.fixture.Effort;
+import io.kittenfs.master.rebalance.RebalanceRules;
+import io.kittenfs.model.SlotTable;
 import io.kittenfs.simulation.checks.Reply;
 import io.kittenfs.simulation.clients.Elections;
 import java.io.Closeable;
@@ -61,10 +63,21 @@ public final class Scenario {
 
   public static void play(Path directory, int copies, int workers, boolean hasStandbys, Steps steps)
       throws IOException {
+    play(directory, copies, workers, hasStandbys, SlotTable.SLOTS, steps);
+  }
+
+  /** The same on three workers that keep three copies in one group, as they do by default. */
+  static void playWithOneGroup(Path directory, Steps steps) throws IOException {
+    play(directory, 3, 3, false, RebalanceRules.DEFAULT_GROUPS, steps);
+  }
+
+  private static void play(
+      Path directory, int copies, int workers, boolean hasStandbys, int maxGroups, Steps steps)
+      throws IOException {
     Closeable logs = Journal.captureLogs();
     try (logs) {
       for (long seed : Effort.seeds(1).toArray()) {
-        new Simulation(seed)
+        new Simulation(seed, maxGroups, false)
             .run(
                 directory,
                 copies,
