@@ -53,11 +53,11 @@ has_value() { [ "$(client /kv/mood 2>&1)" = happy ]; }
 founds() {
   local commands
   commands=$(block_of docker Kubernetes)
-  on_machine "$commands" >"$scratch/shown"
-  grep -o -m 1 'kfs_[^ ]*' "$scratch/shown" >"$scratch/token"
+  on_machine "$commands" >"$scratch/shown" || fail_with_log "a command of the manual failed" "$scratch/shown"
+  grep -o -m 1 'kfs_[^ ]*' "$scratch/shown" >"$scratch/token" || fail_with_log "no pod shows a token" "$scratch/shown"
   await "a cluster with three copies" is_complete
   client /kv/mood -X PUT -d happy
-  has_value
+  has_value || fail "the value is not returned: $(client /kv/mood 2>&1)"
 }
 set_up "the commands of the manual start a cluster, and show its token and CA" founds
 
