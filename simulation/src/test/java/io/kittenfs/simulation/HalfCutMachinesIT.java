@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A closed port or a cut link stops no other machine, and the health routes tell the truth. */
 class HalfCutMachinesIT {
@@ -74,6 +75,32 @@ class HalfCutMachinesIT {
           test.cluster().network().heal();
           test.await("the end of all problems", () -> test.problems().isEmpty());
           awaitLeader(test, leader);
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2, 3, 4})
+  void anOrderToLeadAcrossACutLinkDelaysNothing(int secondsAfterTheCut) throws IOException {
+    Scenario.playOnMachines(
+        directory,
+        3,
+        test -> {
+          Host leader = leaderBesideActingMaster(test);
+          Host master = test.cluster().machineOf(leader).get(0);
+          Host far = others(test, leader).get(0);
+          String order =
+              "/groups/%d/lead?worker=%d"
+                  .formatted(Scenario.FIRST_GROUP, test.cluster().workers().indexOf(far));
+          test.cluster()
+              .test()
+              .threads("administrator")
+              .execute(
+                  () -> {
+                    test.pause(Duration.ofSeconds(secondsAfterTheCut));
+                    Reply unused = test.client().ask(master, "POST", order);
+                  });
+
+          new HalfCutMachine(test.cluster(), leader, far).check(Cut.LINK);
         });
   }
 

@@ -25,7 +25,7 @@ record LeaderChoice(Group group, int leader, Map<Integer, PeerReport> reports) {
   }
 
   private Comparator<Integer> byFitness() {
-    return Comparator.comparing((Integer member) -> eitherNames(leader, member, Reach::silent))
+    return Comparator.comparing((Integer member) -> isBroken(leader, member))
         .thenComparing(member -> reports.containsKey(member) && !mayLead(member))
         .thenComparing(member -> !mayLead(member))
         .thenComparing(this::isBehind)
@@ -48,7 +48,9 @@ record LeaderChoice(Group group, int leader, Map<Integer, PeerReport> reports) {
 
   /**
    * The successor if the master prefers a member. A leader that is unfit takes a fitter one if
-   * there is one. Any other stays if {@link #better} would undo the hand-over.
+   * there is one. Any other stays if {@link #better} would undo the hand-over, or if its link to
+   * that member is broken: the attempt would fail, and the pause after it would delay a hand-over
+   * that helps.
    */
   Optional<Integer> ifPreferred(int member) {
     if (!mayLead(leader)) {
@@ -56,13 +58,13 @@ record LeaderChoice(Group group, int leader, Map<Integer, PeerReport> reports) {
     }
     boolean isWorse =
         broken(member) > broken(leader) || (hasSlowDisk(member) && !hasSlowDisk(leader));
-    return isWorse ? Optional.empty() : Optional.of(member);
+    return isWorse || isBroken(leader, member) ? Optional.empty() : Optional.of(member);
   }
 
   /** The members to which the leader has a broken link, and the leader if its disk is slow. */
   List<Integer> faultsOfLeader() {
     return group.members().stream()
-        .filter(it -> it == leader ? hasSlowDisk(it) : eitherNames(leader, it, Reach::silent))
+        .filter(it -> it == leader ? hasSlowDisk(it) : isBroken(leader, it))
         .toList();
   }
 
@@ -90,14 +92,18 @@ record LeaderChoice(Group group, int leader, Map<Integer, PeerReport> reports) {
   }
 
   private long broken(int member) {
-    return others(member).filter(other -> eitherNames(member, other, Reach::silent)).count();
+    return others(member).filter(other -> isBroken(member, other)).count();
   }
 
   private long working(int member) {
     return others(member)
         .filter(other -> eitherNames(member, other, Reach::answering))
-        .filter(other -> !eitherNames(member, other, Reach::silent))
+        .filter(other -> !isBroken(member, other))
         .count();
+  }
+
+  private boolean isBroken(int one, int other) {
+    return eitherNames(one, other, Reach::silent);
   }
 
   private boolean eitherNames(int one, int other, Function<Reach, List<Integer>> list) {

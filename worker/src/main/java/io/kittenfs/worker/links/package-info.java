@@ -17,8 +17,9 @@
  *   <li><b>A leader with a slow disk hands over</b>, too, because it answers no write before its
  *       own log has it. A disk is slow for 30 seconds after a write has waited two seconds ({@code
  *       DiskLatency}). The successor must have as many working links, and no slow disk.
- *   <li><b>It refuses the master's order</b> to hand over to a member with more broken links or a
- *       slow disk, unless it is unfit itself. So leadership does not alternate.
+ *   <li><b>It refuses the master's order</b> to hand over across a broken link, or to a member with
+ *       more broken links or a slow disk, unless it is unfit itself. So leadership does not
+ *       alternate.
  *   <li>The worker decides this, because the same fault may keep the master from giving orders. It
  *       uses the usual transfer, so a wrong decision costs only a pause.
  *   <li>Heartbeats carry the same lists, for {@code link-down} and {@code not-ready}. With one

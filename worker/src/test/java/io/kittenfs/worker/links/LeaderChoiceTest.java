@@ -62,6 +62,16 @@ class LeaderChoiceTest {
     assertThat(new LeaderChoice(GROUP, 0, reports).faultsOfLeader()).containsExactly(0, 2);
   }
 
+  @Test
+  void aLeaderDoesNotHandOverAcrossABrokenLink() {
+    Reach reach = new Reach(List.of(1), List.of(2), List.of());
+    PeerReport own = new PeerReport(0, reach, List.of(GROUP.id()), false, Map.of(), null);
+    LeaderChoice choice = new LeaderChoice(GROUP, 0, Map.of(0, own, 1, report(1, Fault.NONE)));
+
+    assertThat(choice.ifPreferred(2)).isEmpty();
+    assertThat(choice.better()).containsExactly(1);
+  }
+
   private static void check(Choices choices) {
     int sound = choices.between(1, 2);
     int faulty = 3 - sound;
