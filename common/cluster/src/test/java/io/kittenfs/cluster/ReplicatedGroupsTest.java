@@ -297,7 +297,7 @@ class ReplicatedGroupsTest extends ClusterClientFixture {
         stopped) {
       learn(first.address(), 0);
       assertThat(send(skippingSilentMembers, get())).isEqualTo("200 ");
-      await().untilAsserted(() -> assertThat(first.requests).isNotEmpty());
+      await().untilAsserted(() -> assertThat(first.requests).hasSize(1));
     }
   }
 
