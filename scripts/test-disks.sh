@@ -71,12 +71,14 @@ await() { # WHAT COMMAND...
   done
 }
 
+# A rebalance is also idle before it begins, while the master creates groups. Then a new worker has no slots yet.
 is_idle() { # WORKERS
   ask /workers | jq -e "map(select(.state == \"up\")) | length == $1" && ask /ready &&
+    ask /groups | jq -e "[.[] | select(.slots > 0) | .members[].worker] | unique | length == $1" &&
     ask /rebalance | jq -e '.state == "idle" and .members == null and .short == null'
 }
 
-# A master waits some seconds for further disks before it plans.
+# One plan may follow another, as the disks report their room.
 await_rest() { # WORKERS
   local calm
   [ -f ca.pem ] || await "a certificate" cp 1a/tls/ca.pem .
