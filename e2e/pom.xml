@@ -160,6 +160,8 @@
           <systemPropertyVariables>
             <!-- Real processes get a real disk. -->
             <junit.jupiter.tempdir.factory.default>org.junit.jupiter.api.io.TempDirFactory$Standard</junit.jupiter.tempdir.factory.default>
+            <!-- A failed test keeps its directory, which has the logs of its nodes. -->
+            <junit.jupiter.tempdir.cleanup.mode.default>on_success</junit.jupiter.tempdir.cleanup.mode.default>
             <kittenfs.worker.jar>${worker.jar}</kittenfs.worker.jar>
             <kittenfs.master.jar>${master.jar}</kittenfs.master.jar>
             <kittenfs.app.jar>${maven.multiModuleProjectDirectory}/app/target/kittenfs.jar</kittenfs.app.jar>
