@@ -207,20 +207,4 @@ class KeysOfABackupIT {
     run("undo kv:doc");
     assertThat(machine.get("doc")).isEqualTo("newer");
   }
-
-  @Test
-  void aClusterThatKnowsNoTimesIsNamedAsEarlier() {
-    put("a");
-    run("backup all.tar");
-    shell.connectThrough(
-        chain ->
-            chain.proceed(
-                chain
-                    .request()
-                    .newBuilder()
-                    .url(chain.request().url().toString().replace("modified_at", "unknown"))
-                    .build()));
-    assertThat(shell.run("restore all.tar")).isEqualTo(1);
-    assertThat(shell.messages()).contains("Use the kittenfs restore of that release");
-  }
 }

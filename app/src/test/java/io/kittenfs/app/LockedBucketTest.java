@@ -106,7 +106,7 @@ class LockedBucketTest {
       for (String request :
           List.of(
               "POST /heartbeat",
-              "POST " + RemoteRules.PATH_FOR_BUCKETS,
+              "POST " + RemoteRules.PATH,
               "POST /close",
               "GET /close",
               "DELETE /clear",

@@ -98,11 +98,15 @@ final class FailingOwner implements AutoCloseable {
         (proxy, method, arguments) -> {
           if (method.getName().equals("page")
               && ((ListScope) arguments[1]).kind() == ListScope.Kind.UPLOADS) {
-            throw new KittenException(ErrorCode.CONFLICT, "The index is not complete yet.");
+            throw noIndex();
           }
           Object result = invoke(worker, method, arguments);
           return result instanceof KeyOperations keys ? failing(keys) : result;
         });
+  }
+
+  private static KittenException noIndex() {
+    return new KittenException(ErrorCode.CONFLICT, "The index is not complete yet.");
   }
 
   private KeyOperations failing(KeyOperations keys) {
@@ -149,7 +153,12 @@ final class FailingOwner implements AutoCloseable {
         .patchKey(KvProtocol.VALUES, this::answer, KvProtocol.UNDO)
         .deleteKey(KvProtocol.VALUES, this::answer, KvProtocol.FOREVER)
         .post(KvProtocol.MANY_VALUES, this::runAll, "key")
-        .getList(KvProtocol.VALUES, this::list);
+        .getList(KvProtocol.VALUES, this::list)
+        .get(
+            KvProtocol.UPLOADS,
+            exchange -> {
+              throw noIndex();
+            });
   }
 
   private void runAll(Exchange exchange) throws IOException {

@@ -11,7 +11,6 @@ import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.KeyCall;
 import io.kittenfs.keys.KeyListing;
-import io.kittenfs.keys.NoIndexException;
 import io.kittenfs.keys.VersionListing;
 import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Key;
@@ -25,7 +24,6 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -58,43 +56,26 @@ record FolderPlans(ClusterKeys keys, ListScope scope, ChangeOptions options) {
 
   /** Deletes the keys that were stored since a time. */
   Iterator<Planned> delete(Instant since) {
-    return removals(values(scope), since, Removal.PRESENT);
+    return Iterators.transform(
+        Iterators.filter(values(scope), value -> !value.modifiedAt().isBefore(since)),
+        value ->
+            new Planned(
+                new KeyCall.Delete(Key.of(value.key()), options, Removal.PRESENT), value.size()));
   }
 
   /** Removes values for good: all, or the held ones. */
   Iterator<Planned> remove(Removal removal) {
     boolean isOnlyHeld = removal.kind() == Removal.Kind.HELD;
-    try {
-      return byKey(
-          history(scope.as(isOnlyHeld ? ListScope.Kind.FORMER : ListScope.Kind.HISTORY)),
-          entry ->
-              (!isOnlyHeld || (entry.kind() == VersionEntry.Kind.UNDO && entry.held()))
-                  && !storedAt(entry).isBefore(removal.since()),
-          removal);
-    } catch (NoIndexException e) {
-      // A worker of an earlier release has one former value of each key.
-      return isOnlyHeld
-          ? removals(
-              Iterators.filter(values(scope.ofKept()), FolderUndo::mayBeHeld),
-              removal.since(),
-              removal)
-          : Iterators.concat(
-              Iterators.transform(
-                  List.of(scope, scope.ofDeleted()).iterator(),
-                  each -> removals(values(each), removal.since(), removal)));
-    }
+    return byKey(
+        history(scope.as(isOnlyHeld ? ListScope.Kind.FORMER : ListScope.Kind.HISTORY)),
+        entry ->
+            (!isOnlyHeld || (entry.kind() == VersionEntry.Kind.UNDO && entry.held()))
+                && !storedAt(entry).isBefore(removal.since()),
+        removal);
   }
 
   private static Instant storedAt(VersionEntry entry) {
     return entry.value() == null ? entry.storedAt() : entry.value().modifiedAt();
-  }
-
-  private Iterator<Planned> removals(
-      Iterator<ListingEntry> values, Instant since, Removal removal) {
-    return Iterators.transform(
-        Iterators.filter(values, value -> !value.modifiedAt().isBefore(since)),
-        value ->
-            new Planned(new KeyCall.Delete(Key.of(value.key()), options, removal), value.size()));
   }
 
   private Iterator<Planned> byKey(
@@ -120,11 +101,7 @@ record FolderPlans(ClusterKeys keys, ListScope scope, ChangeOptions options) {
    */
   Iterator<Planned> undo(FolderUndo undo) {
     if (undo.withReplaced() && undo.since().isPresent()) {
-      try {
-        return restore(undo.since().get().minusMillis(1), false);
-      } catch (NoIndexException e) {
-        // The one former value that a worker of an earlier release has is in the list below.
-      }
+      return restore(undo.since().get().minusMillis(1), false);
     }
     Iterator<ListingEntry> former =
         Iterators.filter(
@@ -151,7 +128,6 @@ record FolderPlans(ClusterKeys keys, ListScope scope, ChangeOptions options) {
    *
    * @param deletesNewer whether keys go that had none. Their values are held, so that even a full
    *     disk loses none of them
-   * @throws NoIndexException while a worker runs an earlier release
    */
   Iterator<Planned> restore(Instant time, boolean deletesNewer) {
     PeekingIterator<VersionEntry> then = Iterators.peekingIterator(history(scope.at(time)));
@@ -225,10 +201,7 @@ record FolderPlans(ClusterKeys keys, ListScope scope, ChangeOptions options) {
     }
   }
 
-  /**
-   * Fetches the first page at once, so that a worker that cannot make it is noticed before any
-   * change.
-   */
+  /** Fetches the first page at once, so that a worker that is down is noticed before any change. */
   private Iterator<VersionEntry> history(ListScope which) {
     Iterator<VersionEntry> entries = new VersionListing(keys, which).entries().iterator();
     boolean unused = entries.hasNext();

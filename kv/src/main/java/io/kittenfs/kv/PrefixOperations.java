@@ -10,7 +10,6 @@ import io.kittenfs.http.request.Conditions;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.KeyCall;
 import io.kittenfs.keys.KeyOutcome;
-import io.kittenfs.keys.NoIndexException;
 import io.kittenfs.kv.FolderPlans.Planned;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
@@ -99,12 +98,7 @@ final class PrefixOperations {
     boolean isDryRun = exchange.query().flag("dry_run");
     bulkhead.run(
         () -> {
-          Run run;
-          try {
-            run = new Run(isDeletion, plan.get());
-          } catch (NoIndexException e) {
-            throw VersionRoutes.tooOld(e);
-          }
+          Run run = new Run(isDeletion, plan.get());
           if (isDryRun) {
             run.count();
             Json.write(exchange, 200, run.totals(null, null));

@@ -2,7 +2,6 @@ package io.kittenfs.kv;
 
 import io.kittenfs.api.VersionEntry;
 import io.kittenfs.api.internal.VersionPage;
-import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Bulkheads;
 import io.kittenfs.http.Exchange;
@@ -11,7 +10,6 @@ import io.kittenfs.http.access.Access;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.ClusterKeys;
-import io.kittenfs.keys.NoIndexException;
 import io.kittenfs.keys.PutOptions;
 import io.kittenfs.keys.ReadSource;
 import io.kittenfs.keys.VersionListing;
@@ -110,7 +108,7 @@ record VersionRoutes(
   }
 
   private static VersionPage page(VersionListing listing, int limit, boolean withTokens) {
-    List<VersionListing.Item> items = take(listing, limit + 1);
+    List<VersionListing.Item> items = listing.stream().limit(limit + 1).toList();
     List<VersionListing.Item> page = items.subList(0, Math.min(limit, items.size()));
     Optional<VersionListing.Item> last =
         items.size() > limit ? Optional.of(page.get(limit - 1)) : Optional.empty();
@@ -128,22 +126,6 @@ record VersionRoutes(
             .flatMap(VersionListing.Item::entry)
             .map(VersionEntry::version)
             .orElse(null));
-  }
-
-  private static List<VersionListing.Item> take(VersionListing listing, int count) {
-    try {
-      return listing.stream().limit(count).toList();
-    } catch (NoIndexException e) {
-      throw tooOld(e);
-    }
-  }
-
-  /** The refusal of a list that some worker cannot make. */
-  static KittenException tooOld(NoIndexException cause) {
-    return new KittenException(
-        ErrorCode.CONFLICT,
-        "Versions can be listed only when all workers run this release. Upgrade the others.",
-        cause);
   }
 
   private void put(Exchange exchange, Key key) throws IOException {

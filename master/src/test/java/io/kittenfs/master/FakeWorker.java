@@ -23,6 +23,7 @@ import io.kittenfs.wire.HeartbeatReply;
 import io.kittenfs.wire.MoveOrder;
 import io.kittenfs.wire.MoveProgress;
 import io.kittenfs.wire.NodeHealth;
+import io.kittenfs.wire.Releases;
 import io.kittenfs.wire.SlotFigures;
 import io.kittenfs.wire.SlotReport;
 import io.kittenfs.wire.Traffic;
@@ -104,11 +105,8 @@ final class FakeWorker implements AutoCloseable {
   /** What it has answered; null when it does not report that. */
   Traffic traffic;
 
-  /** Whether its stores can keep deleted values; null in earlier versions. */
-  Boolean keepsDeleted = true;
-
   /** As {@link Heartbeat#format}. */
-  Integer format = 2;
+  Integer format = Releases.FORMAT;
 
   /** When its certificate ends; null when that is not soon. */
   Instant certificateEndsAt;
@@ -224,7 +222,7 @@ final class FakeWorker implements AutoCloseable {
             version,
             disk,
             traffic,
-            keepsDeleted,
+            true,
             certificateEndsAt,
             null,
             format,

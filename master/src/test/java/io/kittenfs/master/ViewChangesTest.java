@@ -48,7 +48,8 @@ class ViewChangesTest {
                   null,
                   null,
                   List.of(),
-                  false)
+                  false,
+                  null)
               .viewAfter(view);
       heard = Optional.of(new Heartbeat.AcknowledgedView("s", view.version()));
     }

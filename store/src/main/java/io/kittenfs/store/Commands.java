@@ -1,13 +1,15 @@
 package io.kittenfs.store;
 
 import com.google.common.hash.Hashing;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.log.CommandLog;
 import io.kittenfs.model.IdempotencyKey;
+import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
-import io.kittenfs.store.command.HoldingCommand;
 import io.kittenfs.store.command.IdempotentChange;
 import io.kittenfs.store.command.LockTimes;
 import io.kittenfs.store.command.RetiringCommand;
@@ -18,15 +20,11 @@ import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.runtime.StoreClock;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.store.runtime.Submitter;
-import io.kittenfs.wire.WorkerFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Wraps and submits the commands that change one key, in the newest form that all workers know.
- * Thread-safe.
- */
+/** Wraps and submits the commands that change one key. Thread-safe. */
 record Commands(
     StoreOptions options,
     StoreView view,
@@ -47,17 +45,18 @@ record Commands(
   }
 
   /**
-   * Whether keys have a history. A store that has rows of format 5 knows that before its worker
-   * does.
+   * Whether the right safe_write holds the values of a key. A mirror can always make its state
+   * anew.
+   *
+   * @throws KittenException FORBIDDEN for a key of an upload
    */
-  boolean haveHistory() {
-    return options.commonFormat().getAsInt() >= WorkerFormat.HISTORY || view.needsFormat5();
-  }
-
-  void requireFormat(int format, String what) {
-    if (options.commonFormat().getAsInt() < format && !view.needsFormat5()) {
-      throw WorkerFormat.tooOld(what);
+  static boolean isHeldBySafeWrite(Key key) {
+    if (InternalKeys.isOfUpload(key)) {
+      throw new KittenException(
+          ErrorCode.FORBIDDEN,
+          "The right safe_write changes no keys of S3 uploads, below .s3/. Nothing was changed.");
     }
+    return !InternalKeys.isMirrorState(key);
   }
 
   /** Whether displaced values are kept for undo. */
@@ -91,12 +90,6 @@ record Commands(
         command);
   }
 
-  /** The same in format 4, for {@link SafeWrites}. */
-  <R> StoreCommand<R> holding(StoreCommand<R> command) {
-    requireFormat(WorkerFormat.TAGS_AND_RULES, "The right safe_write works");
-    return new HoldingCommand<>(command);
-  }
-
   <R> PreparedWrite<R> prepared(StoreCommand<R> command) {
     return () -> {
       CompletableFuture<R> result = submitter.begin(command);
@@ -125,9 +118,7 @@ record Commands(
 
   private StoreCommand<Optional<Metadata>> remembered(
       Change change, StoreCommand<Optional<Metadata>> command) {
-    if (change.once().isEmpty()
-        || options.keepDeleted().get().isEmpty()
-        || options.commonFormat().getAsInt() < WorkerFormat.GIVEN_TIMES) {
+    if (change.once().isEmpty() || options.keepDeleted().get().isEmpty()) {
       return command;
     }
     return new IdempotentChange(

@@ -58,7 +58,9 @@ public record PutRequest(
     this(value, fields, condition, ttl, Optional.empty(), GivenTimes.NONE, false);
   }
 
-  /** The digest of this request, which is the same if an earlier release has received it. */
+  /**
+   * The digest of this request. It is stored with the result, so it is the same in all releases.
+   */
   byte[] digest() {
     Optional<String> fingerprint = once.flatMap(IdempotencyKey::fingerprint);
     if (fingerprint.isPresent()) {
@@ -67,7 +69,12 @@ public record PutRequest(
     return Hashing.sha256()
         .newHasher()
         .putBytes(value.digest())
-        .putUnencodedChars(fields.ofFormat4().values().toString())
+        .putUnencodedChars(
+            fields
+                .without(RepresentationFields.S3_EXPIRES)
+                .without(RepresentationFields.S3_CHECKSUM)
+                .values()
+                .toString())
         .putUnencodedChars(condition.toString())
         .putUnencodedChars(ttl.toString())
         .putUnencodedChars(

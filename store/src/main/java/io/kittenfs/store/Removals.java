@@ -2,25 +2,19 @@ package io.kittenfs.store;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
-import io.kittenfs.model.Precondition;
 import io.kittenfs.model.Removal;
 import io.kittenfs.model.Versioning;
 import io.kittenfs.store.blob.StagedValues;
-import io.kittenfs.store.command.DeleteCommand;
-import io.kittenfs.store.command.ForgetCommand;
-import io.kittenfs.store.command.KeepingCommand;
 import io.kittenfs.store.command.PurgeCommand;
 import io.kittenfs.store.command.RemoveCommand;
 import io.kittenfs.store.maintenance.Reclaimer;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.record.StoredRecord;
-import io.kittenfs.wire.WorkerFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -32,29 +26,19 @@ final class Removals {
   private final StagedValues values;
   private final SpaceGuard space;
   private final Reclaimer reclaimer;
-  private final SafeWrites safeWrites;
 
-  Removals(
-      Commands commands,
-      StagedValues values,
-      SpaceGuard space,
-      Reclaimer reclaimer,
-      SafeWrites safeWrites) {
+  Removals(Commands commands, StagedValues values, SpaceGuard space, Reclaimer reclaimer) {
     this.commands = commands;
     this.view = commands.view();
     this.values = values;
     this.space = space;
     this.reclaimer = reclaimer;
-    this.safeWrites = safeWrites;
   }
 
   /** As {@link Store#remove}. */
   PreparedWrite<Optional<Metadata>> prepare(
       Key key, ChangeOptions options, Removal removal, StoreReader.Records records) {
-    boolean holds = options.holds() && SafeWrites.protects(key);
-    if (holds) {
-      SafeWrites.refuseUploads(key);
-    }
+    boolean holds = options.holds() && Commands.isHeldBySafeWrite(key);
     Object what =
         removal.isOrdinaryWithoutVersions()
             ? false
@@ -65,12 +49,6 @@ final class Removals {
             commands.submitter().nowMillis(),
             options.idempotencyKey(),
             List.of("delete", options.condition(), what));
-    if (!commands.haveHistory()) {
-      return holds && removal.isOrdinaryWithoutVersions()
-          ? holdInFormat4(change, options.condition(), records)
-          : inFormat4(change, options.condition(), removal, records);
-    }
-
     RemoveCommand command =
         new RemoveCommand(commands.slotOf(key), key, removal, options.condition(), change.now());
     boolean mayBeMany =
@@ -161,69 +139,5 @@ final class Removals {
     return (othersHaveRoom && !space.isFull())
         || records.of(key.hash()).flatMap(StoredRecord::blob).isPresent()
         || (othersHaveRoom && reclaimer.makesRoomToKeep());
-  }
-
-  private PreparedWrite<Optional<Metadata>> holdInFormat4(
-      Commands.Change change, Precondition condition, StoreReader.Records records) {
-    requireRoomToHold(change.key(), records);
-    return safeWrites.prepare(
-        change.key(),
-        condition,
-        false,
-        records,
-        narrowed -> commands.prepared(change, commands.holding(deletion(change, narrowed))));
-  }
-
-  private PreparedWrite<Optional<Metadata>> inFormat4(
-      Commands.Change change,
-      Precondition condition,
-      Removal removal,
-      StoreReader.Records records) {
-    Key key = change.key();
-    int slot = commands.slotOf(key);
-    Optional<Metadata> held =
-        view.held(slot, view.writable(slot).generation(), key.hash()).map(StoredRecord::metadata);
-    boolean heldStays =
-        held.filter(value -> value.modified().isBefore(removal.since())).isPresent();
-    if (removal.kind() == Removal.Kind.HELD) {
-      return held.isEmpty() || heldStays
-          ? PreparedWrite.done(Optional.empty())
-          : commands
-              .prepared(new ForgetCommand(slot, Layer.HELD, List.of(key.hash()), Long.MAX_VALUE))
-              .then(
-                  result -> {
-                    Void unused = result.get();
-                    commands.submitter().wakeJanitor();
-                    return held;
-                  });
-    }
-    if (removal.kind() == Removal.Kind.FOREVER && !heldStays) {
-      return commands.prepared(change, deletion(change, condition));
-    }
-    if (removal.kind() != Removal.Kind.FOREVER && !removal.isOrdinaryWithoutVersions()) {
-      throw WorkerFormat.tooOld("Versions can be removed");
-    }
-    if (heldStays || (commands.keep() && (held.isPresent() || hasRoomToKeep(key, records)))) {
-      return commands.prepared(change, new KeepingCommand<>(deletion(change, condition)));
-    }
-    // For a key without a value, this command would delete and report the value that is kept.
-    return commands
-        .prepared(change, deletion(change, condition.andPresent()))
-        .then(
-            result -> {
-              try {
-                return result.get();
-              } catch (PreconditionFailedException e) {
-                if (e.currentEtag().isEmpty() && condition.holds(Optional.empty())) {
-                  return Optional.empty();
-                }
-                throw e;
-              }
-            });
-  }
-
-  private DeleteCommand deletion(Commands.Change change, Precondition condition) {
-    return new DeleteCommand(
-        commands.slotOf(change.key()), change.key().hash(), condition, change.now());
   }
 }

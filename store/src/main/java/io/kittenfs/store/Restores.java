@@ -19,14 +19,12 @@ import io.kittenfs.store.blob.StagedValues;
 import io.kittenfs.store.blob.ValueWriter;
 import io.kittenfs.store.command.RestoreCommand;
 import io.kittenfs.store.command.RetiringCommand;
-import io.kittenfs.store.command.UndoCommand;
 import io.kittenfs.store.record.HistoryEntry;
 import io.kittenfs.store.record.KeyHistory;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.StagedValue;
 import io.kittenfs.store.record.Stored;
 import io.kittenfs.store.record.StoredRecord;
-import io.kittenfs.wire.WorkerFormat;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -86,11 +84,6 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
         new Commands.Change(
             key, commands.submitter().nowMillis(), options.idempotencyKey(), content);
     int slot = commands.slotOf(key);
-    if (id.isEmpty() && !commands.haveHistory()) {
-      return commands.prepared(
-          change, new UndoCommand(slot, key.hash(), options.condition(), change.now()));
-    }
-    commands.requireFormat(WorkerFormat.HISTORY, "A value can be restored by its id");
     // No entry has the id 1.
     long number =
         id.map(any -> wanted.map(HistoryEntry::id).orElse(Math.max(1, any.value()))).orElse(0L);
@@ -110,7 +103,10 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
 
   /** The newest former version is the right one only while the key is as it was read. */
   private static Precondition narrowed(Precondition condition, Optional<Metadata> present) {
-    return condition instanceof Precondition.None ? SafeWrites.unchanged(present) : condition;
+    if (!(condition instanceof Precondition.None)) {
+      return condition;
+    }
+    return present.map(it -> Precondition.matching(it.etag())).orElseGet(Precondition.Absent::new);
   }
 
   private PreparedWrite<Optional<Metadata>> copy(
@@ -143,7 +139,7 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
             options.author());
     try {
       return writer
-          .put(old.metadata().key(), request, commands.reader()::recordWithinRead)
+          .put(old.metadata().key(), request)
           .then(
               result ->
                   Optional.of(await(result, request, !condition.equals(options.condition()))));

@@ -120,11 +120,6 @@ public final class Store implements Closeable {
     return parts.writer.begin(key, request);
   }
 
-  /** Whether all workers know parts without a SHA-256. */
-  public boolean knowsPartsWithCrc() {
-    return parts.writer.knowsPartsWithCrc();
-  }
-
   /** Whether a value of this many bytes can be stored now without blocking. */
   public boolean canTryPut(int bytes) {
     return bytes <= parts.values.inlineMax() && parts.submitter.isClockReady();
@@ -164,7 +159,7 @@ public final class Store implements Closeable {
    *     after this refusal may the same value be put again; otherwise {@link #discard} it
    */
   public Stored put(Key key, PutRequest request) {
-    Stored stored = parts.writer.put(key, request, parts.reader::record).run();
+    Stored stored = parts.writer.put(key, request).run();
     parts.uploads.stored(key);
     return stored;
   }

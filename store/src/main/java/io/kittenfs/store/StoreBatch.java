@@ -38,7 +38,7 @@ public final class StoreBatch {
   public PreparedWrite<Stored> put(Key key, PutRequest request) {
     return parts
         .writer
-        .put(key, request, reader::recordWithinRead)
+        .put(key, request)
         .then(
             result -> {
               Stored stored = result.get();

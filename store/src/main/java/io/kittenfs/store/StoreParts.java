@@ -174,8 +174,8 @@ final class StoreParts implements Closeable {
     Horizons horizons = new Horizons(log, view, options, clock);
     this.feed = new StoreFeed(database, recent, horizons, !peers.hasOthers());
     this.slotReader = new SlotReader(database, view, options.slots());
-    IndexBuilder indexes = new IndexBuilder(database, log, options.commonFormat(), space);
-    this.usage = new UsageCount(database, log, options.commonFormat(), space);
+    IndexBuilder indexes = new IndexBuilder(database, log, space);
+    this.usage = new UsageCount(database, log, space);
     RuleUpdates rules = new RuleUpdates(database, log, options.buckets());
     SlotStatesCache slotStates = new SlotStatesCache(options.slots());
     this.buckets =
@@ -205,9 +205,8 @@ final class StoreParts implements Closeable {
             new PartAssembly(files, values.incoming(), peers, reaper, scheduler));
     this.uploads = new UploadDigests(reader, scheduler);
     Commands commands = new Commands(options, view, reader, submitter, clock);
-    SafeWrites safeWrites = new SafeWrites(options.slots(), view, reader, submitter);
-    this.writer = new StoreWriter(commands, values, space, safeWrites);
-    this.removals = new Removals(commands, values, space, reclaimer, safeWrites);
+    this.writer = new StoreWriter(commands, values, space);
+    this.removals = new Removals(commands, values, space, reclaimer);
     this.restores = new Restores(commands, writer, values, space);
 
     this.slots =

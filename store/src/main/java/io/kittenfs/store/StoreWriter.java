@@ -14,7 +14,6 @@ import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.Precondition;
-import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.store.blob.StagedValues;
 import io.kittenfs.store.command.AddVersionCommand;
@@ -22,7 +21,6 @@ import io.kittenfs.store.command.ClearCommand;
 import io.kittenfs.store.command.DatedPutCommand;
 import io.kittenfs.store.command.IdempotentPut;
 import io.kittenfs.store.command.JoinCommand;
-import io.kittenfs.store.command.KeepingCommand;
 import io.kittenfs.store.command.LockCommand;
 import io.kittenfs.store.command.PutCommand;
 import io.kittenfs.store.command.StoreCommand;
@@ -35,14 +33,12 @@ import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.record.Stored;
 import io.kittenfs.store.record.StoredRecord;
 import io.kittenfs.store.runtime.Submitter;
-import io.kittenfs.wire.WorkerFormat;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -57,22 +53,18 @@ final class StoreWriter {
   private final StagedValues values;
   private final Submitter submitter;
   private final SpaceGuard space;
-  private final SafeWrites safeWrites;
   private final Commands commands;
   private final Supplier<Optional<Duration>> keepDeleted;
-  private final IntSupplier commonFormat;
 
-  StoreWriter(Commands commands, StagedValues values, SpaceGuard space, SafeWrites safeWrites) {
+  StoreWriter(Commands commands, StagedValues values, SpaceGuard space) {
     this.commands = commands;
     this.space = space;
     this.slots = commands.options().slots();
     this.keepDeleted = commands.options().keepDeleted();
-    this.commonFormat = commands.options().commonFormat();
     this.view = commands.view();
     this.reader = commands.reader();
     this.values = values;
     this.submitter = commands.submitter();
-    this.safeWrites = safeWrites;
   }
 
   /** As {@link Store#checkPut}. */
@@ -87,11 +79,6 @@ final class StoreWriter {
     }
   }
 
-  /** As {@link Store#knowsPartsWithCrc}. */
-  boolean knowsPartsWithCrc() {
-    return commonFormat.getAsInt() >= WorkerFormat.PARTS_WITH_CRC;
-  }
-
   /** As {@link Store#remembers}. */
   boolean remembers(Key key, IdempotencyKey once) {
     int slot = key.hash().slot(slots);
@@ -103,9 +90,9 @@ final class StoreWriter {
   }
 
   /** As {@link Store#put}. */
-  PreparedWrite<Stored> put(Key key, PutRequest request, StoreReader.Records records) {
+  PreparedWrite<Stored> put(Key key, PutRequest request) {
     StagedValue value = request.value();
-    return cleaningUp(value, () -> prepare(key, request, records))
+    return cleaningUp(value, () -> prepare(key, request))
         .then(
             result -> {
               Stored stored = cleaningUp(value, result);
@@ -136,7 +123,7 @@ final class StoreWriter {
     }
   }
 
-  private PreparedWrite<Stored> prepare(Key key, PutRequest request, StoreReader.Records records) {
+  private PreparedWrite<Stored> prepare(Key key, PutRequest request) {
     StagedValue value = request.value();
     submitter.requireWritable();
     values.checkSpace();
@@ -145,20 +132,9 @@ final class StoreWriter {
     values.checkFresh(value);
     // The time to live begins with the command, not before the value was replicated.
     long now = submitter.nowMillis();
-    boolean holds = request.holds() && SafeWrites.protects(key);
-    if (holds) {
-      SafeWrites.refuseUploads(key);
-    }
-    PreparedWrite<Stored> put =
-        !holds || commands.haveHistory()
-            ? commands.prepared(command(key, request, request.condition(), holds, now))
-            : safeWrites.prepare(
-                key,
-                request.condition(),
-                request.ttl().isPresent() || request.times().expires().isPresent(),
-                records,
-                condition -> commands.prepared(command(key, request, condition, true, now)));
-    return commands.expiringIfUnmet(put, key.hash(), now);
+    boolean holds = request.holds() && Commands.isHeldBySafeWrite(key);
+    return commands.expiringIfUnmet(
+        commands.prepared(command(key, request, holds, now)), key.hash(), now);
   }
 
   /** As {@link Store#tryPut}. */
@@ -167,8 +143,7 @@ final class StoreWriter {
     checkWritable(key, request);
     space.check(0);
     values.checkOtherCopies();
-    return submitter.begin(
-        command(key, request, request.condition(), false, submitter.nowMillis()));
+    return submitter.begin(command(key, request, false, submitter.nowMillis()));
   }
 
   private void checkWritable(Key key, PutRequest request) {
@@ -177,8 +152,7 @@ final class StoreWriter {
     view.writable(key.hash().slot(slots));
   }
 
-  private StoreCommand<Stored> command(
-      Key key, PutRequest request, Precondition condition, boolean holds, long now) {
+  private StoreCommand<Stored> command(Key key, PutRequest request, boolean holds, long now) {
     KeyHash hash = key.hash();
     int slot = hash.slot(slots);
     StoreCommand<Stored> plain =
@@ -189,12 +163,13 @@ final class StoreWriter {
                 key,
                 hash,
                 request.value(),
-                readableByAll(request.fields()),
-                condition,
+                request.fields(),
+                request.condition(),
                 request.ttl(),
                 now));
-    StoreCommand<Stored> put = retiring(plain, holds, request.author());
-    // Without a time, other copies may not know the command yet.
+    StoreCommand<Stored> put =
+        commands.retiring(holds ? Layer.HELD : Layer.KEPT, request.author(), plain);
+    // Until the master has sent that time, the janitor would not remove the result.
     StoreCommand<Stored> remembered =
         request.once().isPresent() && keepDeleted.get().isPresent()
             ? new IdempotentPut(slot, request.once().get().id(hash), request.digest(), now, put)
@@ -204,17 +179,7 @@ final class StoreWriter {
         : remembered;
   }
 
-  private StoreCommand<Stored> retiring(StoreCommand<Stored> put, boolean holds, String author) {
-    if (commands.haveHistory()) {
-      return commands.retiring(holds ? Layer.HELD : Layer.KEPT, author, put);
-    }
-    if (holds) {
-      return commands.holding(put);
-    }
-    return commands.keep() ? new KeepingCommand<>(put) : put;
-  }
-
-  private StoreCommand<Stored> dated(GivenTimes times, PutCommand put) {
+  private static StoreCommand<Stored> dated(GivenTimes times, PutCommand put) {
     if (times.isEmpty()) {
       return put;
     }
@@ -224,29 +189,12 @@ final class StoreWriter {
           ErrorCode.GONE, "This value has expired already. Nothing was stored.");
     }
     if (times.version().isPresent()) {
-      commands.requireFormat(WorkerFormat.HISTORY, "Versions can be restored");
       return new AddVersionCommand(times, put);
     }
-    commands.requireFormat(WorkerFormat.GIVEN_TIMES, "Times can be set");
     return new DatedPutCommand(
         times.modified().map(Instant::toEpochMilli).orElse(put.nowMillis()),
         expires.orElse(0L),
         put);
-  }
-
-  /** Without the fields that earlier releases lack, a value gets the headers that they give it. */
-  private RepresentationFields readableByAll(RepresentationFields fields) {
-    if (fields.tags().isPresent()) {
-      commands.requireFormat(WorkerFormat.TAGS_AND_RULES, "Tags can be set");
-    }
-    if (!ObjectLock.of(fields).isNone()) {
-      commands.requireFormat(WorkerFormat.HISTORY, "A value can be locked");
-    }
-    int format = commonFormat.getAsInt();
-    RepresentationFields known = format < WorkerFormat.S3_FIELDS ? fields.ofFormat4() : fields;
-    return format < WorkerFormat.TAGS_AND_RULES
-        ? known.without(RepresentationFields.PARTS_MD5)
-        : known;
   }
 
   private static void checkTtl(Duration ttl) {
@@ -257,21 +205,18 @@ final class StoreWriter {
 
   /** As {@link Store#tag}. */
   Optional<Metadata> tag(Key key, Optional<VersionId> id, String tags) {
-    commands.requireFormat(WorkerFormat.TAGS_AND_RULES, "Tags can be set");
     values.checkSpace();
     int slot = commands.slotOf(key);
     byte[] text = tags.getBytes(StandardCharsets.US_ASCII);
     if (id.isEmpty()) {
       return submitter.submit(new TagCommand(slot, key.hash(), text, submitter.nowMillis()));
     }
-    commands.requireFormat(WorkerFormat.HISTORY, "A version can be tagged");
     return submitter.submit(
         new TagVersionCommand(slot, key, id.get().value(), text, submitter.nowMillis()));
   }
 
   /** As {@link Store#lock}. */
   Optional<Metadata> lock(Key key, Optional<VersionId> id, ObjectLock change, boolean bypasses) {
-    commands.requireFormat(WorkerFormat.HISTORY, "A version can be locked");
     // Ending a lock is the first step to room on a full disk.
     if (change.isHeld() || (change.period().isPresent() && !bypasses)) {
       values.checkSpace();

@@ -68,7 +68,7 @@ class FailedInstallsTest {
 
   private static InputStream rows(String... keys) throws IOException {
     ByteArrayOutputStream stream = new ByteArrayOutputStream();
-    SnapshotFormat.Writer out = new SnapshotFormat.Writer(stream, false);
+    SnapshotFormat.Writer out = new SnapshotFormat.Writer(stream);
     for (String key : keys) {
       out.write(key.getBytes(StandardCharsets.US_ASCII), new byte[] {1});
     }

@@ -19,15 +19,15 @@ import io.kittenfs.model.Precondition;
 import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.store.blob.ValueWriter;
+import io.kittenfs.store.command.DeleteCommand;
+import io.kittenfs.store.command.HoldingCommand;
 import io.kittenfs.store.runtime.StoreOptions;
-import io.kittenfs.wire.WorkerFormat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
@@ -35,9 +35,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Nothing displaces a held value before its time, also while a worker knows only one for each key.
- */
+/** Nothing displaces a held value before its time. */
 class HeldValuesTest {
   private static final Instant START = Instant.ofEpochMilli(1_700_000_000_000L);
   private static final Duration KEPT = Duration.ofHours(24);
@@ -49,7 +47,6 @@ class HeldValuesTest {
   @TempDir Path directory;
   private final AtomicReference<Instant> now = new AtomicReference<>(START);
   private final AtomicLong free = new AtomicLong(Long.MAX_VALUE);
-  private final AtomicInteger format = new AtomicInteger(WorkerFormat.TAGS_AND_RULES);
   private Store store;
 
   @BeforeEach
@@ -59,8 +56,7 @@ class HeldValuesTest {
             directory,
             EngineChoice.AUTO,
             new StoreOptions(4, true, StoreOptions.DEFAULT_INLINE_MAX)
-                .keepingDeleted(() -> Optional.of(KEPT))
-                .withCommonFormat(format::get),
+                .keepingDeleted(() -> Optional.of(KEPT)),
             now::get,
             new SpaceGuard(free::get, MIN_FREE));
   }
@@ -110,25 +106,31 @@ class HeldValuesTest {
         .isInstanceOfSatisfying(KittenException.class, e -> assertThat(e.code()).isEqualTo(code));
   }
 
-  @Test
-  void aSecondChangeIsRefusedBecauseEitherValueMayBeNeeded() throws IOException {
-    put(LARGE);
-    put(2);
-    store.close();
-    open();
-    assertRefused(ErrorCode.CONFLICT, () -> put(3));
-    assertRefused(ErrorCode.CONFLICT, this::delete);
-    assertThat(sizeAfterUndo()).isEqualTo(LARGE);
-    assertThat(sizeAfterUndo()).isEqualTo(2);
+  /** Applies a deletion with safe_write, as it stands in the logs of 1.0.0. */
+  private void deleteAsInFormat4() {
+    DeleteCommand delete =
+        new DeleteCommand(KEY.hash().slot(4), KEY.hash(), ALWAYS, now.get().toEpochMilli());
+    assertThat(store.parts.submitter.submit(new HoldingCommand<>(delete))).isPresent();
   }
 
   @Test
-  void theSameValueCanGoAgainAndItsTimeRestarts() {
+  void anOldCommandHoldsNoSecondValue() {
     put(LARGE);
-    delete();
+    deleteAsInFormat4();
+    put(2);
+
+    assertRefused(ErrorCode.CONFLICT, this::deleteAsInFormat4);
+
+    assertThat(sizeAfterUndo()).isEqualTo(LARGE);
+  }
+
+  @Test
+  void anOldCommandHoldsTheSameValueAgainAndItsTimeRestarts() {
+    put(LARGE);
+    deleteAsInFormat4();
     put(LARGE);
     now.set(START.plusSeconds(60));
-    delete();
+    deleteAsInFormat4();
     await().until(() -> blobs() == 1);
     assertThat(store.list(ListScope.of("").ofDeleted(), Optional.empty(), 9, 999).entries())
         .extracting(Metadata::written)
@@ -150,17 +152,7 @@ class HeldValuesTest {
   }
 
   @Test
-  void whatUndoKeepsForAnotherWriterStays() {
-    put(KEY, LARGE, Optional.empty(), false);
-    assertThat(store.delete(KEY, ALWAYS, false)).isPresent();
-    put(2);
-    assertRefused(ErrorCode.CONFLICT, this::delete);
-    assertRefused(ErrorCode.CONFLICT, () -> put(3));
-    assertThat(sizeAfterUndo()).isEqualTo(LARGE);
-  }
-
-  @Test
-  void aRepeatedRequestGetsItsFirstResultAlthoughANewOneIsRefused() {
+  void aRepeatedRequestGetsItsFirstResult() {
     Optional<IdempotencyKey> once = IdempotencyKey.parse(List.of("once"));
     put(1);
     Optional<Metadata> deleted =
@@ -168,7 +160,7 @@ class HeldValuesTest {
     put(2);
     assertThat(store.remove(KEY, new ChangeOptions(ALWAYS, once, true), Removal.PRESENT))
         .isEqualTo(deleted);
-    assertRefused(ErrorCode.CONFLICT, this::delete);
+    assertThat(TestStores.get(store, KEY.text()).orElseThrow()).hasSize(2);
   }
 
   @Test
@@ -195,7 +187,8 @@ class HeldValuesTest {
     put(KEY, 3, Optional.empty(), false);
     free.set(MIN_FREE - 1);
     assertThat(store.delete(KEY, ALWAYS, false)).isPresent();
-    assertThat(sizeAfterUndo()).isEqualTo(1);
+
+    assertThat(store.remove(KEY, ChangeOptions.NONE, Removal.HELD).orElseThrow().size()).isOne();
   }
 
   @Test
@@ -228,14 +221,5 @@ class HeldValuesTest {
     delete();
     assertThat(store.delete(KEY, ALWAYS, true)).isPresent();
     assertThat(store.undo(KEY, ChangeOptions.NONE.when(ALWAYS), Optional.empty())).isEmpty();
-  }
-
-  @Test
-  void nothingIsWrittenThatAnEarlierReleaseCannotRead() {
-    put(1);
-    format.set(WorkerFormat.GIVEN_TIMES);
-    assertRefused(ErrorCode.CONFLICT, () -> put(2));
-    assertRefused(ErrorCode.CONFLICT, this::delete);
-    assertRefused(ErrorCode.CONFLICT, () -> store.tag(KEY, Optional.empty(), "a=b"));
   }
 }

@@ -23,9 +23,6 @@ import io.kittenfs.store.database.RowWalk;
 import io.kittenfs.store.record.IndexState;
 import io.kittenfs.store.record.Stored;
 import io.kittenfs.store.runtime.StoreOptions;
-import io.kittenfs.store.transfer.StoreSnapshot;
-import io.kittenfs.wire.WorkerFormat;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -34,9 +31,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -69,17 +65,16 @@ class ListIndexesTest {
   @TempDir private Path directory;
 
   private final AtomicLong now = new AtomicLong(1_700_000_000_000L);
-  private final AtomicInteger format = new AtomicInteger();
+  private final AtomicBoolean isUpgraded = new AtomicBoolean();
 
   private Store open() throws IOException {
-    format.set(WorkerFormat.INDEXES - 1);
+    isUpgraded.set(false);
     return TestStores.open(
         Files.createTempDirectory(directory, "store"),
         new MemoryEngine(new MemoryEngine.Sizes(64 << 10, 4096, 512)),
         new StoreOptions(4, true, StoreOptions.DEFAULT_INLINE_MAX)
-            .keepingDeleted(() -> Optional.of(Duration.ofDays(1)))
-            .withCommonFormat(format::get),
-        TestStores.log(UnaryOperator.identity()),
+            .keepingDeleted(() -> Optional.of(Duration.ofDays(1))),
+        TestStores.log(log -> new LogOfAnOldStore(log, isUpgraded::get)),
         () -> Instant.ofEpochMilli(now.get()));
   }
 
@@ -111,7 +106,7 @@ class ListIndexesTest {
   }
 
   private void upgrade(Store store) {
-    format.set(WorkerFormat.INDEXES);
+    isUpgraded.set(true);
     store.parts.janitor.wake();
   }
 
@@ -192,24 +187,5 @@ class ListIndexesTest {
       awaitIndexes(store);
       check(store);
     }
-  }
-
-  /** An earlier release would take the rows, and then not keep them up to date. */
-  @Test
-  void aSnapshotWithThemIsNotForEarlierReleases() throws IOException {
-    try (Store store = open()) {
-      assertThat(snapshot(store)).startsWith("KITSNAP1");
-      upgrade(store);
-      awaitIndexes(store);
-      assertThat(snapshot(store)).startsWith("KITSNAP2");
-    }
-  }
-
-  private static String snapshot(Store store) throws IOException {
-    ByteArrayOutputStream rows = new ByteArrayOutputStream();
-    try (StoreSnapshot snapshot = store.snapshot()) {
-      snapshot.writeRows(rows);
-    }
-    return rows.toString(StandardCharsets.ISO_8859_1);
   }
 }

@@ -30,7 +30,6 @@ import io.kittenfs.store.keys.StoreKeys;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.wire.ValuePart;
 import io.kittenfs.wire.VersionsOfKey;
-import io.kittenfs.wire.WorkerFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,9 +41,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,19 +75,18 @@ class UsageOfBucketsTest {
   private record Step(Kind kind, String key, int size) {}
 
   @TempDir private Path directory;
-  private final AtomicInteger format = new AtomicInteger();
+  private final AtomicBoolean isUpgraded = new AtomicBoolean();
 
   /** Its janitor rests, so that the test takes the steps of a count. */
-  private Store open(int commonFormat) throws IOException {
-    format.set(commonFormat);
+  private Store open(boolean counts) throws IOException {
+    isUpgraded.set(counts);
     return TestStores.open(
         Files.createTempDirectory(directory, "store"),
         new MemoryEngine(new MemoryEngine.Sizes(64 << 10, 4096, 512)),
         new StoreOptions(4, true, 300)
             .withPause(Duration.ofDays(1))
-            .keepingDeleted(() -> Optional.of(Duration.ofDays(1)))
-            .withCommonFormat(format::get),
-        TestStores.log(UnaryOperator.identity()),
+            .keepingDeleted(() -> Optional.of(Duration.ofDays(1))),
+        TestStores.log(log -> new LogOfAnOldStore(log, isUpgraded::get)),
         new SpaceGuard(() -> Long.MAX_VALUE, 0),
         InstantSource.system(),
         new Random(1));
@@ -202,7 +199,7 @@ class UsageOfBucketsTest {
         20,
         choices -> choices.list(20, 120, () -> step(choices)),
         steps -> {
-          try (Store store = open(WorkerFormat.BUCKETS - 1)) {
+          try (Store store = open(false)) {
             // More than one step of a count reads.
             IntStream.range(0, 700)
                 .forEach(number -> TestStores.put(store, "box.2/old" + number, "purr"));
@@ -213,7 +210,7 @@ class UsageOfBucketsTest {
                 assertCounted(store);
               }
             }
-            format.set(WorkerFormat.BUCKETS);
+            isUpgraded.set(true);
             while (!store.buckets().usage("", 1).counted()) {
               store.parts.submitter.submit(new CountCommand.Step());
             }
@@ -229,7 +226,7 @@ class UsageOfBucketsTest {
         choices -> choices.list(100, 300, () -> step(choices)),
         steps -> {
           List<Step> taken = new ArrayList<>();
-          try (Store store = open(WorkerFormat.BUCKETS)) {
+          try (Store store = open(true)) {
             store.slots().rules().obey(new WriteRules(1, ImmutableSortedMap.of("box", QUOTA)));
             for (Step step : steps.stream().filter(it -> it.kind() != Kind.COUNT_AGAIN).toList()) {
               if (isRefused(store, step)) {
@@ -248,7 +245,7 @@ class UsageOfBucketsTest {
 
   /** Whether a store without a quota takes one more step after these, and stays within it. */
   private boolean wouldFit(List<Step> taken, Step last) throws IOException {
-    try (Store store = open(WorkerFormat.BUCKETS)) {
+    try (Store store = open(true)) {
       taken.forEach(step -> assertThat(isRefused(store, step)).isFalse());
       take(store, last);
       return isWithinQuota(count(store));
@@ -266,10 +263,10 @@ class UsageOfBucketsTest {
 
   @Test
   void theJanitorCountsAnUpgradedStoreAndSweepsAClearedOne() throws IOException {
-    try (Store store = open(WorkerFormat.BUCKETS - 1)) {
+    try (Store store = open(false)) {
       IntStream.range(0, 1_500)
           .forEach(number -> TestStores.put(store, "box" + number % 3 + "/" + number, "purr"));
-      format.set(WorkerFormat.BUCKETS);
+      isUpgraded.set(true);
       store.parts.janitor.wake();
 
       await().until(() -> store.parts.view.counted().isComplete());

@@ -25,6 +25,7 @@ import io.kittenfs.worker.groups.storage.StoreOpener;
 import io.kittenfs.worker.registration.CautiousClock;
 import io.kittenfs.worker.registration.Registration;
 import io.kittenfs.worker.registration.RegistrationHooks;
+import io.kittenfs.worker.registration.ReleaseCheck;
 import io.kittenfs.worker.registration.WorkerClock;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.io.Closeable;
@@ -113,6 +114,7 @@ public final class WorkerServer implements Closeable {
     }
     // Locked for as long as the process runs, also while the store is closed.
     Path data = parts.register(settings.data().lock()).directory();
+    requireSupportedPeers(settings, data, machine);
     if (settings.http().secret().isPresent()) {
       settings.data().all().forEach(PrivateDirectory::restrict);
     }
@@ -147,7 +149,6 @@ public final class WorkerServer implements Closeable {
             cautious,
             new SpaceGuard(disk::free, settings.minFree()),
             identity::keepDeleted,
-            identity::commonFormat,
             new ClusterBuckets(
                 identity::rules,
                 bucket -> keys.get().usage(bucket, 1),
@@ -229,6 +230,34 @@ public final class WorkerServer implements Closeable {
     parts.register(stores.limitWaitForClock()::cancel);
     cluster.start();
     return new WorkerServer(parts, url, cluster, http, registration.get(), port.url().port());
+  }
+
+  /**
+   * Refuses to start with a directory while a node of its cluster runs a release that is too old.
+   * Changes nothing.
+   *
+   * @throws KittenException CONFLICT, with the ways to upgrade
+   */
+  public static void requireSupportedPeers(
+      WorkerSettings settings, Path data, WorkerMachine machine) throws IOException {
+    Optional<ClusterView> view = ReleaseCheck.viewToCheck(data);
+    if (view.isEmpty()) {
+      return;
+    }
+    Scheduler scheduler = machine.base().scheduler();
+    try (NodeTls tls = new NodeTls(settings.http().tls(), scheduler);
+        NodeClient client =
+            new NodeClient(
+                () -> view.map(ClusterView::cluster),
+                settings.http().secret(),
+                machine.base().connect(tls),
+                scheduler)) {
+      Optional<KittenException> refusal =
+          new ReleaseCheck(client).refusal(view.get(), settings.masters());
+      if (refusal.isPresent()) {
+        throw refusal.get();
+      }
+    }
   }
 
   /** The URL under which other nodes reach it. */

@@ -17,6 +17,7 @@ import io.kittenfs.model.SlotTable;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.Heartbeat;
 import io.kittenfs.wire.HeartbeatReply;
+import io.kittenfs.wire.Releases;
 import io.kittenfs.wire.SlotReport;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
@@ -144,9 +145,10 @@ final class SmallMaster implements AutoCloseable {
             null,
             null,
             Duration.ofDays(1).toMillis(),
-            null,
+            Releases.FORMAT,
             List.of(),
-            false));
+            false,
+            Releases.FORMAT));
   }
 
   private synchronized void worker(Exchange exchange) throws IOException {

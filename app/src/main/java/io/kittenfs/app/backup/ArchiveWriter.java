@@ -106,7 +106,7 @@ final class ArchiveWriter {
   }
 
   /** Writes the end, without which the backup is not complete. */
-  void finish(Manifest manifest, Part ofFormer, KeyList former, KeyList keys) throws IOException {
+  void finish(Manifest manifest, KeyList former, KeyList keys) throws IOException {
     byte[] json = manifest.json();
     TarArchiveEntry entry = entry(Archive.MANIFEST, json.length);
     entry.addPaxHeader(Archive.DIGEST, Manifest.digest(json));
@@ -114,7 +114,7 @@ final class ArchiveWriter {
     tar.write(json);
     tar.closeArchiveEntry();
     if (former.bytes().size() > 0) {
-      add(ofFormer.list(), former.bytes());
+      add(Part.HISTORY.list(), former.bytes());
     }
     add(Part.PRESENT.list(), keys.bytes());
     tar.finish();

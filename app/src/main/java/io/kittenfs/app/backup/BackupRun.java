@@ -13,7 +13,6 @@ import io.kittenfs.client.internal.Call;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.Key;
-import io.kittenfs.wire.FolderUndo;
 import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -43,8 +42,6 @@ final class BackupRun {
   private long saved;
   private long bytes;
   private long unchanged;
-  private long held;
-  private long heldLeftOut;
 
   /** How many values it has asked for. */
   private long requests;
@@ -70,7 +67,7 @@ final class BackupRun {
 
   /** Names the keys whose values {@link #write} would save. */
   void preview(Consumer<String> names) throws IOException {
-    try (KeyList.Reader before = before(Part.PRESENT)) {
+    try (KeyList.Reader before = before()) {
       list(
           (line, size) -> {
             if (has(before, line)) {
@@ -85,17 +82,13 @@ final class BackupRun {
 
   /** Writes the whole backup. */
   Manifest write(ArchiveWriter archive) throws IOException {
+    new KeyVersions(keys).requireHistories(folder);
     try (Closer lists = Closer.create()) {
       KeyList present = lists.register(new KeyList(NAME));
       run(archive, 1, lists.register(new KeyList(NAME)), present);
       // Before the further runs, which find a held value that undo brings back meanwhile.
-      boolean hasHistories = new KeyVersions(keys).hasHistories(folder);
       KeyList former = lists.register(new KeyList(NAME));
-      if (hasHistories) {
-        history.run(archive, 1, new KeyList(NAME), former);
-      } else {
-        saveHeld(archive, former);
-      }
+      history.run(archive, 1, new KeyList(NAME), former);
       boolean hasNews = true;
       for (int number = 2; hasNews && number <= MAX_RUNS; number++) {
         long before = requests;
@@ -103,7 +96,7 @@ final class BackupRun {
         run(archive, number, present, next);
         present = next;
         hasNews = requests > before;
-        if (hasNews && hasHistories) {
+        if (hasNews) {
           // What those keys had before is an old version now.
           KeyList all = lists.register(new KeyList(NAME));
           history.run(archive, number, former, all);
@@ -114,7 +107,7 @@ final class BackupRun {
         omissions.add("the last changes of keys that kept changing");
       }
       Manifest manifest = manifest();
-      archive.finish(manifest, hasHistories ? Part.HISTORY : Part.HELD, former, present);
+      archive.finish(manifest, former, present);
       return manifest;
     }
   }
@@ -137,8 +130,8 @@ final class BackupRun {
     return !selection.excludes(key, folder);
   }
 
-  private KeyList.Reader before(Part part) throws IOException {
-    return since.isPresent() ? since.get().list(part) : new KeyList(NAME).open();
+  private KeyList.Reader before() throws IOException {
+    return since.isPresent() ? since.get().list(Part.PRESENT) : new KeyList(NAME).open();
   }
 
   /** Whether an earlier backup has this version where all releases find it. */
@@ -157,7 +150,7 @@ final class BackupRun {
   private void run(ArchiveWriter archive, int number, KeyList soFar, KeyList next)
       throws IOException {
     try (KeyList.Reader known = soFar.open();
-        KeyList.Reader before = before(Part.PRESENT);
+        KeyList.Reader before = before();
         ReadAhead steps = new ReadAhead(keys)) {
       list(
           (listed, size) -> {
@@ -233,52 +226,9 @@ final class BackupRun {
         .asNewest(value.header(KvProtocol.VERSION_ID), false);
   }
 
-  private void saveHeld(ArchiveWriter archive, KeyList list) throws IOException {
-    try (KeyList.Reader before = before(Part.HELD)) {
-      new KeyVersions(keys)
-          .held(folder)
-          .forEach(
-              value -> {
-                Line line = Line.ofHeld(value);
-                if (isWanted(value.key()) && (has(before, line) || saveHeld(archive, line))) {
-                  list.add(line);
-                  held++;
-                }
-              });
-    } catch (CommandFailure e) {
-      // Earlier releases do not know this list.
-      if (!Settings.isNotOffered(e) && !e.is(ErrorCode.INVALID_REQUEST)) {
-        failures.add("Held values", e);
-      }
-      omissions.add("held values (they could not be read)");
-    }
-  }
-
-  private boolean saveHeld(ArchiveWriter archive, Line line) throws IOException {
-    String key = line.key().text();
-    try (Value value = keys.send(Call.of("GET", SavedValue.HELD_ROUTE).with("key", key))) {
-      archive.add(Part.HELD.run(1), line, value);
-      bytes += value.size();
-      return true;
-    } catch (CommandFailure e) {
-      if (e.concernsAllKeys()) {
-        throw e;
-      }
-      if (!Settings.isNotOffered(e)) {
-        failures.add("The held value of kv:" + key, e);
-      } else if (!e.is(ErrorCode.NOT_FOUND)
-          || new KeyVersions(keys).keptFor(key).filter(FolderUndo::mayBeHeld).isPresent()) {
-        heldLeftOut++;
-      }
-      return false;
-    }
-  }
-
   private Manifest manifest() throws IOException {
-    if (heldLeftOut + history.heldLeftOut() > 0) {
-      omissions.add(
-          "%,d held values (they need the admin right, and nodes of this release)"
-              .formatted(heldLeftOut + history.heldLeftOut()));
+    if (history.heldLeftOut() > 0) {
+      omissions.add("%,d held values (they need the admin right)".formatted(history.heldLeftOut()));
     }
     if (selection.excludesAny()) {
       omissions.add("keys that the backup's --exclude matches");
@@ -319,7 +269,7 @@ final class BackupRun {
             unchanged,
             since.map(Archive::toString).orElse("none"),
             Restore.unlessZero(failures.count(), "failed"),
-            Restore.unlessZero(held + history.held(), "held values")
+            Restore.unlessZero(history.held(), "held values")
                 + Restore.unlessZero(history.versions(), "old versions"));
   }
 }

@@ -47,14 +47,6 @@ record Line(Key key, String etag, GivenTimes times, Optional<Line> ofFirstRun) {
     return new Line(key, "", GivenTimes.NONE);
   }
 
-  /** A held value has no ETag, so its content and its time stand for its version. */
-  static Line ofHeld(ListingEntry held) {
-    return new Line(
-        Key.of(held.key()),
-        held.digest() + " " + held.modifiedAt(),
-        new GivenTimes(Optional.of(held.modifiedAt()), Optional.ofNullable(held.expiresAt())));
-  }
-
   /** That of a present value. */
   static Line of(ListingEntry listed) {
     RemoteKeys.Entry entry = RemoteKeys.entry(listed);

@@ -3,7 +3,7 @@ package io.kittenfs.app.backup;
 /** What a backup has of keys. Each part has a list, and runs of values. */
 enum Part {
   PRESENT("kittenfs-keys", "", "keys"),
-  /** One held value for each key, from a cluster of an earlier release. */
+  /** One held value for each key, in the backups of 1.0.0, and of clusters that ran it. */
   HELD("kittenfs-held-keys", "held", "held values"),
   /** Old versions, delete markers and held values, with their ids. */
   HISTORY("kittenfs-history-keys", "history-", "former values");

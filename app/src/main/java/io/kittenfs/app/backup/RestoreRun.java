@@ -96,7 +96,7 @@ final class RestoreRun {
     } catch (IOException | RuntimeException | Error e) {
       // Errors, too: the key must not be missing unnoticed.
       failures.add(name, e);
-      if (e instanceof RestoreTarget.EarlierRelease || CommandFailure.of(e).concernsAllKeys()) {
+      if (CommandFailure.of(e).concernsAllKeys()) {
         isStopped = true;
       }
     }

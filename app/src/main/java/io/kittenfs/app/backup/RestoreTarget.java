@@ -9,7 +9,6 @@ import io.kittenfs.client.internal.Call;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.GivenVersion;
 import io.kittenfs.model.VersionId;
-import io.kittenfs.wire.FolderUndo;
 import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -207,7 +206,7 @@ final class RestoreTarget {
   private Optional<String> lossByRepair(String key) throws IOException {
     return versions
         .keptFor(key)
-        .filter(former -> !FolderUndo.mayBeHeld(former))
+        .filter(former -> !KeyVersions.isHeld(former))
         .map(former -> "it cannot be read, and would displace the earlier value that undo keeps");
   }
 
@@ -265,21 +264,7 @@ final class RestoreTarget {
       if (e.is(ErrorCode.PRECONDITION_FAILED)) {
         return Outcome.THERE;
       }
-      if (e.is(ErrorCode.INVALID_REQUEST) && e.getMessage().contains("Unknown parameter")) {
-        throw new EarlierRelease(e);
-      }
       throw e;
-    }
-  }
-
-  /** The cluster cannot store the times of values, so all keys would fail. */
-  static final class EarlierRelease extends IOException {
-    private static final long serialVersionUID = 1L;
-
-    private EarlierRelease(CommandFailure refusal) {
-      super(
-          "the cluster runs an earlier release. Use the kittenfs restore of that release.",
-          refusal);
     }
   }
 }

@@ -26,7 +26,7 @@ import java.util.Optional;
 
 /**
  * Deletes or brings back many keys with {@code POST /kv:batch}. What a batch refuses for the
- * moment, or an earlier release does not know in one, is sent by itself. Not thread-safe.
+ * moment, or a proxy does not pass, is sent by itself. Not thread-safe.
  */
 final class KeyChanges {
 
@@ -35,7 +35,7 @@ final class KeyChanges {
   /** Far below what proxies take by default. */
   private static final int MAX_BYTES = 256 << 10;
 
-  /** How an earlier release, or a proxy, refuses a whole batch. */
+  /** How a proxy, or a token, refuses a whole batch. */
   private static final ImmutableSet<ErrorCode> NOT_OFFERED =
       Sets.immutableEnumSet(
           ErrorCode.INVALID_REQUEST,

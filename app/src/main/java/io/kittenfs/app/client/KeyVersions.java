@@ -37,11 +37,6 @@ public record KeyVersions(RemoteKeys keys) {
     return visitor -> keys.list(prefix, Map.of(DELETED, "all"), visitor);
   }
 
-  /** The one held value of each key, as a cluster of an earlier release lists it. */
-  public Sequence<ListingEntry> held(String prefix) {
-    return kept(prefix).filter(KeyVersions::isHeld);
-  }
-
   /**
    * The pages of a list of histories.
    *
@@ -60,7 +55,7 @@ public record KeyVersions(RemoteKeys keys) {
     return visitor -> {
       Optional<Map<String, String>> place = Optional.of(Map.of());
       while (place.isPresent()) {
-        VersionPage page = keys.read(first.withAll(place.get()), VersionPage.class);
+        VersionPage page = read(first.withAll(place.get()));
         visitor.visit(page);
         place = page.following();
       }
@@ -88,29 +83,30 @@ public record KeyVersions(RemoteKeys keys) {
             });
   }
 
-  /** Whether the cluster lists histories, as it does once all its nodes run this release. */
-  public boolean hasHistories(String prefix) throws IOException {
+  /** Fails for a cluster that cannot list histories, before any work is done for it. */
+  public void requireHistories(String prefix) throws IOException {
+    VersionPage unused =
+        read(
+            Call.of("GET", KvProtocol.VERSIONS)
+                .with("prefix", prefix)
+                .with("former", true)
+                .with("limit", 1));
+  }
+
+  private VersionPage read(Call call) throws IOException {
     try {
-      keys.read(
-          Call.of("GET", KvProtocol.VERSIONS)
-              .with("prefix", prefix)
-              .with("former", true)
-              .with("limit", 1),
-          VersionPage.class);
-      return true;
+      return keys.read(call, VersionPage.class);
     } catch (CommandFailure e) {
-      if (e.is(ErrorCode.NOT_FOUND) || e.is(ErrorCode.CONFLICT)) {
-        return false;
-      }
-      throw e;
+      throw e.is(ErrorCode.NOT_FOUND)
+          ? new CommandFailure(
+              "The cluster of KITTEN_URL has no list of versions. If it runs a release before 1.1.0, upgrade it, or use the kittenfs of that release.")
+          : e;
     }
   }
 
   /** Whether any key with a prefix has a value or a history. */
   boolean hasAny(String prefix) throws IOException {
-    return !keys.read(
-            Call.of("GET", KvProtocol.VERSIONS).with("prefix", prefix).with("limit", 1),
-            VersionPage.class)
+    return !read(Call.of("GET", KvProtocol.VERSIONS).with("prefix", prefix).with("limit", 1))
         .versions()
         .isEmpty();
   }
@@ -161,9 +157,7 @@ public record KeyVersions(RemoteKeys keys) {
               .with("prefix", key)
               .with("limit", 1)
               .withAll(parameters);
-      return keys.read(call, VersionPage.class).versions().stream()
-          .filter(entry -> entry.key().equals(key))
-          .findAny();
+      return read(call).versions().stream().filter(entry -> entry.key().equals(key)).findAny();
     } catch (CommandFailure e) {
       if (e.is(ErrorCode.FORBIDDEN)) {
         return Optional.empty();
@@ -172,7 +166,7 @@ public record KeyVersions(RemoteKeys keys) {
     }
   }
 
-  static boolean isHeld(ListingEntry kept) {
+  public static boolean isHeld(ListingEntry kept) {
     return kept.held() != null && kept.held();
   }
 
@@ -204,8 +198,8 @@ public record KeyVersions(RemoteKeys keys) {
   }
 
   /**
-   * Whether the cluster says that it keeps nothing. Earlier workers do not tell, nor any node to
-   * every token. Empty if the node fails to answer now.
+   * Whether the cluster says that it keeps nothing. A node does not report that to every token.
+   * Empty if the node fails to answer now.
    */
   public Optional<Boolean> isUndoOff() throws IOException {
     try {

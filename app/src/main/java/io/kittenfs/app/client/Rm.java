@@ -254,20 +254,10 @@ public final class Rm extends ClientCommand {
     if (!isForever && !isOnlyHeld) {
       return versions.present(folder).map(Deletion::of);
     }
-    if (versions.hasHistories(folder)) {
-      return versions
-          .history(folder, Map.of())
-          .filter(entry -> !isOnlyHeld || (entry.kind() == VersionEntry.Kind.UNDO && entry.held()))
-          .map(Deletion::of);
-    }
-    return visitor -> {
-      (isOnlyHeld ? versions.held(folder) : versions.present(folder))
-          .map(Deletion::of)
-          .forEach(visitor);
-      if (!isOnlyHeld) {
-        versions.deleted(folder).map(Deletion::of).forEach(visitor);
-      }
-    };
+    return versions
+        .history(folder, Map.of())
+        .filter(entry -> !isOnlyHeld || (entry.kind() == VersionEntry.Kind.UNDO && entry.held()))
+        .map(Deletion::of);
   }
 
   /** Asks, and says if undo cannot bring the keys back. */

@@ -181,9 +181,7 @@ public final class Status extends ClientCommand {
                   .map(master -> master.getKey() + " (" + master.getValue() + ")")
                   .collect(Collectors.joining(", ", "Masters: ", ".")));
       if (!now.takeover()) {
-        out()
-            .println(
-                "A standby takes over only with three copies, and once all workers are upgraded.");
+        out().println("A standby takes over only with three copies.");
       }
     }
   }
@@ -200,7 +198,7 @@ public final class Status extends ClientCommand {
     return workers.stream().map(worker -> NodeUrl.parse(worker.url()).host()).distinct().count();
   }
 
-  /** Workers of earlier releases, and those that have not reported yet, are left out. */
+  /** Workers that have not reported yet are left out. */
   private void printSpace(List<WorkerStatus> workers) {
     String separator = System.lineSeparator();
     for (WorkerStatus worker : workers) {

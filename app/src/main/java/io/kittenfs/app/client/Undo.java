@@ -181,7 +181,7 @@ public final class Undo extends ClientCommand {
         new FolderUndo(
             Optional.ofNullable(since).map(it -> it.time(context().clock())), withReplaced);
     KeyVersions versions = new KeyVersions(keys);
-    if (withReplaced && undo.since().isPresent() && versions.hasHistories(folder)) {
+    if (withReplaced && undo.since().isPresent()) {
       Since justBefore = new Since(undo.since().get().minusMillis(1).toString());
       FolderTotals totals = new UndoToTime(this, keys, selection, justBefore).byName(folder, false);
       return new Totals(totals.restored(), 0, totals.lost());

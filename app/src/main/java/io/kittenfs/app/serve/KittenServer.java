@@ -9,6 +9,7 @@ import io.kittenfs.master.standby.Role;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.worker.WorkerMachine;
+import io.kittenfs.worker.WorkerServer;
 import io.kittenfs.worker.WorkerSettings;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.io.Closeable;
@@ -98,6 +99,7 @@ public final class KittenServer implements Closeable {
 
   /** Starts the nodes, once. They then listen, but may not serve all keys yet. */
   public void startNodes() throws IOException {
+    requireSupportedPeers();
     if (joins()) {
       // First, so that they keep their ports.
       startWorkers(settings.workers());
@@ -110,6 +112,20 @@ public final class KittenServer implements Closeable {
       return;
     }
     startWorkers(settings.workers().stream().map(it -> it.withFirstMaster(address())).toList());
+  }
+
+  /** Before the master starts, which could otherwise take over from one that is too old. */
+  private void requireSupportedPeers() {
+    Optional<WorkerSettings> joined =
+        settings.workers().stream().filter(KittenServer::hasJoined).findFirst();
+    try {
+      if (joined.isPresent()) {
+        WorkerServer.requireSupportedPeers(
+            joined.get(), ServerWorkers.directory(joined.get()), machine);
+      }
+    } catch (IOException e) {
+      // The start of this worker reports the cause.
+    }
   }
 
   private boolean joins() {

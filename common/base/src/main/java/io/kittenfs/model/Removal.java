@@ -70,9 +70,7 @@ public record Removal(Kind kind, VersionId version, Instant since, boolean bypas
     return new Removal(kind, version, since, bypasses);
   }
 
-  /**
-   * Whether it is an ordinary deletion for a key without versions, and so in all earlier releases.
-   */
+  /** Whether it is an ordinary deletion for a key without versions. */
   public boolean isOrdinaryWithoutVersions() {
     return kind == Kind.PRESENT || kind == Kind.MARK || equals(ofVersion(VersionId.NULL));
   }

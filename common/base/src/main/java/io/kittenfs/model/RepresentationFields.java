@@ -187,11 +187,6 @@ public record RepresentationFields(Map<String, String> values) {
         S3_CHECKSUM, wantedChecksum().orElseThrow() + "=" + BaseEncoding.base64().encode(sum));
   }
 
-  /** These fields without those that 1.0.0 does not know. */
-  public RepresentationFields ofFormat4() {
-    return without(S3_EXPIRES).without(S3_CHECKSUM);
-  }
-
   /** These fields for a copy of their value. */
   public RepresentationFields withoutLock() {
     return without(LOCK);

@@ -29,9 +29,4 @@ public record FolderUndo(Optional<Instant> since, boolean withReplaced) {
         ? kept.deletedAt().equals(present.modifiedAt())
         : kept.modifiedAt().isBefore(present.modifiedAt());
   }
-
-  /** Whether a former value is held. Earlier releases do not tell, so theirs may be. */
-  public static boolean mayBeHeld(ListingEntry former) {
-    return former.held() == null || former.held();
-  }
 }

@@ -44,8 +44,7 @@ import java.util.function.Predicate;
  *     report it
  * @param traffic the requests for keys that the process has answered; null, and not written, from
  *     workers that do not report it
- * @param keepsDeleted whether the worker's stores can keep deleted values; null, and not written,
- *     from workers that do not know this
+ * @param keepsDeleted always true: a master of 1.1.0 turns undo on only if all workers send it
  * @param certificateEndsAt when the worker's certificate ends, if that is soon; else null, and not
  *     written
  * @param starts the last starts of the data directory; null, and not written, once this one was

@@ -31,14 +31,14 @@ import java.util.Map;
  * @param clock lets the worker compare its clock with those of the others; null, and not written,
  *     from masters that do not compare clocks
  * @param keepDeletedMs how long stores keep deleted and replaced values, in milliseconds; null, and
- *     not written, as long as there may be a worker that cannot. A worker keeps the last time that
- *     it received
+ *     not written, without an index. A worker keeps the last time that it received
  * @param commonFormat the lowest {@link Heartbeat#format} of all workers; null, and not written,
  *     until all have reported. A worker keeps the last one that it received
  * @param fullGroups the worker's replicated groups in which no majority has room; not written when
  *     there are none
  * @param interim whether no master acts, so that the reply has no orders and confirms no claims;
  *     not written if false
+ * @param format the newest format that the master knows; null from 1.1.0 and earlier
  */
 public record HeartbeatReply(
     Integer index,
@@ -55,7 +55,8 @@ public record HeartbeatReply(
     @JsonInclude(JsonInclude.Include.NON_NULL) Integer commonFormat,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Integer> fullGroups,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        boolean interim) {
+        boolean interim,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Integer format) {
   /**
    * The maximum number of orders in a reply: what a new cluster of two workers moves when the
    * second one joins.
@@ -69,7 +70,7 @@ public record HeartbeatReply(
    *     differences matter
    * @param medianOffsetMs the difference between the median of the workers' wall clocks and that
    *     clock, in milliseconds; null until the master knows the clocks of a majority
-   * @param agreed whether most of several clocks are near that median; earlier releases omit it
+   * @param agreed whether most of several clocks are near that median
    */
   public record Clock(long steadyMs, Long medianOffsetMs, Boolean agreed) {}
 

@@ -8,13 +8,13 @@ public final class KvProtocol {
   /** The route of an owner for the value that a key holds. */
   public static final String HELD_VALUES = "/local/held";
 
-  /** The route of an owner for many calls at once. Earlier releases do not have it. */
+  /** The route of an owner for many calls at once. */
   public static final String MANY_VALUES = "/local/many";
 
-  /** The route of an owner for its list of uploads. Earlier releases do not have it. */
+  /** The route of an owner for its list of uploads. */
   public static final String UPLOADS = "/local/uploads";
 
-  /** The route of a leader for a {@link UsagePage}. Earlier releases do not have it. */
+  /** The route of a leader for a {@link UsagePage}. */
   public static final String USAGE = "/local/usage";
 
   /** Route on which owners report to other nodes what they know of a key. */
@@ -77,10 +77,7 @@ public final class KvProtocol {
   /** Parameter of a PUT: when the key expires. */
   public static final String EXPIRES_AT = "expires_at";
 
-  /**
-   * Header field that confirms {@code ?wait=}, which earlier releases ignore: its time in
-   * milliseconds.
-   */
+  /** Header field that confirms {@code ?wait=}: its time in milliseconds. */
   public static final String WAITED = "Kitten-Wait-Ms";
 
   /** The path of the list of buckets. */
@@ -92,16 +89,16 @@ public final class KvProtocol {
   /** In a read of another node: asks the owner to leave out the bytes of a large value. */
   public static final String OMIT_LARGE = "Kitten-Omit-Large";
 
-  /** In the answer to that: how many bytes were left out. Earlier releases send the bytes. */
+  /** In the answer to that: how many bytes were left out. */
   public static final String OMITTED = "Kitten-Omitted";
 
   /** The path of the histories of keys. */
   public static final String VERSIONS = "/kv:versions";
 
-  /** The route of an owner for one version. Earlier releases do not have it. */
+  /** The route of an owner for one version. */
   public static final String LOCAL_VERSIONS = "/local/versions";
 
-  /** The route of an owner for a list of histories. Earlier releases do not have it. */
+  /** The route of an owner for a list of histories. */
   public static final String HISTORIES = "/local/histories";
 
   /** Parameter with the id of a version. */
@@ -117,8 +114,8 @@ public final class KvProtocol {
   public static final String AUTHOR = "Kitten-Author";
 
   /**
-   * Header field between nodes with a {@link io.kittenfs.model.Removal}, if earlier releases may
-   * ignore it. They refuse the parameter of the same name, which has any other.
+   * Header field between nodes with a {@link io.kittenfs.model.Removal}, if it is an ordinary
+   * deletion for a key without versions. The parameter of the same name has any other.
    */
   public static final String REMOVAL = "Kitten-Removal";
 
@@ -128,15 +125,12 @@ public final class KvProtocol {
   /** Beside it: whether a period in the mode governance does not hold. */
   public static final String BYPASS = "bypass";
 
-  /**
-   * Header field between nodes: asks for a {@code 102 Processing} as a sign of progress. Earlier
-   * releases send none, and would take one for the answer.
-   */
+  /** Header field between nodes: asks for a {@code 102 Processing} as a sign of progress. */
   public static final String REPORT_PROGRESS = "Kitten-Report-Progress";
 
   /**
    * The route of an owner for a copy from its own disks, whose body is a {@link
-   * io.kittenfs.model.ValueSource.Copied}. A 404 if it lacks the source, and from earlier releases.
+   * io.kittenfs.model.ValueSource.Copied}. A 404 if it lacks the source.
    */
   public static final String COPIES = "/local/copies";
 

@@ -33,7 +33,7 @@ public record UsagePage(
   /** The most buckets on a page. */
   public static final int MAX_BUCKETS = 1_000;
 
-  /** Stands for the answer of a release that has no counters. */
+  /** The usage of a store that is in no cluster. */
   public static final UsagePage UNCOUNTED =
       new UsagePage(new TreeMap<>(), null, Usage.ZERO, List.of(), 0, false);
 

@@ -55,7 +55,7 @@ class WireJsonTest {
                     + "'draining':true}],'slots':[[1,2,7,4],[9,9,3,1]]},"
                     + "'heard':{'session':'s','version':5,'takes_changes':true},'slots':{'owned':[[1,2,4]],'lost':[[5,5,6]],'sending_to':[3]},"
                     + "'moves':{'moving':[{'slot':1,'to':3,'keys_sent':1,'bytes_sent':2,'bytes_total':3}],"
-                    + "'moved_slots':4,'moved_keys':5,'moved_bytes':6,'last_error':'late'}}")
+                    + "'moved_slots':4,'moved_keys':5,'moved_bytes':6,'last_error':'late'},'format':5}")
                 .replace('\'', '"'));
   }
 
@@ -93,29 +93,6 @@ class WireJsonTest {
     assertThat(read.figures()).isEqualTo(new UsageStats(1, 2, 3));
     assertThat(read.view().slots()).isEqualTo(SlotTable.EMPTY);
     assertThat(read.view().members().get(0).draining()).isFalse();
-  }
-
-  @Test
-  void whatMastersOfAnEarlierVersionAnswerIsRead() throws IOException {
-    HeartbeatReply reply =
-        read(
-            "{'index':2,'view':{'cluster':null,'version':0,'next_index':0,'members':[]}}",
-            HeartbeatReply.class);
-    assertThat(reply).isEqualTo(Samples.heartbeatReply(2, ClusterView.EMPTY));
-    assertThat(reply.orders()).isEmpty();
-
-    ClusterMap map =
-        read("{'version':1,'workers':{'0':'http://a:1'},'slots':[]}", ClusterMap.class);
-    assertThat(map.table()).isEqualTo(SlotTable.EMPTY);
-
-    WorkerStatus status =
-        read(
-            "{'index':0,'uuid':'00000000-0000-0000-0000-000000000001','url':'http://a:1',"
-                + "'state':'up','keys':1,'bytes':2,'worker_size':3,"
-                + "'created_at':'1970-01-01T00:00:00Z','last_seen':null}",
-            WorkerStatus.class);
-    assertThat(status.slots()).isZero();
-    assertThat(status.draining()).isFalse();
   }
 
   @Test

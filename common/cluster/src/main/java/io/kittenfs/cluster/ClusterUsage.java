@@ -1,11 +1,9 @@
 package io.kittenfs.cluster;
 
 import com.google.common.collect.Maps;
-import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.transport.NodeHttp;
-import io.kittenfs.transport.NodeRefusedException;
 import io.kittenfs.transport.RequestTarget;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.UsagePage;
@@ -40,9 +38,7 @@ record ClusterUsage(NodeHttp http, KnownCluster known, RetryPolicy retries) {
       }
       // A slot that is missing otherwise is moving, or its group elects a leader.
       UsagePage sum = UsagePage.sum(pages);
-      if (sum.missingSlots() <= slotsDown
-          || pages.contains(UsagePage.UNCOUNTED)
-          || deadline.isOver()) {
+      if (sum.missingSlots() <= slotsDown || deadline.isOver()) {
         return sum;
       }
       groups.refresh();
@@ -70,17 +66,7 @@ record ClusterUsage(NodeHttp http, KnownCluster known, RetryPolicy retries) {
       RequestTarget target =
           RequestTarget.of(KvProtocol.USAGE).with("from", from).with("limit", limit);
       group.ifPresent(id -> target.with(KvProtocol.GROUP, id));
-      return http.ask(http.request(worker, "GET", target), deadline, UsagePage.class)
-          .exceptionallyCompose(
-              failure ->
-                  isOfEarlierRelease(failure)
-                      ? CompletableFuture.completedFuture(UsagePage.UNCOUNTED)
-                      : CompletableFuture.failedFuture(failure));
-    }
-
-    private static boolean isOfEarlierRelease(Throwable failure) {
-      Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-      return cause instanceof NodeRefusedException refusal && refusal.code() == ErrorCode.NOT_FOUND;
+      return http.ask(http.request(worker, "GET", target), deadline, UsagePage.class);
     }
   }
 }

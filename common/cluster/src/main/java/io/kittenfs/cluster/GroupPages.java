@@ -100,9 +100,9 @@ final class GroupPages implements PageSource {
   }
 
   private Throwable explained(Throwable failure) {
-    return (scope.kind() == ListScope.Kind.UPLOADS || scope.isOfHistory())
+    return scope.kind() == ListScope.Kind.UPLOADS
             && failure instanceof KittenException refusal
-            && (refusal.code() == ErrorCode.CONFLICT || refusal.code() == ErrorCode.NOT_FOUND)
+            && refusal.code() == ErrorCode.CONFLICT
         ? new NoIndexException(refusal)
         : failure;
   }

@@ -20,7 +20,6 @@ import io.kittenfs.transport.NodeStream;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +44,6 @@ public final class KeyCallsJson {
     DELETE_FOREVER,
     UNDO,
     FORGET_HELD,
-    /** Earlier releases refuse this and the next one. */
     REMOVE,
     RESTORE
   }
@@ -257,14 +255,6 @@ public final class KeyCallsJson {
 
   /** Reads the outcomes of this many calls, and closes the response. */
   static List<KeyOutcome> readOutcomes(NodeStream response, int count) {
-    if (isUnknownRoute(response.status())) {
-      response.close();
-      return Collections.nCopies(
-          count,
-          new KeyOutcome.Failed(
-              new KittenException(
-                  ErrorCode.UNAVAILABLE, "An earlier release takes each by itself.")));
-    }
     if (!HttpStatus.isSuccess(response.status())) {
       throw OwnerResponse.read(response).failure();
     }
@@ -275,11 +265,6 @@ public final class KeyCallsJson {
     } catch (IOException | IllegalArgumentException e) {
       throw OwnerResponse.brokenOff(e);
     }
-  }
-
-  /** Whether a node of an earlier release has answered, which has done nothing. */
-  static boolean isUnknownRoute(int status) {
-    return status == HttpStatus.NOT_FOUND_404;
   }
 
   private static KeyOutcome outcome(Outcome json) {

@@ -51,7 +51,6 @@ final class KvRequests {
     if (options.source() instanceof ReadSource.Version version) {
       Map<String, String> parameters = new HashMap<>(parameters(version.id()));
       parameters.put(KvProtocol.UNDO, Boolean.toString(version.withUndo()));
-      // Earlier releases ignore the parameters, and have only the version null.
       String route =
           version.id().filter(id -> !id.isNull()).isPresent()
               ? KvProtocol.LOCAL_VERSIONS
@@ -108,10 +107,6 @@ final class KvRequests {
     return request("PUT", key, parameters, headers(options)).withBody(new Instructions(parts));
   }
 
-  /**
-   * Earlier releases get each kind that they have in the form that they know, and refuse the
-   * others.
-   */
   static KvRequest remove(Key key, ChangeOptions options, Removal removal) {
     Map<String, String> parameters = new HashMap<>(parameters(options));
     Map<String, String> headers = headers(options);

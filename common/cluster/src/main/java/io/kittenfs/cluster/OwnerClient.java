@@ -12,11 +12,9 @@ import io.kittenfs.transport.NodeUnreachableException;
 import io.kittenfs.transport.RequestTarget;
 import io.kittenfs.transport.StreamedBody;
 import io.kittenfs.transport.Timeouts;
-import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.ProblemDocument;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Set;
 import org.eclipse.jetty.client.BytesRequestContent;
 import org.eclipse.jetty.client.Request;
 import org.eclipse.jetty.http.HttpHeader;
@@ -43,8 +41,6 @@ public final class OwnerClient {
   /** Twice the usual limit, so that an owner whose members are silent can say so first. */
   private static final Timeouts LARGE_WRITE =
       Timeouts.idle(Timeouts.TRANSFER.silence().multipliedBy(2));
-
-  private static final Set<String> LATER_ROUTES = Set.of(KvProtocol.MANY_VALUES, KvProtocol.COPIES);
 
   /** The longest problem that is read, in bytes. */
   static final int MAX_PROBLEM_BYTES = 64 << 10;
@@ -96,12 +92,7 @@ public final class OwnerClient {
           });
     }
     try {
-      NodeStream response = http.send(sent, timeouts);
-      // That answer of an earlier release does not name its cluster.
-      return LATER_ROUTES.contains(request.route())
-              && KeyCallsJson.isUnknownRoute(response.status())
-          ? new AttemptResult.Answered(response)
-          : classify(response);
+      return classify(http.send(sent, timeouts));
     } catch (IOException e) {
       return new AttemptResult.Failed(
           NodeHttp.sent(sent, e),

@@ -1,5 +1,6 @@
 package io.kittenfs.cluster;
 
+import com.google.common.collect.ImmutableList;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.keys.RuleChanges;
@@ -10,6 +11,7 @@ import io.kittenfs.transport.NodeHttp;
 import io.kittenfs.transport.NodeRefusedException;
 import io.kittenfs.transport.NodeUnreachableException;
 import io.kittenfs.transport.RequestTarget;
+import io.kittenfs.wire.Releases;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -19,13 +21,11 @@ import org.eclipse.jetty.client.Request;
 /** Sends changes of the rules to a master. Safe for use by many threads. */
 public final class RemoteRules implements RuleChanges {
   /** The route on masters. */
-  public static final String PATH = "/local/rules";
+  public static final String PATH = "/local/rules/buckets";
 
-  /** The same route for changes with patterns. A master that would drop them lacks it. */
-  public static final String PATH_FOR_PATTERNS = PATH + "/patterns";
-
-  /** The same for changes of quotas, rules for CORS, or tags. */
-  public static final String PATH_FOR_BUCKETS = PATH + "/buckets";
+  /** Further routes to which nodes of 1.1.0 send some kinds of changes. */
+  public static final ImmutableList<String> PATHS_OF_PREVIOUS_RELEASE =
+      ImmutableList.of("/local/rules", "/local/rules/patterns");
 
   /** Enough for a takeover, and for all nodes to learn of the change. */
   private static final Duration DEADLINE = Duration.ofSeconds(30);
@@ -56,7 +56,7 @@ public final class RemoteRules implements RuleChanges {
     NodeUrl url = master.get().orElseThrow(() -> unavailable("This node has no master."));
     try {
       sender.accept(
-          http.request(NodeAddress.ofMaster(url), "POST", RequestTarget.of(pathFor(change)))
+          http.request(NodeAddress.ofMaster(url), "POST", RequestTarget.of(PATH))
               .body(http.body(change)),
           DEADLINE);
     } catch (NodeUnreachableException e) {
@@ -67,18 +67,8 @@ public final class RemoteRules implements RuleChanges {
               "The master stopped answering. The change may or may not have been made.",
               e);
     } catch (NodeRefusedException e) {
-      throw e.code() == ErrorCode.NOT_FOUND
-          ? new KittenException(
-              ErrorCode.CONFLICT, "Upgrade the master first. Nothing was changed.")
-          : e;
+      throw e.code() == ErrorCode.NOT_FOUND ? Releases.tooOld("The master at " + url) : e;
     }
-  }
-
-  private static String pathFor(PrefixRules.Change change) {
-    if (change.concernsFurther()) {
-      return PATH_FOR_BUCKETS;
-    }
-    return change.open() != null && !change.open().patterns().isEmpty() ? PATH_FOR_PATTERNS : PATH;
   }
 
   private static KittenException unavailable(String why) {

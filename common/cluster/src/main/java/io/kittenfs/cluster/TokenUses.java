@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * the master has taken it. Requests never wait for that. Safe for use by many threads.
  */
 public final class TokenUses implements Closeable {
-  /** The route on masters. Those of release 1.0.0 lack it. */
+  /** The route on masters. */
   public static final String PATH = "/local/token-uses";
 
   private static final Logger LOG = LoggerFactory.getLogger(TokenUses.class);

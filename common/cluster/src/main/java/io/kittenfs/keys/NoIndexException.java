@@ -4,8 +4,8 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 
 /**
- * A list of uploads or of versions cannot be made yet: a group is still building its index, or runs
- * an earlier release. Its code ends the list at once, since no other member could answer.
+ * A list of uploads cannot be made yet, because a group is still building its index. Its code ends
+ * the list at once, since no other member could answer.
  */
 public final class NoIndexException extends KittenException {
 

@@ -68,7 +68,7 @@ public final class VersionListing {
   /**
    * The next one, or empty at the end.
    *
-   * @throws NoIndexException while a worker runs an earlier release, and as {@link KeyListing#next}
+   * @throws io.kittenfs.error.KittenException as {@link KeyListing#next}
    */
   public Optional<Item> next() {
     if (entries.isEmpty() && rest.isPresent()) {

@@ -58,6 +58,7 @@ class NodesNameWhomTheyAskTest {
     calls.put("explain", node -> client.explain(node, 65_536, Key.of("a"), DEADLINE).join());
     calls.put("askHealth", node -> client.askHealth(node, DEADLINE).join());
     calls.put("hasActingMaster", node -> client.hasActingMaster(node, DEADLINE).join());
+    calls.put("version", node -> client.version(node, DEADLINE).join());
     calls.put("health", node -> client.health(node, DEADLINE));
     calls.put("worker", node -> client.worker(node, 1, DEADLINE));
     calls.put("gets", node -> client.gets(node, 1, DEADLINE));

@@ -48,7 +48,7 @@ import org.eclipse.jetty.io.Content;
 
 /**
  * The keys of a cluster in maps, for tests of protocols. It keeps {@link ClusterKeysContract}, but
- * guesses no types, and has no histories, like a worker of an earlier release.
+ * guesses no types, and has no histories.
  */
 public final class InMemoryKeys implements ClusterKeys {
   private final InstantSource clock;
@@ -320,8 +320,7 @@ public final class InMemoryKeys implements ClusterKeys {
   @Override
   public synchronized KeyListing list(ListScope scope, Optional<Key> after, int atMost) {
     if (scope.isOfHistory()) {
-      throw new NoIndexException(
-          new KittenException(ErrorCode.NOT_FOUND, "There is no such list."));
+      throw new UnsupportedOperationException("There are no histories.");
     }
     NavigableMap<Key, ListedKey> listed = new TreeMap<>();
     (scope.kind() == ListScope.Kind.UPLOADS ? uploads() : scope.deleted() ? kept : live)

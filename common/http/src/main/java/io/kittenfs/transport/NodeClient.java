@@ -99,8 +99,7 @@ public final class NodeClient implements Closeable {
    * Cluster keys that a group owns, in order: {@code GET /local/kv} of the worker that leads it.
    * Failures complete the future.
    *
-   * @param group the id of a replicated group; empty for the solo group of the worker, which also
-   *     works with nodes that know no groups
+   * @param group the id of a replicated group; empty for the solo group of the worker
    * @param after only keys after this one
    * @param bytes how many bytes the keys of the page may take
    */
@@ -163,6 +162,18 @@ public final class NodeClient implements Closeable {
   /** The same without a waiting thread. Failures complete the future. */
   public CompletableFuture<NodeHealth> askHealth(NodeAddress node, Duration deadline) {
     return http.ask(get(node, RequestTarget.of("/health")), deadline, NodeHealth.class);
+  }
+
+  /** The version of a node; null from the first builds. */
+  public record Version(String version) {}
+
+  /**
+   * The version of a node: {@code GET /} of a worker, {@code GET /whoami} of a master. Failures
+   * complete the future.
+   */
+  public CompletableFuture<Version> version(NodeAddress node, Duration deadline) {
+    String route = node.worker().isPresent() ? "/" : "/whoami";
+    return http.ask(get(node, RequestTarget.of(route)), deadline, Version.class);
   }
 
   /**

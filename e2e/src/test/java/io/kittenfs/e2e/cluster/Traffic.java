@@ -169,7 +169,7 @@ public final class Traffic implements AutoCloseable {
     clients.repeat("listing", () -> listings.turn(nodes.get(), random));
   }
 
-  /** Starts a consumer of the feed. All workers must run this release. */
+  /** Starts a consumer of the feed. */
   public void follow(Supplier<List<String>> nodes, long seed) {
     Random random = new Random(seed);
     clients.repeat(

@@ -28,6 +28,9 @@ import java.util.concurrent.ConcurrentHashMap;
  * -Dkittenfs.releases}.
  */
 final class Upgrade {
+  /** The commit of the previous release. */
+  static final String PREVIOUS = "21462f2e";
+
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   private final Path jars;
@@ -42,7 +45,18 @@ final class Upgrade {
     assumeTrue(Files.isDirectory(jars), "needs the release " + commit + ", which .ci/run builds");
   }
 
-  private NodeSetup earlier(NodeSetup node) {
+  /** Makes the next start of a node use this release. */
+  void install(Node node) {
+    upgraded.add(node.name());
+  }
+
+  /** Makes it use the earlier release again. */
+  void revert(Node node) {
+    upgraded.remove(node.name());
+  }
+
+  /** Makes a node run the earlier release until it is upgraded. */
+  NodeSetup earlier(NodeSetup node) {
     String role = node.name().startsWith("master") ? "master" : "worker";
     Path jar = jars.resolve("kittenfs-" + role + ".jar");
     return node.jar(() -> upgraded.contains(node.name()) ? NodeSetup.jar(role) : jar);
@@ -50,7 +64,7 @@ final class Upgrade {
 
   private void upgrade(Cluster cluster, Node node, Clients clients) throws Exception {
     node.stop();
-    upgraded.add(node.name());
+    install(node);
     node.start();
     clients.until(
         node.name() + " is back",
@@ -84,7 +98,6 @@ final class Upgrade {
     Verdict.of(history).assertLinearizable("upgrade-seed-" + Effort.seed());
   }
 
-  /** A leader of the earlier release takes neither many keys at once, nor a list of uploads. */
   private static void changeManyKeys(Cluster cluster, KeyClient keys) throws Exception {
     Node node = cluster.master();
     String id = UUID.randomUUID().toString().replace("-", "");

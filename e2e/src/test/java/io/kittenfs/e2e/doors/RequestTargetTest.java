@@ -104,7 +104,6 @@ class RequestTargetTest extends ThroughEveryDoor {
     "worker, POST, /local/slots/1/import",
     "worker, POST, /local/slots/1/records",
     "worker, POST, /local/slots/1/last-records",
-    "worker, POST, /local/slots/1/own",
     "worker, POST, /local/slots/1/abandon",
     "worker, POST, /local/slots/import-empty",
     "worker, POST, /local/slots/own",

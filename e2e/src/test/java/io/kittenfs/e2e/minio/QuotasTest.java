@@ -169,7 +169,7 @@ class QuotasTest {
                 .master()
                 .send(
                     "POST",
-                    RemoteRules.PATH_FOR_BUCKETS,
+                    RemoteRules.PATH,
                     "{\"scope\": \"%s/\", \"expiries\": [{\"id\": \"a\", \"prefix\": \"%<s/\", \"days\": 0, \"enabled\": true, \"in_filter\": true, \"abort_uploads_after_days\": 1}]}"
                         .formatted(bucket))
                 .status())

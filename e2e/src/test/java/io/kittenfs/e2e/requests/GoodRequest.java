@@ -90,7 +90,6 @@ record GoodRequest(String node, String method, String target, Optional<String> g
       worker POST /local/slots/{number}/import?epoch={number}&move={number}&from={number} unless group=none
       worker POST /local/slots/{number}/records?epoch={number}&move={number} unless group=none with hello
       worker POST /local/slots/{number}/last-records?epoch={number}&move={number} unless group=none with hello
-      worker POST /local/slots/{number}/own?epoch={number}&move={number}&version={number} unless group=none
       worker POST /local/slots/{number}/abandon?epoch={number}&move={number} unless group=none
       worker POST /local/slots/import-empty?from={number} unless group=none with [{"slot": 1, "epoch": 2, "move": 3}]
       worker POST /local/slots/own?version={number} unless group=none with [{"slot": 1, "epoch": 2, "move": 3}]

@@ -134,8 +134,7 @@ final class Subscription {
         if (elapsed().compareTo(START_TIMEOUT) > 0) {
           throw new KittenException(
               ErrorCode.UNAVAILABLE,
-              page.delayed()
-                  + " A feed begins only while all keys can be read, and all workers are upgraded.");
+              page.delayed() + " A feed begins only while all keys can be read.");
         }
         heartbeatAt = Duration.ZERO;
         rest(page);

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 final class UsableSpace {
   private UsableSpace() {}
 
-  /** Workers of earlier releases are taken to share a disk if theirs have the same size. */
+  /** Workers that cannot name their disks are taken to share one if the sizes are equal. */
   private record Disk(String host, String fileSystem) {
     static Disk of(MemberFacts worker) {
       return new Disk(

@@ -32,7 +32,6 @@ public final class MemberDirectory {
   private final Supplier<UUID> newUuid;
   private final AtomicInteger repliesSinceClocks = new AtomicInteger(Member.MAX_INDEX);
   private volatile Clocks recentClocks;
-  private volatile boolean keepDeleted;
   private volatile int commonFormat;
   private volatile String session;
 
@@ -151,18 +150,10 @@ public final class MemberDirectory {
     if (repliesSinceClocks.getAndIncrement() * 16 >= registry.snapshot().workers().size()) {
       List<MemberFacts> members = members().toList();
       recentClocks = Clocks.of(members);
-      keepDeleted = members.stream().allMatch(MemberFacts::keepsDeleted);
       commonFormat = members.stream().mapToInt(MemberFacts::format).min().orElse(0);
       repliesSinceClocks.set(1);
     }
     return recentClocks;
-  }
-
-  /**
-   * Whether the stores of all workers can keep deleted values. As old as the {@link #recentClocks}.
-   */
-  public boolean keepDeleted() {
-    return keepDeleted;
   }
 
   /**
@@ -171,12 +162,6 @@ public final class MemberDirectory {
    */
   public Optional<Integer> commonFormat() {
     return Optional.of(commonFormat).filter(format -> format > 0);
-  }
-
-  /** Whether any worker has reported its format to this master, and all that have read this one. */
-  public boolean allRead(int format) {
-    return members().mapToInt(MemberFacts::format).filter(reported -> reported > 0).min().orElse(0)
-        >= format;
   }
 
   /** The workers that are down, by index, each with the time of its last heartbeat. */

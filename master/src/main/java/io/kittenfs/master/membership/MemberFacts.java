@@ -181,7 +181,7 @@ public record MemberFacts(
     return reported(Heartbeat::disk).orElse(null);
   }
 
-  /** How loaded its disk is; empty before its first report, and from earlier releases. */
+  /** How loaded its disk is; empty before its first report. */
   public Optional<DiskLoad> load() {
     return reported(Heartbeat::disk).map(DiskSpace::load);
   }
@@ -263,13 +263,6 @@ public record MemberFacts(
         .filter(GroupReport::hasStalled)
         .map(GroupReport::group)
         .toList();
-  }
-
-  /**
-   * Whether its stores can keep deleted values, as far as is known; not asked of one that is down.
-   */
-  boolean keepsDeleted() {
-    return state == MemberState.DOWN || reported(Heartbeat::keepsDeleted).orElse(false);
   }
 
   /**

@@ -24,8 +24,8 @@ import io.kittenfs.wire.GroupOrder;
 import io.kittenfs.wire.GroupReport;
 import io.kittenfs.wire.Heartbeat;
 import io.kittenfs.wire.HeartbeatReply;
+import io.kittenfs.wire.Releases;
 import io.kittenfs.wire.Starts;
-import io.kittenfs.wire.WorkerFormat;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -86,6 +86,7 @@ final class HeartbeatHandler {
    * @throws RegistrationRefusedException when it may not register; nothing has changed
    */
   HeartbeatOutcome answer(Heartbeat heartbeat, Optional<ProbeResult> probed) {
+    requireSupportedRelease(heartbeat);
     // A reply that crosses a clear carries the old session, so that the worker sends everything
     // again.
     String session = directory.session();
@@ -94,7 +95,6 @@ final class HeartbeatHandler {
       return withoutIndex(null, session);
     }
     requireCheckableStart(heartbeat);
-    requireFormat(heartbeat);
     RegistrySnapshot before = registry.snapshot();
     Heartbeat whole = whole(heartbeat).withGroups(before::isPresent);
     RegisterOutcome outcome = registrar.register(whole, probed);
@@ -107,19 +107,9 @@ final class HeartbeatHandler {
     return withoutIndex(registry.snapshot().view(), session);
   }
 
-  /**
-   * Once all workers read format 5, the stores use it. An earlier release could not read the slots
-   * that it gets, and would ignore quotas and versions.
-   */
-  private void requireFormat(Heartbeat heartbeat) {
-    RegistrySnapshot now = registry.snapshot();
-    if (Objects.requireNonNullElse(heartbeat.format(), 1) < WorkerFormat.HISTORY
-        && (now.view().prefixRules().writeVersion() > 0
-            || (now.workers().stream().noneMatch(known -> known.uuid().equals(heartbeat.uuid()))
-                && directory.allRead(WorkerFormat.HISTORY)))) {
-      throw new KittenException(
-          ErrorCode.CONFLICT,
-          "This cluster stores data in a format that this worker's release cannot read. Upgrade the worker.");
+  private static void requireSupportedRelease(Heartbeat heartbeat) {
+    if (Objects.requireNonNullElse(heartbeat.format(), 1) < Releases.PREVIOUS_FORMAT) {
+      throw Releases.tooOld("The worker at " + heartbeat.url());
     }
   }
 
@@ -156,7 +146,8 @@ final class HeartbeatHandler {
             null,
             null,
             List.of(),
-            false));
+            false,
+            Releases.FORMAT));
   }
 
   private HeartbeatReply.Clock clock(Clocks clocks) {
@@ -186,10 +177,11 @@ final class HeartbeatHandler {
         directory.down(),
         isActing ? groupOrders(now, index, whole, clocks) : List.of(),
         clock(clocks),
-        directory.keepDeleted() ? keepDeleted.toMillis() : null,
+        keepDeleted.toMillis(),
         directory.commonFormat().orElse(null),
         fullGroups(now, whole),
-        !isActing);
+        !isActing,
+        Releases.FORMAT);
   }
 
   private List<Integer> fullGroups(RegistrySnapshot now, Heartbeat heartbeat) {

@@ -4,7 +4,6 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
-import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.master.registry.Registry;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.master.standby.Election;
@@ -14,7 +13,6 @@ import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.tasks.Openable;
 import io.kittenfs.wire.ClusterView;
-import io.kittenfs.wire.WorkerFormat;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Instant;
@@ -125,29 +123,6 @@ public final class MasterNode implements Closeable {
       }
     }
     return rules;
-  }
-
-  /** Refuses something while a worker is known to run a release without this format. */
-  public void requireFormat(int format, String what) {
-    if (use(MasterStore::facts).members().values().stream()
-        .anyMatch(worker -> worker.format() > 0 && worker.format() < format)) {
-      throw WorkerFormat.tooOld(what);
-    }
-  }
-
-  /**
-   * Refuses settings of buckets that some worker would drop or ignore. The first rule for writes
-   * needs a report of each worker; from then on, the master accepts none of an earlier release.
-   */
-  public void requireBuckets(boolean concernsWrites) {
-    String what = "Buckets can have quotas, versions, tags and rules for CORS";
-    requireFormat(WorkerFormat.BUCKETS, what);
-    if (concernsWrites
-        && view().prefixRules().writeVersion() == 0
-        && use(MasterStore::facts).members().values().stream()
-            .anyMatch(MemberFacts::hasNeverReported)) {
-      throw WorkerFormat.tooOld(what);
-    }
   }
 
   /** The time to store with a decision. Refuses as {@link #use}. */

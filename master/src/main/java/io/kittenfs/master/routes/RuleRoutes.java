@@ -12,8 +12,6 @@ import io.kittenfs.master.node.ViewPropagation;
 import io.kittenfs.master.registry.ChangeRules;
 import io.kittenfs.model.LockRule;
 import io.kittenfs.model.PrefixRules;
-import io.kittenfs.model.PublicPrefixes;
-import io.kittenfs.wire.WorkerFormat;
 import java.io.IOException;
 import java.time.Duration;
 
@@ -49,10 +47,8 @@ public final class RuleRoutes implements RuleChanges {
   }
 
   public void addTo(Routes forwarded) {
-    forwarded
-        .post(RemoteRules.PATH, this::answer)
-        .post(RemoteRules.PATH_FOR_PATTERNS, this::answer)
-        .post(RemoteRules.PATH_FOR_BUCKETS, this::answer);
+    forwarded.post(RemoteRules.PATH, this::answer);
+    RemoteRules.PATHS_OF_PREVIOUS_RELEASE.forEach(path -> forwarded.post(path, this::answer));
   }
 
   private void answer(Exchange exchange) throws IOException {
@@ -76,14 +72,8 @@ public final class RuleRoutes implements RuleChanges {
   }
 
   private void decide(PrefixRules.Change change) {
-    if (change.open() != null && !change.open().equals(PublicPrefixes.NONE)) {
-      node.requireFormat(WorkerFormat.TAGS_AND_RULES, "A folder can be public");
-    }
     if (change.lock() != null && change.lock().length().compareTo(maxRetention) > 0) {
       throw KittenException.invalid(LockRule.tooLong(maxRetention));
-    }
-    if (change.concernsFurther()) {
-      node.requireBuckets(change.concernsWrites());
     }
     nodes.change(node, new ChangeRules(change, node.now()));
     changed.run();

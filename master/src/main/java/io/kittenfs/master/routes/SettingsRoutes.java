@@ -18,11 +18,9 @@ import io.kittenfs.master.registry.RestoreSettings.SavedTokens;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.ListScope;
-import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.SavedSettings;
 import io.kittenfs.wire.WireJson;
-import io.kittenfs.wire.WorkerFormat;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,12 +79,6 @@ public record SettingsRoutes(
             SavedSettings.class,
             MAX_BODY_BYTES,
             "Send the answer of GET /settings:backup.");
-    if (!saved.publicFolders().equals(PublicPrefixes.NONE)) {
-      node.requireFormat(WorkerFormat.TAGS_AND_RULES, "A folder can be public");
-    }
-    if (!saved.buckets().isEmpty()) {
-      node.requireBuckets(saved.hasWriteRules());
-    }
     List<Failure> failures = new ArrayList<>();
     RestoreSettings command =
         new RestoreSettings(

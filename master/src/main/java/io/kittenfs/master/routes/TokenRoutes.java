@@ -15,7 +15,6 @@ import io.kittenfs.master.registry.CreateToken;
 import io.kittenfs.master.registry.DeleteToken;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.model.AccessToken;
-import io.kittenfs.wire.WorkerFormat;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.Map;
@@ -120,9 +119,6 @@ public final class TokenRoutes {
       throw new KittenException(
           ErrorCode.CONFLICT,
           "With --keep-deleted 0 nothing can be brought back, so safe_write would protect nothing.");
-    }
-    if (token.keys() != null || !token.mayDestroy()) {
-      node.requireFormat(WorkerFormat.TAGS_AND_RULES, "Such a token works");
     }
   }
 

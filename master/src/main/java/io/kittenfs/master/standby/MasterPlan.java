@@ -5,7 +5,6 @@ import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.wire.Masters;
-import io.kittenfs.wire.WorkerFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -46,12 +45,6 @@ final class MasterPlan {
 
   /** The group that can begin to keep the registry: the first one, once it is complete. */
   static Optional<Group> group(ClusterFacts facts) {
-    if (facts.members().values().stream()
-        .filter(
-            worker -> !facts.isDown(worker.index()) || !facts.groupsWith(worker.index()).isEmpty())
-        .anyMatch(worker -> worker.format() < WorkerFormat.SHARED_REGISTRY)) {
-      return Optional.empty();
-    }
     return facts.replicatedGroups().stream()
         .findFirst()
         .filter(group -> group.members().size() >= group.copies() && facts.isReached(group))

@@ -16,7 +16,7 @@ import java.util.Objects;
  * @param decided as {@link RegistrySnapshot#decided}
  * @param version that of its view
  * @param founder as {@link Seeds#founder}
- * @param unreachable the URLs of the masters that do not answer it; none from earlier releases
+ * @param unreachable the URLs of the masters that do not answer it
  */
 public record MasterReport(
     String url,

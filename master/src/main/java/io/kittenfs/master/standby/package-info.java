@@ -56,9 +56,9 @@
  *
  * <h2>Without the group</h2>
  *
- * <p>The group begins to keep the registry once there are two masters and three copies, and all
- * workers read format 3. That ends with {@code PUT /replicas?n=1}, and pauses for {@code DELETE
- * /clear}; the last write says so. The acting master then decides alone, and standbys only follow.
+ * <p>The group begins to keep the registry once there are two masters and three copies. That ends
+ * with {@code PUT /replicas?n=1}, and pauses for {@code DELETE /clear}; the last write says so. The
+ * acting master then decides alone, and standbys only follow.
  *
  * <p>Three things make another master act without a conditional write: {@code POST /takeover}, the
  * recovery of the group, and a start without {@code --join} while a master that was never elected

@@ -4,9 +4,7 @@ import io.kittenfs.api.ListingEntry;
 import io.kittenfs.api.VersionEntry;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.keys.ClusterKeys;
-import io.kittenfs.keys.KeyListing;
 import io.kittenfs.keys.KeyOutcome;
-import io.kittenfs.keys.NoIndexException;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.keys.VersionListing;
 import io.kittenfs.keys.VersionListing.Item;
@@ -18,10 +16,8 @@ import io.kittenfs.s3.protocol.Parameters;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Target;
 import io.kittenfs.s3.protocol.Xml;
-import io.kittenfs.wire.ListedKey;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -120,7 +116,7 @@ public record VersionList(ClusterKeys keys) {
     answer.end(element);
   }
 
-  private List<Item> items(Target bucket, Parameters parameters, int count) throws IOException {
+  private List<Item> items(Target bucket, Parameters parameters, int count) {
     ListScope scope =
         new ListScope(bucket.text() + parameters.text("prefix"), parameters.text("delimiter"));
     Optional<Key> after =
@@ -133,14 +129,10 @@ public record VersionList(ClusterKeys keys) {
       throw S3Error.invalid("A version-id-marker needs a key-marker.");
     }
     ListScope versions = scope.as(ListScope.Kind.VERSIONS);
-    try {
-      Optional<VersionId> place =
-          afterVersion.flatMap(
-              id -> id.isNull() ? placeOfNull(versions, after.orElseThrow()) : Optional.of(id));
-      return new VersionListing(keys, versions, after, place, count).stream().limit(count).toList();
-    } catch (NoIndexException e) {
-      return withoutVersions(keys.list(scope, after, count), count);
-    }
+    Optional<VersionId> place =
+        afterVersion.flatMap(
+            id -> id.isNull() ? placeOfNull(versions, after.orElseThrow()) : Optional.of(id));
+    return new VersionListing(keys, versions, after, place, count).stream().limit(count).toList();
   }
 
   private Optional<VersionId> placeOfNull(ListScope versions, Key key) {
@@ -149,37 +141,5 @@ public record VersionList(ClusterKeys keys) {
         .filter(VersionEntry::nullVersion)
         .findFirst()
         .map(entry -> VersionId.of(entry.version()));
-  }
-
-  /** While a worker runs an earlier release, each object is its only version. */
-  private static List<Item> withoutVersions(KeyListing listing, int count) throws IOException {
-    List<Item> items = new ArrayList<>();
-    while (items.size() < count) {
-      Optional<ListedKey> listed = listing.next();
-      if (listed.isEmpty()) {
-        break;
-      }
-      String key = listed.get().key().text();
-      items.add(
-          new Item(
-              key,
-              listed.get().isPrefix()
-                  ? Optional.empty()
-                  : Optional.of(
-                      new VersionEntry(
-                          key,
-                          NULL,
-                          VersionEntry.Kind.VERSION,
-                          true,
-                          true,
-                          false,
-                          null,
-                          null,
-                          null,
-                          null,
-                          listed.get().entry(),
-                          null))));
-    }
-    return items;
   }
 }

@@ -6,20 +6,12 @@ import io.kittenfs.store.command.HorizonCommand;
 import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.runtime.StoreClock;
 import io.kittenfs.store.runtime.StoreOptions;
-import io.kittenfs.wire.WorkerFormat;
 import java.util.stream.IntStream;
 
 /** Sets the horizons of the slots of a store that leads. Thread-safe. */
 public record Horizons(CommandLog log, StoreView view, StoreOptions options, StoreClock clock) {
-  /**
-   * Lets all slots keep marks from now on.
-   *
-   * @throws KittenException CONFLICT while a worker does not know them
-   */
+  /** Lets all slots keep marks from now on. */
   void begin() {
-    if (options.commonFormat().getAsInt() < WorkerFormat.FEED) {
-      throw WorkerFormat.tooOld("Changes can be followed");
-    }
     submit(false, 0);
   }
 

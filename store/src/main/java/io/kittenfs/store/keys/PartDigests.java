@@ -11,7 +11,6 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.PartKey;
 import io.kittenfs.model.ValueDigests;
-import io.kittenfs.store.Store;
 import io.kittenfs.store.blob.OpenValue;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -31,13 +30,12 @@ final class PartDigests {
   /**
    * @param length of the value; negative if unknown
    */
-  static boolean needsSha256(Store store, Key key, PutOptions options, long length) {
+  static boolean needsSha256(Key key, PutOptions options, long length) {
     return length <= ReplayableBody.SMALL_BYTES
         || length > MAX_BYTES
         || !options.wantsMd5()
         || !options.digests().ofValue().isEmpty()
-        || PartKey.of(key).isEmpty()
-        || !store.knowsPartsWithCrc();
+        || PartKey.of(key).isEmpty();
   }
 
   /**

@@ -170,8 +170,7 @@ public final class StoreKeys implements KeyOperations {
         store -> {
           long length = body.contentLength();
           RelayedValue value = store.blobs().incoming().relay();
-          value.expect(
-              length, PartDigests.needsSha256(store, key, options, length), body.checkedSha256());
+          value.expect(length, PartDigests.needsSha256(key, options, length), body.checkedSha256());
           return value;
         });
   }
@@ -212,7 +211,7 @@ public final class StoreKeys implements KeyOperations {
     // worker.
     checkPut(store, key, options.change());
     try (ValueWriter writer = store.newValue()) {
-      writer.useSha256(PartDigests.needsSha256(store, key, options, body.contentLength()));
+      writer.useSha256(PartDigests.needsSha256(key, options, body.contentLength()));
       store
           .buckets()
           .quotas()

@@ -13,20 +13,18 @@ import io.kittenfs.store.database.RowWalk;
 import io.kittenfs.store.record.IndexState;
 import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.store.record.StoreView;
-import io.kittenfs.wire.WorkerFormat;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Builds the indexes that a store of an earlier release lacks, once all workers can read them. The
- * janitor of the leader runs it, a few steps at a time. A new leader begins anew. Not thread-safe.
+ * Builds the indexes that a store of an earlier release lacks. The janitor of the leader runs it, a
+ * few steps at a time. A new leader begins anew. Not thread-safe.
  */
 public final class IndexBuilder {
 
@@ -38,7 +36,6 @@ public final class IndexBuilder {
   private final Database database;
   private final StoreView view;
   private final CommandLog log;
-  private final IntSupplier commonFormat;
   private final SpaceGuard space;
 
   /** The names that are still to be read. */
@@ -46,12 +43,10 @@ public final class IndexBuilder {
 
   private boolean hasFailed;
 
-  public IndexBuilder(
-      Database database, CommandLog log, IntSupplier commonFormat, SpaceGuard space) {
+  public IndexBuilder(Database database, CommandLog log, SpaceGuard space) {
     this.database = database;
     this.view = new StoreView(database::get);
     this.log = log;
-    this.commonFormat = commonFormat;
     this.space = space;
   }
 
@@ -65,9 +60,7 @@ public final class IndexBuilder {
   }
 
   private void begin() {
-    if (view.indexes() == IndexState.NONE
-        && commonFormat.getAsInt() >= WorkerFormat.INDEXES
-        && !space.isFull()) {
+    if (view.indexes() == IndexState.NONE && !space.isFull()) {
       log.submitAndWait(new IndexCommand.Begin());
     }
   }

@@ -18,10 +18,8 @@ import io.kittenfs.store.record.GenerationState;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.store.record.StoreView;
-import io.kittenfs.wire.WorkerFormat;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,23 +36,19 @@ public final class UsageCount {
   private final Database database;
   private final StoreView view;
   private final CommandLog log;
-  private final IntSupplier commonFormat;
   private final SpaceGuard space;
   private volatile boolean hasFailed;
 
-  public UsageCount(Database database, CommandLog log, IntSupplier commonFormat, SpaceGuard space) {
+  public UsageCount(Database database, CommandLog log, SpaceGuard space) {
     this.database = database;
     this.view = new StoreView(database::get);
     this.log = log;
-    this.commonFormat = commonFormat;
     this.space = space;
   }
 
-  /** Begins the first count, once all workers know its commands. */
+  /** Begins the first count, unless the disk is full. */
   public void begin() {
-    if (!view.counted().hasBegun()
-        && commonFormat.getAsInt() >= WorkerFormat.BUCKETS
-        && !space.isFull()) {
+    if (!view.counted().hasBegun() && !space.isFull()) {
       log.submitAndWait(new CountCommand.Begin(false));
     }
   }

@@ -176,7 +176,7 @@ public final class StoreView {
     return read(RowKeys.writeVersion(), row -> row == null ? 0 : Longs.fromByteArray(row));
   }
 
-  /** Whether it has rows that releases before format 5 would not keep up to date. */
+  /** Whether it has rows of format 5. Commands in older logs must not act as if it had. */
   public boolean needsFormat5() {
     return indexes() != IndexState.NONE || counted().hasBegun() || writeVersion() > 0;
   }

@@ -10,24 +10,23 @@
  * removes the oldest records first.
  *
  * <ul>
- *   <li>The command that replaces a value also keeps it ({@code KeepingCommand}), and the one that
+ *   <li>The command that replaces a value also keeps it ({@code RetiringCommand}), and the one that
  *       stores a value also stores its result ({@code IdempotentPut}, {@code IdempotentChange}), so
  *       all copies do the same. The file of a large value stays where it is.
- *   <li>{@code HoldingCommand} uses a third layer, which a full disk does not touch. The leader
- *       decides whether such a change is safe ({@code SafeWrites}), and submits it on condition
- *       that the key is unchanged; so the rule can get stricter without a new command.
- *   <li>The master sends the time for which values are kept only when all workers know these
- *       commands. A worker keeps it in {@code identity.json}. Until it has received one, it adds
- *       nothing to the layers and removes nothing.
+ *   <li>The right safe_write uses a third layer, for held values, which a full disk does not touch.
+ *   <li>The master sends the time for which values are kept, and a worker saves it in {@code
+ *       identity.json}. Until it has received one, it adds nothing to the layers and removes
+ *       nothing.
  * </ul>
  *
- * <p>Each worker also reports the format that it reads, and the master returns the lowest. A
- * replicated store submits the commands of format 2 only when that is 2 or more. Format 3 adds the
- * command that saves the registry, held values, and the fields for tags and the MD5 of parts. Those
- * move with their slots, so a store with one copy waits for the format, too. Format 4 adds trailers
- * and joined blobs, which never leave their worker, and the marks and horizons of the feed, which
- * wait for all. Format 5 adds the counters and quotas of buckets, the two indexes below, and the
- * fields for the Expires and the checksum of S3 objects, and histories.
+ * <h2>Formats</h2>
+ *
+ * <p>Each worker reports the format that it reads, and the master returns the lowest. Commands and
+ * fields of a new format must wait for that, also with one copy, since records move with their
+ * slots. Only the previous release may run beside this one ({@code Releases}), but rows and logs of
+ * all formats are read. Format 2 added given times; 3 the registry, held values and tags; 4
+ * trailers, joined blobs and the feed; 5 histories, the counters and quotas of buckets, and the two
+ * indexes below.
  *
  * <h2>Histories</h2>
  *
@@ -39,9 +38,8 @@
  * version {@code null} has the address of id 0. The index of former values counts the entries of a
  * key in each layer, so that no seek passes the deleted rows of other keys.
  *
- * <p>{@code History} makes all changes. With format 5, {@code RetiringCommand} replaces the two
- * commands above, which keep their effect for old logs. Whether a bucket has versions is a row of
- * each store, which a command sets, so even a leader that is cut off from the master obeys it.
+ * <p>{@code History} makes all changes. Whether a bucket has versions is a row of each store, which
+ * a command sets, so even a leader that is cut off from the master obeys it.
  *
  * <h2>Indexes</h2>
  *

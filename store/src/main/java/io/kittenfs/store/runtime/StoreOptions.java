@@ -3,7 +3,6 @@ package io.kittenfs.store.runtime;
 import io.kittenfs.model.SlotTable;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -18,7 +17,6 @@ import java.util.function.Supplier;
  * @param pause the time after which the store looks for background work again
  * @param keepDeleted how long deleted and replaced values are kept, asked for each; zero if they
  *     are not; empty while it is unknown: then new ones are not kept, and the others stay
- * @param commonFormat the newest format of directories that all workers are known to read
  */
 public record StoreOptions(
     int slots,
@@ -27,7 +25,6 @@ public record StoreOptions(
     long verifyRate,
     Duration pause,
     Supplier<Optional<Duration>> keepDeleted,
-    IntSupplier commonFormat,
     ClusterBuckets buckets) {
   /** See the measurements in the package io.kittenfs.store.blob. */
   public static final int DEFAULT_INLINE_MAX = 64 << 10;
@@ -41,38 +38,27 @@ public record StoreOptions(
         0,
         Duration.ofSeconds(1),
         () -> Optional.of(Duration.ZERO),
-        () -> Integer.MAX_VALUE,
         ClusterBuckets.NONE);
   }
 
   /** These options with verification of the disk. */
   public StoreOptions verifying(long bytesPerSecond) {
-    return new StoreOptions(
-        slots, owned, inlineMax, bytesPerSecond, pause, keepDeleted, commonFormat, buckets);
+    return new StoreOptions(slots, owned, inlineMax, bytesPerSecond, pause, keepDeleted, buckets);
   }
 
   /** These options with another pause. */
   public StoreOptions withPause(Duration other) {
-    return new StoreOptions(
-        slots, owned, inlineMax, verifyRate, other, keepDeleted, commonFormat, buckets);
+    return new StoreOptions(slots, owned, inlineMax, verifyRate, other, keepDeleted, buckets);
   }
 
   /** These options with deleted and replaced values that are kept. */
   public StoreOptions keepingDeleted(Supplier<Optional<Duration>> time) {
-    return new StoreOptions(
-        slots, owned, inlineMax, verifyRate, pause, time, commonFormat, buckets);
-  }
-
-  /** These options for a store whose other copies may run an earlier release. */
-  public StoreOptions withCommonFormat(IntSupplier format) {
-    return new StoreOptions(
-        slots, owned, inlineMax, verifyRate, pause, keepDeleted, format, buckets);
+    return new StoreOptions(slots, owned, inlineMax, verifyRate, pause, time, buckets);
   }
 
   /** These options for a store whose buckets may have quotas. */
   public StoreOptions withBuckets(ClusterBuckets others) {
-    return new StoreOptions(
-        slots, owned, inlineMax, verifyRate, pause, keepDeleted, commonFormat, others);
+    return new StoreOptions(slots, owned, inlineMax, verifyRate, pause, keepDeleted, others);
   }
 
   /** The options of a worker's store of node-local keys. */

@@ -4,7 +4,6 @@ import io.kittenfs.leveldb.Cursor;
 import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.database.PinnedCursor;
 import io.kittenfs.store.record.SnapshotFormat;
-import io.kittenfs.store.record.StoreView;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -39,9 +38,7 @@ public final class StoreSnapshot implements Closeable {
    * @throws IOException when the receiver fails; the stream then has no end mark
    */
   public void writeRows(OutputStream stream) throws IOException {
-    SnapshotFormat.Writer out =
-        new SnapshotFormat.Writer(
-            new BufferedOutputStream(stream), new StoreView(cursor::get).needsFormat5());
+    SnapshotFormat.Writer out = new SnapshotFormat.Writer(new BufferedOutputStream(stream));
     cursor.seek(new byte[0]);
     while (cursor.next()) {
       out.write(cursor.key(), cursor.value());

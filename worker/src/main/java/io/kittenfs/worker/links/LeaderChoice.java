@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * leadership moves only towards fewer broken links, or else away from a slow disk, so it does not
  * alternate; a member that is down counts against all others alike.
  *
- * @param reports the recent ones, by worker; members of early releases send none
+ * @param reports the recent ones, by worker
  */
 record LeaderChoice(Group group, int leader, Map<Integer, PeerReport> reports) {
   /** The other members, the best leader first. */

@@ -92,7 +92,7 @@ public final class PeerWatch {
 
     private Long probedAt;
 
-    /** A refusal is an answer, too: earlier releases do not have the route. */
+    /** A refusal is an answer, too. */
     synchronized void called(long began, Throwable failure) {
       if (!(failure instanceof NodeUnreachableException)) {
         answeredAt = now();

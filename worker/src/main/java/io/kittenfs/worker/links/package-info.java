@@ -31,9 +31,8 @@
  * <p><b>The price:</b> with three workers, two small requests and two empty connections a second
  * from each.
  *
- * <p><b>Known gaps.</b> A leader of an earlier release does not hand over. A worker calls the
- * leaders of only ten groups besides its own. With more than three machines, a cut link may keep
- * one end from a group that the other end leads; {@code /ready/here} fails there. A slow disk shows
- * only while a log writes to it.
+ * <p><b>Known gaps.</b> A worker calls the leaders of only ten groups besides its own. With more
+ * than three machines, a cut link may keep one end from a group that the other end leads; {@code
+ * /ready/here} fails there. A slow disk shows only while a log writes to it.
  */
 package io.kittenfs.worker.links;

@@ -8,13 +8,11 @@ import io.kittenfs.http.JsonBodies;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.kv.NamedIds;
 import io.kittenfs.model.Group;
-import io.kittenfs.model.Member;
 import io.kittenfs.model.SlotArrival;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.model.WriteRules;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.keys.StoreAccess;
-import io.kittenfs.store.record.SlotState;
 import io.kittenfs.store.transfer.SlotImport;
 import io.kittenfs.wire.KvProtocol;
 import java.io.BufferedInputStream;
@@ -30,11 +28,6 @@ public final class MoveRoutes {
   private static final int ARRIVALS_BYTES = 64 << 10;
   private static final int RULES_BYTES = 400 << 10;
   private static final String GROUP = KvProtocol.GROUP;
-
-  /**
-   * The parameter by which workers of the first release name the solo group: its worker's index.
-   */
-  private static final String WORKER = "to";
 
   private static final String NO_ARRIVALS =
       "The body must be a list of moving slots, each as [slot, epoch, move].";
@@ -55,11 +48,10 @@ public final class MoveRoutes {
   /** Adds the routes. */
   public void addTo(Routes routes) {
     routes
-        .command("/local/slots/{slot}/import", this::begin, "epoch", "move", "from", WORKER, GROUP)
-        .post("/local/slots/{slot}/records", this::receive, "epoch", "move", WORKER, GROUP)
-        .post("/local/slots/{slot}/last-records", this::receiveLast, "epoch", "move", WORKER, GROUP)
-        .command("/local/slots/{slot}/own", this::ownOne, "epoch", "move", "version", WORKER, GROUP)
-        .command("/local/slots/{slot}/abandon", this::abandon, "epoch", "move", WORKER, GROUP)
+        .command("/local/slots/{slot}/import", this::begin, "epoch", "move", "from", GROUP)
+        .post("/local/slots/{slot}/records", this::receive, "epoch", "move", GROUP)
+        .post("/local/slots/{slot}/last-records", this::receiveLast, "epoch", "move", GROUP)
+        .command("/local/slots/{slot}/abandon", this::abandon, "epoch", "move", GROUP)
         .post("/local/slots/import-empty", this::importEmpty, "from", GROUP)
         .command("/local/slots/rules-version", this::rulesVersion, GROUP)
         .post("/local/slots/rules", this::obey, GROUP)
@@ -131,19 +123,7 @@ public final class MoveRoutes {
   }
 
   private void own(Exchange exchange) throws IOException {
-    Json.write(exchange, 200, own(exchange, arrivals(exchange)));
-  }
-
-  /** For workers of earlier versions, which ask for slots with keys one by one. */
-  private void ownOne(Exchange exchange) throws IOException {
-    SlotArrival arrival = arrival(exchange);
-    if (own(exchange, List.of(arrival)).isEmpty()) {
-      throw SlotState.unknownImport(arrival.slot());
-    }
-    exchange.status(204);
-  }
-
-  private List<SlotArrival> own(Exchange exchange, List<SlotArrival> arrivals) throws IOException {
+    List<SlotArrival> arrivals = arrivals(exchange);
     long lastVersion = exchange.query().requiredNumber("version", 0);
     long horizon =
         exchange.query().get("horizon").isEmpty()
@@ -152,14 +132,12 @@ public final class MoveRoutes {
     List<SlotArrival> owned =
         store(exchange).call(store -> store.slots().incoming().own(arrivals, lastVersion, horizon));
     arrived.run();
-    return owned;
+    Json.write(exchange, 200, owned);
   }
 
   /** The store of the group that receives the slots. */
   private StoreAccess store(Exchange exchange) {
-    OptionalInt group = NamedIds.group(exchange);
-    int worker = exchange.query().number(WORKER, -1, 0, Member.MAX_INDEX);
-    return stores.apply(group.isPresent() || worker < 0 ? group : OptionalInt.of(worker));
+    return stores.apply(NamedIds.group(exchange));
   }
 
   private List<SlotArrival> arrivals(Exchange exchange) throws IOException {

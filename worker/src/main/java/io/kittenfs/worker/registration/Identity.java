@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kittenfs.model.Member;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.HeartbeatReply;
+import io.kittenfs.wire.Releases;
 import io.kittenfs.wire.Starts;
 import java.time.Instant;
 import java.util.Objects;
@@ -12,7 +13,9 @@ import java.util.UUID;
 /**
  * The contents of {@code identity.json} in a data directory. Immutable.
  *
- * @param formatVersion of the directory's layout
+ * @param formatVersion of the directory's layout. It rises whenever earlier releases would misread
+ *     something. A format only adds fields, commands and kinds of files, so a start migrates by
+ *     writing the number, before any store opens
  * @param uuid the worker's permanent id
  * @param incarnation how often the directory was started, this time included
  * @param index the worker's index; null while it has none
@@ -37,13 +40,6 @@ record Identity(
     @JsonInclude(JsonInclude.Include.NON_NULL) Starts starts,
     @JsonInclude(JsonInclude.Include.NON_NULL) Long keepDeletedMs,
     @JsonInclude(JsonInclude.Include.NON_NULL) Integer commonFormat) {
-  /**
-   * Rises whenever earlier releases would misread something in the directory. Formats 2 to 5 only
-   * add fields, commands and kinds of files, so a start migrates by writing the number, before any
-   * store opens.
-   */
-  static final int FORMAT_VERSION = 5;
-
   /** Checks what is read. */
   Identity {
     Objects.requireNonNull(uuid, "uuid");
@@ -53,13 +49,18 @@ record Identity(
 
   static Identity fresh(UUID uuid, Instant now) {
     return new Identity(
-        FORMAT_VERSION, uuid, 0, null, null, now, ClusterView.EMPTY, null, null, null, null);
+        Releases.FORMAT, uuid, 0, null, null, now, ClusterView.EMPTY, null, null, null, null);
+  }
+
+  /** Whether a master has reported that no worker is older than the previous release. */
+  boolean hasOnlySupportedPeers() {
+    return commonFormat != null && commonFormat >= Releases.PREVIOUS_FORMAT;
   }
 
   Identity started(String withEngine, String process) {
     Starts before = starts == null ? Starts.upTo(incarnation) : starts;
     return new Identity(
-        FORMAT_VERSION,
+        Releases.FORMAT,
         uuid,
         incarnation + 1,
         index,

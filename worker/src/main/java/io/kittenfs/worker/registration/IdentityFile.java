@@ -1,6 +1,7 @@
 package io.kittenfs.worker.registration;
 
 import io.kittenfs.files.SyncedFile;
+import io.kittenfs.wire.Releases;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,12 +41,12 @@ final class IdentityFile {
           NAME + " in the data directory is damaged. Restore it from a backup of the directory.",
           e);
     }
-    if (identity.formatVersion() < 1 || identity.formatVersion() > Identity.FORMAT_VERSION) {
+    if (identity.formatVersion() < 1 || identity.formatVersion() > Releases.FORMAT) {
       throw new IOException(
           "The data directory has format "
               + identity.formatVersion()
               + ", but this version of KittenFS reads only formats 1 to "
-              + Identity.FORMAT_VERSION
+              + Releases.FORMAT
               + ". Use the version that wrote it.");
     }
     return Optional.of(identity);

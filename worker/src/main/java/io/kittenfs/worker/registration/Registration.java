@@ -43,6 +43,7 @@ public final class Registration implements Closeable {
 
   private final WorkerIdentity identity;
   private final NodeClient client;
+  private final ReleaseCheck releases;
   private final MasterChoice masters;
   private final RegistrationHooks hooks;
   private final Pace pace;
@@ -93,6 +94,7 @@ public final class Registration implements Closeable {
     this.clock = clock;
     this.identity = identity;
     this.client = client;
+    this.releases = new ReleaseCheck(client);
     this.masters = masters;
     this.hooks = hooks;
     this.pace = pace;
@@ -172,6 +174,12 @@ public final class Registration implements Closeable {
         identity.forgetSession();
         reply = send(master, heartbeat());
       }
+      Optional<String> tooOld = releases.objection(reply, master, identity);
+      if (tooOld.isPresent()) {
+        masters.failed(master);
+        identity.forgetSession();
+        return new RegistrationStatus(State.REFUSED, tooOld.get());
+      }
       identity.learn(reply);
       masters.answered(reply);
       if (reply.index() != null) {
@@ -185,7 +193,7 @@ public final class Registration implements Closeable {
           : new RegistrationStatus(State.REGISTERED, null);
     } catch (NodeRefusedException e) {
       masters.failed(master);
-      // An older master may refuse the short form, so the next heartbeat has everything.
+      // The next heartbeat may reach a master with another session, so it has everything.
       identity.forgetSession();
       clock.forgetMaster();
       Optional<RejectionReason> reason = e.rejection();

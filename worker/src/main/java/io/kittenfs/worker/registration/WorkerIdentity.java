@@ -13,6 +13,7 @@ import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.Heartbeat;
 import io.kittenfs.wire.HeartbeatReply;
 import io.kittenfs.wire.NodeHealth;
+import io.kittenfs.wire.Releases;
 import io.kittenfs.wire.UsageStats;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,7 +21,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -173,9 +173,9 @@ public final class WorkerIdentity {
     return Optional.ofNullable(identity.keepDeletedMs()).map(Duration::ofMillis);
   }
 
-  /** The newest format that all workers are known to read. */
-  public int commonFormat() {
-    return Objects.requireNonNullElse(identity.commonFormat(), 1);
+  /** As {@link Identity#hasOnlySupportedPeers}. */
+  boolean hasOnlySupportedPeers() {
+    return identity.hasOnlySupportedPeers();
   }
 
   /** Whether it has voted before, but not since this start, which no master has accepted yet. */
@@ -285,7 +285,7 @@ public final class WorkerIdentity {
         true,
         report.certificateEndsAt(),
         now.starts(),
-        Identity.FORMAT_VERSION,
+        Releases.FORMAT,
         report.zone(),
         report.reach());
   }

@@ -19,6 +19,7 @@ import io.kittenfs.wire.Heartbeat;
 import io.kittenfs.wire.HeartbeatReply;
 import io.kittenfs.wire.MoveProgress;
 import io.kittenfs.wire.MoveProgress.MovingSlot;
+import io.kittenfs.wire.Releases;
 import io.kittenfs.wire.SlotReport;
 import io.kittenfs.wire.UsageStats;
 import io.kittenfs.worker.registration.RegistrationStatus.State;
@@ -27,7 +28,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
@@ -38,6 +41,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What heartbeats and their replies contain, and how a worker reacts to refusals and failures. */
 class RegistrationTest {
@@ -316,5 +321,37 @@ class RegistrationTest {
     registration.start();
 
     await().until(() -> registration.status().state() == State.REGISTERED);
+  }
+
+  @Test
+  void followsNoMasterThatHasAWorkerWhichIsTooOld() {
+    master.answer(heartbeat -> ofEarlierMaster(heartbeat, Releases.PREVIOUS_FORMAT - 1));
+
+    RegistrationStatus status = registration.registerNow();
+
+    assertThat(status.state()).isEqualTo(State.REFUSED);
+    assertThat(status.detail()).contains("Stop all machines", "one at a time to 1.1.0");
+    assertThat(identity.index()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0.1.0-SNAPSHOT+61637424, REFUSED",
+    "1.0.0+d9ff3631, REFUSED",
+    "1.1.0+21462f2e, REGISTERED"
+  })
+  void asksAMasterThatNamesNoFormatForItsVersion(String version, State expected) {
+    master.version = version;
+    master.answer(heartbeat -> ofEarlierMaster(heartbeat, null));
+
+    assertThat(registration.registerNow().state()).isEqualTo(expected);
+    assertThat(identity.index().isPresent()).isEqualTo(expected == State.REGISTERED);
+  }
+
+  private static Map<String, Object> ofEarlierMaster(Heartbeat heartbeat, Integer commonFormat) {
+    Map<String, Object> reply =
+        new HashMap<>(Map.of("index", 4, "view", reply(heartbeat, 4).view()));
+    reply.put("common_format", commonFormat);
+    return reply;
   }
 }

@@ -14,14 +14,12 @@ import io.kittenfs.store.runtime.StoreClock;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.store.transfer.StoreResync;
 import io.kittenfs.tasks.Scheduler;
-import io.kittenfs.wire.WorkerFormat;
 import io.kittenfs.worker.registration.CautiousClock;
 import io.kittenfs.worker.registration.WorkerClock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -33,7 +31,6 @@ import java.util.random.RandomGenerator;
  * @param verifyRate as {@link StoreOptions#verifyRate}
  * @param keepDeleted how long stores of cluster keys keep deleted and replaced values; empty while
  *     it is unknown
- * @param commonFormat the newest format of directories that all workers are known to read
  * @param commits counts the commits of the stores' logs
  */
 public record StoreOpener(
@@ -45,7 +42,6 @@ public record StoreOpener(
     CautiousClock cautious,
     SpaceGuard space,
     Supplier<Optional<Duration>> keepDeleted,
-    IntSupplier commonFormat,
     ClusterBuckets buckets,
     LogMetrics commits,
     Scheduler scheduler,
@@ -62,12 +58,7 @@ public record StoreOpener(
 
   /** Opens the store of this worker's solo group. */
   public Store solo(int group) throws IOException {
-    // Its commands stay here; only its records move to other workers.
-    return open(
-        place(group),
-        ofCluster()
-            .withCommonFormat(() -> Math.max(WorkerFormat.GIVEN_TIMES, commonFormat.getAsInt())),
-        "cluster");
+    return open(place(group), ofCluster(), "cluster");
   }
 
   /**
@@ -75,8 +66,7 @@ public record StoreOpener(
    * those of the others.
    */
   Store copy(int group, LogFactory logs, BlobPeers peers) throws IOException {
-    return open(
-        place(group), ofCluster().withCommonFormat(commonFormat), logs, clock::objection, peers);
+    return open(place(group), ofCluster(), logs, clock::objection, peers);
   }
 
   /** The time for stores. Only a worker that has had a master knows how long values are kept. */

@@ -42,7 +42,6 @@ class CopiesBeyondLoopbackTest {
             null,
             null,
             null,
-            null,
             new SystemScheduler(),
             new Random()),
         group -> BlobPeers.NONE,

@@ -14,11 +14,8 @@ import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/**
- * Nodes with and without support for groups understand each other while all groups are solo: each
- * document has the format of nodes without that support.
- */
-class NodesWithoutGroupsTest {
+/** While all groups are solo, documents leave out the members about groups. */
+class DocumentsOfSoloGroupsTest {
   private static final UUID ONE = new UUID(0, 1);
   private static final String VIEW =
       "{'cluster':'00000000-0000-0000-0000-000000000001','version':5,'next_index':2,"
@@ -75,7 +72,7 @@ class NodesWithoutGroupsTest {
             + VIEW
             + ",'session':'s','assignments':[[0,5,1]],'revoked':[[7,7,3]],"
             + "'orders':[{'slot':9,'to':1,'url':'http://b:2'}],"
-            + "'down':{'3':'1970-01-01T00:00:00Z'}}",
+            + "'down':{'3':'1970-01-01T00:00:00Z'},'format':5}",
         Samples.heartbeatReply(
             1,
             view,

@@ -1,0 +1,45 @@
+package io.kittenfs.wire;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import java.util.regex.Pattern;
+
+/**
+ * The releases that can run in one cluster: this one and the previous one. Stored data opens from
+ * every release.
+ */
+public final class Releases {
+  /** The format of data directories and commands that this release writes. */
+  public static final int FORMAT = 5;
+
+  /** The format of the previous release. */
+  public static final int PREVIOUS_FORMAT = 5;
+
+  private static final String PREVIOUS = "1.1.0";
+  private static final Pattern BEFORE_PREVIOUS = Pattern.compile("(0|1\\.0)\\..*");
+
+  private Releases() {}
+
+  /**
+   * Whether a node of this version is too old to run beside this one.
+   *
+   * @param version as the node reports it; null from the first builds, which report none
+   */
+  public static boolean isTooOld(String version) {
+    return version == null || BEFORE_PREVIOUS.matcher(version).matches();
+  }
+
+  /**
+   * The refusal of such a node, with both ways to upgrade.
+   *
+   * @param node the subject of the message, such as "The node at URL"
+   */
+  public static KittenException tooOld(String node) {
+    return new KittenException(
+        ErrorCode.CONFLICT,
+        ("%s runs a release before %2$s, so it cannot share a cluster with releases after %2$s."
+                + " Stop all machines and upgrade them together, or first upgrade one at a time to"
+                + " %2$s. Nothing was changed.")
+            .formatted(node, PREVIOUS));
+  }
+}

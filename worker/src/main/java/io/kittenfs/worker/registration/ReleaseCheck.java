@@ -1,0 +1,87 @@
+package io.kittenfs.worker.registration;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.model.Member;
+import io.kittenfs.model.NodeAddress;
+import io.kittenfs.model.NodeUrl;
+import io.kittenfs.transport.NodeClient;
+import io.kittenfs.transport.NodeClient.Version;
+import io.kittenfs.transport.NodeRefusedException;
+import io.kittenfs.wire.ClusterView;
+import io.kittenfs.wire.HeartbeatReply;
+import io.kittenfs.wire.Releases;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/**
+ * Keeps a worker out of a cluster in which a node is {@linkplain Releases too old}. A node that
+ * does not answer passes, since such a cluster is upgraded while all its machines are stopped; if
+ * it starts later with its old release, the masters refuse it. Thread-safe.
+ */
+public final class ReleaseCheck {
+  private static final Duration DEADLINE = Duration.ofSeconds(5);
+
+  private final NodeClient client;
+
+  public ReleaseCheck(NodeClient client) {
+    this.client = client;
+  }
+
+  /**
+   * The last view in a data directory, if its cluster may have a node that is too old. Reads only,
+   * so that the old release can still start with the directory after a refusal.
+   */
+  public static Optional<ClusterView> viewToCheck(Path directory) throws IOException {
+    return new IdentityFile(directory)
+        .load()
+        .filter(saved -> saved.view().cluster() != null && !saved.hasOnlySupportedPeers())
+        .map(Identity::view);
+  }
+
+  /**
+   * Asks all nodes of a view, and further masters, for their versions. Returns the refusal of the
+   * first that is too old.
+   */
+  public Optional<KittenException> refusal(ClusterView view, List<NodeUrl> masters) {
+    Map<NodeAddress, CompletableFuture<Version>> versions = new LinkedHashMap<>();
+    Stream<String> others =
+        view.masters() == null ? Stream.empty() : view.masters().urls().stream();
+    Stream.concat(
+            Stream.concat(masters.stream(), others.map(NodeUrl::parse)).map(NodeAddress::ofMaster),
+            view.members().stream().map(Member::address))
+        .distinct()
+        .forEach(node -> versions.put(node, client.version(node, DEADLINE)));
+    return versions.entrySet().stream()
+        .filter(
+            asked ->
+                client.http().scheduler().join(asked.getValue().handle(ReleaseCheck::isTooOld)))
+        .findFirst()
+        .map(asked -> Releases.tooOld("The node at " + asked.getKey()));
+  }
+
+  /** Why a worker must not follow this reply to its heartbeat; empty if it may. */
+  Optional<String> objection(HeartbeatReply reply, NodeUrl master, WorkerIdentity identity) {
+    if (reply.commonFormat() != null && reply.commonFormat() < Releases.PREVIOUS_FORMAT) {
+      return Optional.of(Releases.tooOld("A worker of the master at " + master).getMessage());
+    }
+    // The replies of 1.1.0 and of older masters look the same.
+    return reply.format() == null && identity.isNews(reply) && !identity.hasOnlySupportedPeers()
+        ? refusal(reply.viewAfter(identity.view()), List.of(master)).map(Throwable::getMessage)
+        : Optional.empty();
+  }
+
+  /** The masters of the first builds lack the route. */
+  private static boolean isTooOld(Version answer, Throwable failure) {
+    return failure == null
+        ? Releases.isTooOld(answer.version())
+        : failure instanceof NodeRefusedException refusal && refusal.code() == ErrorCode.NOT_FOUND;
+  }
+}
