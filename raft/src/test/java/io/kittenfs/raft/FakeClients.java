@@ -8,7 +8,7 @@ import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.store.command.CheckpointCommand;
 import io.kittenfs.store.command.ClearCommand;
-import io.kittenfs.store.command.DeleteCommand;
+import io.kittenfs.store.command.Format4Commands.DeleteCommand;
 import io.kittenfs.store.command.MoveOutCommand;
 import io.kittenfs.store.command.PutCommand;
 import io.kittenfs.store.command.StoreCommand;

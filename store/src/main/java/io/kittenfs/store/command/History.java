@@ -215,7 +215,8 @@ final class History {
     if (value.metadata().hasId() || versioning == Versioning.ENABLED) {
       add(Layer.VERSIONS, ended(newLocks().ofRetired(value), version).withExpiry(Optional.empty()));
     } else if (retention.keeps() && retention.isOfFormat4()) {
-      keepAsInFormat4(value.withOrigin(Origin.NONE).withVersion(version));
+      Format4Commands.keep(
+          transaction, this, slot, value.withOrigin(Origin.NONE).withVersion(version));
     } else if (retention.keeps()) {
       add(retention.keptIn().orElseThrow(), ended(value, version));
     }
@@ -226,24 +227,6 @@ final class History {
     Origin origin =
         new Origin(value.metadata().id(), was.traits(), was.storedBy(), retention.author());
     return value.withOrigin(origin.with(Trait.HELD, retention.holds())).withVersion(version);
-  }
-
-  /** A key has one former value. A held one stays; holding it again restarts its time. */
-  private void keepAsInFormat4(StoredRecord value) {
-    Optional<StoredRecord> held = view.held(slot, generation, key.hash());
-    if (held.isEmpty()) {
-      if (retention.holds()) {
-        transaction.remove(Layer.KEPT, slot, generation, key.hash());
-      }
-      add(retention.keptIn().orElseThrow(), value);
-    } else if (retention.holds()) {
-      transaction.writeKeepingValue(
-          slot,
-          Layer.HELD.in(generation),
-          key.hash(),
-          held.get(),
-          held.get().withVersion(value.metadata().version()));
-    }
   }
 
   /** Adds a former value. In {@link Layer#KEPT} it replaces the one that is there. */

@@ -3,6 +3,8 @@ package io.kittenfs.store.command;
 import com.google.common.base.Preconditions;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.store.command.Format4Commands.DeleteCommand;
+import io.kittenfs.store.command.Format4Commands.UndoCommand;
 import io.kittenfs.store.record.Stored;
 import java.util.Optional;
 
@@ -15,7 +17,7 @@ public record IdempotentChange(
     implements StoreCommand<Optional<Metadata>> {
   /** Checks what is read from a log. */
   public IdempotentChange {
-    StoreCommand<?> inner = HoldingCommand.unwrap(change);
+    StoreCommand<?> inner = RetiringCommand.unwrap(change);
     Preconditions.checkArgument(
         inner instanceof DeleteCommand
             || inner instanceof RemoveCommand

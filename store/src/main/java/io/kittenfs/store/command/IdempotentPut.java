@@ -26,7 +26,7 @@ public record IdempotentPut(
 
   /** Checks what is read from a log. */
   public IdempotentPut {
-    StoreCommand<?> put = HoldingCommand.unwrap(change);
+    StoreCommand<?> put = RetiringCommand.unwrap(change);
     Preconditions.checkArgument(
         put instanceof PutCommand
             || put instanceof DatedPutCommand

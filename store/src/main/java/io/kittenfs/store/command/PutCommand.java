@@ -1,6 +1,8 @@
 package io.kittenfs.store.command;
 
 import com.google.common.hash.HashCode;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.Refusal;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
@@ -52,17 +54,15 @@ public record PutCommand(
     Retention retention = transaction.retention();
     boolean willExpire = ttl.isPresent() || expires.isPresent();
     if (retention.holds() && retention.isOfFormat4() && present.isPresent()) {
-      if (willExpire) {
-        throw HoldingCommand.wouldExpire();
-      }
-      HoldingCommand.requireRoom(
+      Format4Commands.requireSafePut(
           transaction.view().held(slot, transaction.view().slot(slot).generation(), hash),
-          present.get());
+          present.get(),
+          willExpire);
     } else if (retention.holds()
         && !retention.isOfFormat4()
         && willExpire
         && (present.isPresent() || history.entries().former(history.time()).isPresent())) {
-      throw HoldingCommand.wouldExpire();
+      throw wouldExpire();
     }
 
     StoredRecord record =
@@ -75,6 +75,13 @@ public record PutCommand(
     Metadata stored = history.store(record, false).metadata();
     assert history.isConsistent() : key;
     return new Stored(stored, present.isEmpty());
+  }
+
+  /** The same bytes with a time to live would hide a loss until undo has nothing left. */
+  static Refusal wouldExpire() {
+    return new Refusal(
+        ErrorCode.CONFLICT,
+        "The right safe_write sets no time to live on a key that exists, or that undo can bring back. Use a new key. Nothing was changed.");
   }
 
   StoredRecord record(long version, Instant created, Instant modified, Optional<Instant> expires) {

@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param keptIn empty if the value is dropped
  * @param author names the token that the command comes from; may be empty
- * @param isOfFormat4 whether a key has one former value at most, without an origin
+ * @param isOfFormat4 whether the command acts as the {@link Format4Commands} do
  */
 record Retention(Optional<Layer> keptIn, String author, boolean isOfFormat4) {
   /** That of a command by itself. */

@@ -7,8 +7,6 @@ import java.util.stream.Stream;
 
 /**
  * Does what another command does, and puts the value that it displaces into the history of its key.
- * The successor of {@link KeepingCommand} and {@link HoldingCommand}, once all workers read format
- * 5.
  *
  * @param keptIn where that value goes unless it is a version: {@link Layer#KEPT}, {@link
  *     Layer#HELD}, or {@link Layer#VALUES} for nowhere
@@ -27,5 +25,15 @@ public record RetiringCommand<R>(Layer keptIn, String author, StoreCommand<R> ch
   @Override
   public Stream<BlobValue> blobs() {
     return change.blobs();
+  }
+
+  /** The command itself, whether it keeps, holds or drops a value. */
+  static StoreCommand<?> unwrap(StoreCommand<?> command) {
+    if (command instanceof TimedCommand<?> timed) {
+      return unwrap(timed.change());
+    }
+    return command instanceof RetiringCommand<?> retiring
+        ? retiring.change()
+        : Format4Commands.unwrap(command);
   }
 }

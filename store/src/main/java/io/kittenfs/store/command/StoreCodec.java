@@ -4,6 +4,10 @@ import com.google.common.collect.Maps;
 import com.google.common.reflect.TypeToken;
 import io.kittenfs.log.Command;
 import io.kittenfs.log.CommandCodec;
+import io.kittenfs.store.command.Format4Commands.DeleteCommand;
+import io.kittenfs.store.command.Format4Commands.HoldingCommand;
+import io.kittenfs.store.command.Format4Commands.KeepingCommand;
+import io.kittenfs.store.command.Format4Commands.UndoCommand;
 import io.kittenfs.store.record.Formats;
 import io.kittenfs.store.record.Layer;
 import java.lang.reflect.ParameterizedType;
@@ -23,8 +27,8 @@ import java.util.Objects;
  *
  * <p>Logs contain these bytes and nodes exchange them, so a tag is never reused for another
  * command. The version rises with every change of the format, including a new command. Commands
- * that have not changed keep their version, so that nodes of the previous release can read them.
- * Those from version 4 on are only submitted when all workers know them.
+ * that have not changed keep their version, so that nodes of the previous release can read them. A
+ * new one may only be submitted when all workers know it.
  */
 public final class StoreCodec implements CommandCodec {
   /** Does not know {@link CheckpointCommand} and {@link DissolveCommand}. */

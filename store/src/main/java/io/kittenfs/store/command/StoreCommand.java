@@ -1,6 +1,10 @@
 package io.kittenfs.store.command;
 
 import io.kittenfs.log.Command;
+import io.kittenfs.store.command.Format4Commands.DeleteCommand;
+import io.kittenfs.store.command.Format4Commands.HoldingCommand;
+import io.kittenfs.store.command.Format4Commands.KeepingCommand;
+import io.kittenfs.store.command.Format4Commands.UndoCommand;
 import io.kittenfs.store.record.BlobValue;
 import java.util.stream.Stream;
 
