@@ -18,10 +18,11 @@ import io.kittenfs.master.standby.JoinSettings;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.raft.FakeLibrary;
 import io.kittenfs.simulation.checks.Reply;
+import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.worker.WorkerMachine;
 import io.kittenfs.worker.WorkerServer;
 import io.kittenfs.worker.WorkerSettings;
-import io.kittenfs.worker.moves.MoveObserver;
+import io.kittenfs.worker.moves.MoveStep;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.io.Closeable;
 import java.io.IOException;
@@ -37,6 +38,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** Masters and their workers on simulated hosts, with a secret and the default settings. */
@@ -63,6 +65,7 @@ public final class SimulatedCluster {
   private final Map<Host, CompletableFuture<String>> refusals = new HashMap<>();
 
   private final List<Host> workers = new ArrayList<>();
+  private BiConsumer<MoveStep, Scheduler> moves = (step, scheduler) -> {};
   private int disks;
 
   /**
@@ -163,6 +166,11 @@ public final class SimulatedCluster {
         "--data=" + host.disk().data());
   }
 
+  /** Passes each step of each move to an observer, which may delay it on its worker's scheduler. */
+  void observeMoves(BiConsumer<MoveStep, Scheduler> observer) {
+    moves = observer;
+  }
+
   private WorkerMachine workerMachine(Host host, Machine machine) {
     SimulatedDisk disk = host.disk();
     return new WorkerMachine(
@@ -178,7 +186,7 @@ public final class SimulatedCluster {
                   }
                 }),
         disk,
-        MoveObserver.NONE,
+        (step, slot) -> moves.accept(step, machine.scheduler()),
         new LocalWorkers());
   }
 

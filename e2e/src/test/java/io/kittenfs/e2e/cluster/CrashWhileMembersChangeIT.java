@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kittenfs.e2e.Node;
+import io.kittenfs.fixture.Choices;
 import io.kittenfs.fixture.Effort;
 import io.kittenfs.model.Member;
 import io.kittenfs.simulation.clients.Clients;
@@ -24,14 +25,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * At each step of replacing a member of a replicated group, the leader, the joining member, the
- * leaving member and the master are killed in turn, while clients read and write. The others
- * continue meanwhile, the replacement finishes, and no acknowledged write is lost or read in an
- * older state.
+ * At one step of replacing a member of a replicated group, the leader, the joining member, the
+ * leaving member or the master is killed, while clients read and write. The others continue
+ * meanwhile, the replacement finishes, and no acknowledged write is lost or read in an older state.
+ * The seed chooses the step and the node; the simulation tries them all.
  */
 class CrashWhileMembersChangeIT {
-  private static final int CRASHES = Effort.share(20);
-
   private static final int GROUP = Member.MAX_INDEX + 1;
   private static final int CLIENTS = 4;
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -69,7 +68,7 @@ class CrashWhileMembersChangeIT {
   }
 
   @Test
-  void eachStepIsMadeInTheEnd() throws Exception {
+  void theReplacementFinishes() throws Exception {
     try (Cluster started = Cluster.startWithThreeCopies(directory, 3);
         KeyClient keys = new KeyClient(KeyRoutes.CLUSTER)) {
       cluster = started;
@@ -78,13 +77,11 @@ class CrashWhileMembersChangeIT {
       try (Clients begun = new Clients()) {
         clients = begun;
         requests.start(clients, CLIENTS, cluster::urls, seed);
-        for (int number = 0; number < CRASHES; number++) {
-          // Five crashes cover each step once.
-          Step step = Step.values()[number % Step.values().length];
-          Victim victim =
-              Victim.values()[(number + number / Step.values().length) % Victim.values().length];
-          crash(step, victim, leaver(number));
-        }
+        Choices choices = new Choices(seed);
+        crash(
+            choices.of(Step.values()),
+            choices.of(Victim.values()),
+            members(group()).get(choices.nextInt(3)));
         clients.stop();
       }
       cluster.awaitLeaders();
@@ -95,7 +92,7 @@ class CrashWhileMembersChangeIT {
 
   private void crash(Step step, Victim victim, int leaver) throws Exception {
     String what = step + " and the " + victim + " killed, worker " + leaver + " goes: ";
-    command("POST", leaver);
+    cluster.drain(leaver);
     clients.until(what + "a change starts", TIMEOUT, () -> joiner().isPresent());
     int joiner = joiner().orElseThrow();
     await(what + "the step is reached")
@@ -109,7 +106,6 @@ class CrashWhileMembersChangeIT {
     clients.until(what + "all keys are there", TIMEOUT, () -> isServedWithout(killed));
     killed.start();
     clients.until(what + "the change is finished", TIMEOUT, patient(() -> areWithout(leaver)));
-    command("DELETE", leaver);
   }
 
   private Node node(Victim victim, int joiner, int leaver) throws Exception {
@@ -139,12 +135,6 @@ class CrashWhileMembersChangeIT {
     List<Integer> members = new ArrayList<>();
     group.path("members").forEach(copy -> members.add(copy.path("worker").asInt()));
     return members;
-  }
-
-  /** The member to replace next: the members take turns. */
-  private int leaver(int turn) throws Exception {
-    List<Integer> members = members(group());
-    return members.get(turn % members.size());
   }
 
   /** The worker that is joining the group; empty if there is none. */
@@ -198,15 +188,5 @@ class CrashWhileMembersChangeIT {
         return false;
       }
     };
-  }
-
-  /** Starts or ends the draining of a worker. */
-  private void command(String method, int worker) {
-    clients.until(
-        method + " of the drain of worker " + worker,
-        TIMEOUT,
-        patient(
-            () ->
-                cluster.master().send(method, "/workers/" + worker + "/drain").statusCode() < 300));
   }
 }

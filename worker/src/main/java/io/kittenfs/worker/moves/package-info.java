@@ -92,7 +92,7 @@
  *       was away since before the first.
  * </ul>
  *
- * <p>Tests: {@code SlotMoveModelTest}, {@code CrashAtEveryStepIT}, {@code CrashDuringMoveTest},
- * {@code PlannerTest}, {@code MovePaceTest}.
+ * <p>Tests: {@code SlotMoveModelTest}, {@code CrashAtEachStepOfAMoveIT}, {@code
+ * CrashDuringMoveTest}, {@code PlannerTest}, {@code MovePaceTest}.
  */
 package io.kittenfs.worker.moves;

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.kittenfs.e2e.Node;
 import io.kittenfs.e2e.NodeSetup;
+import io.kittenfs.fixture.Choices;
 import io.kittenfs.fixture.Effort;
 import io.kittenfs.simulation.clients.Clients;
 import io.kittenfs.simulation.clients.KeysOfSlots;
@@ -22,11 +23,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * At each step of a move, the source, the destination and the master are killed in turn and
- * restarted: every key keeps its value, and the rebalance finishes by itself. Below an effort of
- * 100, only some of the cases run.
+ * At one step of a move, the source, the destination or the master is killed and restarted: every
+ * key keeps its value, and the rebalance finishes by itself. The seed chooses the step and the
+ * node; the simulation tries them all.
  */
-class CrashAtEveryStepIT {
+class CrashDuringMoveIT {
   /** One key in each slot. */
   private static final List<String> KEYS = KeysOfSlots.all();
 
@@ -45,7 +46,7 @@ class CrashAtEveryStepIT {
   }
 
   @Test
-  void noStepLosesAKey() throws Exception {
+  void noKeyIsLost() throws Exception {
     pauses = new MovePauses(directory);
     try (Node master = NodeSetup.master(directory, "master").start();
         Node source = worker(master, "source");
@@ -54,21 +55,13 @@ class CrashAtEveryStepIT {
       putAll(client, source.url(""));
       pauses.hold();
       try (Node destination = worker(master, "destination")) {
-        List<Node> victims = List.of(source, destination, master);
-        int cases = MoveStep.values().length * victims.size();
-        int every = cases / Effort.share(cases);
-        int number = 0;
-        for (MoveStep step : MoveStep.values()) {
-          for (Node victim : victims) {
-            if (number++ % every == 0) {
-              pauses.pauseAt(step);
-              victim.kill();
-              pauses.goOn();
-              victim.start();
-              awaitAllReadable(client, source);
-            }
-          }
-        }
+        Choices choices = new Choices(Effort.seed());
+        pauses.pauseAt(choices.of(MoveStep.values()));
+        Node victim = choices.of(source, destination, master);
+        victim.kill();
+        pauses.goOn();
+        victim.start();
+        awaitAllReadable(client, source);
         pauses.release();
         awaitSpread(source, 2);
         awaitSpread(destination, 2);
