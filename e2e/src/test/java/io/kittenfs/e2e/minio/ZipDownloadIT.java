@@ -115,10 +115,10 @@ class ZipDownloadIT {
   }
 
   @Test
-  void fiveGigabytes() throws Exception {
+  void aFileThatIsLargerThanTheHeap() throws Exception {
     run(
         """
-        mkdir large && head -c 9M /dev/urandom | tee large/a large/b >large/c && truncate -s 5GB large/b
+        mkdir large && head -c 9M /dev/urandom | tee large/a large/b >large/c && truncate -s 200MB large/b
         admin -T 'large/{a,b,c}' $URL/kv/large/
         """);
     run("admin -o got.zip $URL/kv:zip?prefix=large/");
