@@ -2,23 +2,26 @@ package io.kittenfs.raft.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.util.concurrent.Uninterruptibles;
+import io.kittenfs.fixture.GenerousWaits;
 import io.kittenfs.model.Group;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * When a majority is available again, it soon has a leader, however long it was away. Only real
- * time can show that, because the pauses of gRPC between attempts grow with it.
+ * A member without a majority keeps calling the others, however long they are away. The pauses of
+ * gRPC between attempts would grow to two minutes.
  */
 class MemberThatWasAwayIT {
   private static final Group GROUP = Members.group(65_536);
-  private static final Duration AWAY = Duration.ofMinutes(1);
+
+  /** By then, gRPC's pause would be longer than the test waits for the next one. */
+  private static final int ATTEMPTS = 14;
 
   @TempDir private Path directory;
   private Members members;
@@ -35,19 +38,23 @@ class MemberThatWasAwayIT {
   }
 
   @Test
-  void aMajorityThatIsBackHasALeaderSoon() throws IOException {
+  void aMajorityThatIsBackHasALeader() throws IOException {
     members.lead(GROUP, 0);
+    InetSocketAddress away = members.address(1);
     members.stopNode(1);
     members.commit(GROUP, "while one was away");
     members.stopNode(2);
-    Uninterruptibles.sleepUninterruptibly(AWAY);
 
+    try (ServerSocket port = new ServerSocket(away.getPort(), 0, away.getAddress())) {
+      port.setSoTimeout(Math.toIntExact(GenerousWaits.TIMEOUT.toMillis() / 2));
+      for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+        port.accept().close();
+      }
+    }
     // Its log is too short to lead, so the running member must reach it.
     members.startNode(1);
     members.open(GROUP, 1, false);
-    long began = System.nanoTime();
+
     assertThat(members.awaitLeader(GROUP)).isZero();
-    Duration without = Duration.ofNanos(System.nanoTime() - began);
-    assertThat(without).as("time without a leader").isLessThan(Duration.ofSeconds(15));
   }
 }
