@@ -88,7 +88,7 @@ final class HalfCutMachine {
   void check(Cut cut) {
     int copies = cluster.client().ask(cluster.master(), "GET", "/").json().path("replicas").asInt();
     begin(cut, Duration.ofHours(1));
-    new Availability(new SimulatedAccess(cluster))
+    new Availability(new SimulatedAccess(cluster), Availability.LIMIT)
         .check(urls(member -> true), urls(member -> mustServe(member, cut)), copies);
   }
 

@@ -139,7 +139,8 @@ class HalfCutMachinesIT {
                   () -> {
                     Reply unused = test.client().ask(leader, "GET", "/kv?limit=1");
                   });
-          new Availability(new SimulatedAccess(test.cluster())).check(machines, machines, 3);
+          new Availability(new SimulatedAccess(test.cluster()), Availability.LIMIT)
+              .check(machines, machines, 3);
 
           awaitLeader(test, leader);
         });

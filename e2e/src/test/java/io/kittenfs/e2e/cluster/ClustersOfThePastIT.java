@@ -15,7 +15,6 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +64,6 @@ class ClustersOfThePastIT {
     JsonNode manifest = JSON.readTree(data.resolve("manifest.json").toFile());
     try (DevCluster cluster = DevCluster.open(data, WORKERS)) {
       await("all keys can be reached")
-          .atMost(Duration.ofMinutes(1))
           .until(
               () ->
                   cluster.nodes().stream()

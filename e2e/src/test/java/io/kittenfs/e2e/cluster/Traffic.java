@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.kittenfs.e2e.ClientSecurity;
+import io.kittenfs.fixture.GenerousWaits;
 import io.kittenfs.simulation.clients.Clients;
 import io.kittenfs.simulation.clients.FeedMirror;
 import io.kittenfs.simulation.clients.KeySender;
@@ -49,9 +50,6 @@ public final class Traffic implements AutoCloseable {
   private static final Duration SHORT_TLS_TIMEOUT = Duration.ofSeconds(3);
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
-
-  /** Maximum time until a request is answered after the last fault. */
-  private static final Duration RECOVERY = Duration.ofMinutes(1);
 
   private final boolean sameClocks;
   private final KeyClient impatient;
@@ -108,7 +106,6 @@ public final class Traffic implements AutoCloseable {
   private Answer send(String node, String key, Request request, int size) {
     return isOver
         ? await(request + " of " + key + " is answered")
-            .atMost(RECOVERY)
             .until(() -> sendOnce(node, key, request, size), Traffic::isClear)
         : sendOnce(node, key, request, size);
   }
@@ -184,7 +181,7 @@ public final class Traffic implements AutoCloseable {
   public void checkFeed(String node) {
     await()
         // Keys that expired by a wrong clock are removed, and so reported, once a minute.
-        .atMost(sameClocks ? RECOVERY : RECOVERY.plusMinutes(1))
+        .atMost(GenerousWaits.TIMEOUT.plusMinutes(sameClocks ? 0 : 1))
         .untilAsserted(
             () -> assertThat(mirror.differences(node)).as("the feed and the list").isEmpty());
   }

@@ -4,6 +4,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.e2e.Node;
 import io.kittenfs.e2e.cluster.Traffic;
 import io.kittenfs.simulation.history.History;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Causes faults one after the other, and records their times. Not thread-safe. */
 final class FaultSchedule {
@@ -20,6 +22,7 @@ final class FaultSchedule {
 
   private final History history;
   private final Random random;
+  private final Supplier<Duration> recovery;
   private final Consumer<String> progress;
   private final List<Incident> over = new ArrayList<>();
 
@@ -29,9 +32,12 @@ final class FaultSchedule {
   /**
    * @param history its clock is used for incidents
    * @param random decides how long faults last
+   * @param recovery how long the cluster may answer nothing
    * @param progress receives a description of each fault
    */
-  FaultSchedule(History history, Random random, Consumer<String> progress) {
+  FaultSchedule(
+      History history, Random random, Supplier<Duration> recovery, Consumer<String> progress) {
+    this.recovery = recovery;
     this.history = history;
     this.random = random;
     this.progress = progress;
@@ -57,7 +63,7 @@ final class FaultSchedule {
     long end = history.now() + nanos;
     while (history.now() < end) {
       List<Fault> next = faults.next();
-      traffic.awaitAnswers(Round.RECOVERY);
+      traffic.awaitAnswers(recovery.get());
       strike(next);
       rest(random.nextInt(MAX_REST_MILLIS));
     }

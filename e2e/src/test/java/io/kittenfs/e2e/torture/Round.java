@@ -25,15 +25,16 @@ import org.awaitility.core.ConditionTimeoutException;
 /** The life of one cluster, with faults that depend on a seed. */
 final class Round {
 
-  /** Maximum time after the last fault until all keys can be reached. */
+  /** On an idle machine, the maximum time after the last fault until all keys can be reached. */
   private static final Duration REACHED = Duration.ofSeconds(30);
 
-  /** Maximum time after the last fault until the cluster has recovered. */
-  static final Duration RECOVERY = Duration.ofSeconds(150);
+  /** The same until the cluster has recovered. */
+  private static final Duration RECOVERY = Duration.ofSeconds(150);
 
   private final long seed;
   private final int copies;
   private final Means means;
+  private final Slowdown slowdown;
   private final Consumer<String> progress;
   private History history = new History();
   private final Map<String, String> nodes = new LinkedHashMap<>();
@@ -44,9 +45,11 @@ final class Round {
    * @param seed determines all random choices
    * @param copies of each value
    * @param means the possible kinds of faults
+   * @param slowdown stretches the limits of time
    * @param progress receives descriptions of the current step
    */
-  Round(long seed, int copies, Means means, Consumer<String> progress) {
+  Round(long seed, int copies, Means means, Slowdown slowdown, Consumer<String> progress) {
+    this.slowdown = slowdown;
     this.seed = seed;
     this.copies = copies;
     this.means = means;
@@ -93,7 +96,7 @@ final class Round {
 
   private void play(Servers cluster, Machines machines, Random random, Duration time)
       throws Exception {
-    FaultSchedule schedule = new FaultSchedule(history, random, progress);
+    FaultSchedule schedule = new FaultSchedule(history, random, this::recovery, progress);
     try (RealAccess access = new RealAccess(cluster, copies, seed);
         S3Traffic s3 = new S3Traffic(access);
         Reservations reservations = new Reservations(cluster);
@@ -108,7 +111,9 @@ final class Round {
       LastingFaults changes =
           new LastingFaults(cluster, machines.network(), copies, traffic::expectDamage, random);
       Optional<SmallValues> filling =
-          fillsDisks() ? Optional.of(new SmallValues(cluster, machines)) : Optional.empty();
+          fillsDisks()
+              ? Optional.of(new SmallValues(cluster, machines, this::recovery))
+              : Optional.empty();
       Fault lasting = filling.map(it -> it.fault(random)).orElseGet(() -> changes.choose(seed));
 
       long third = time.toNanos() / 3;
@@ -130,7 +135,7 @@ final class Round {
       access.reconnect();
       checkAvailability(cluster, new PartialFaults(cluster, machines), momentary, schedule, access);
       recover(cluster, traffic);
-      s3.check();
+      s3.check(recovery());
       traffic.checkFeed(cluster.urls().get(0));
       compareCopies(cluster, traffic);
       if (filling.isPresent()) {
@@ -163,7 +168,7 @@ final class Round {
     Fault fault = momentary.leading(partial.fault());
     schedule.begin(fault);
     try {
-      new Availability(access)
+      new Availability(access, slowdown.stretch(Availability.LIMIT))
           .check(
               cluster.masters().stream().map(it -> it.url("")).toList(),
               faults.healthyDuring(partial),
@@ -176,6 +181,10 @@ final class Round {
     }
   }
 
+  private Duration recovery() {
+    return slowdown.stretch(RECOVERY);
+  }
+
   private void name(Servers cluster) {
     cluster.nodes().stream()
         .sorted(Comparator.comparing(Node::name))
@@ -184,13 +193,13 @@ final class Round {
 
   private void recover(Servers cluster, Traffic traffic) throws InterruptedException, IOException {
     try {
-      traffic.until("all keys can be reached", REACHED, () -> isReady(cluster));
+      traffic.until("all keys can be reached", slowdown.stretch(REACHED), () -> isReady(cluster));
     } catch (ConditionTimeoutException e) {
       // An error, but the round goes on: whether anything was lost matters more.
       problems.add(describe(explained(cluster, e)));
     }
     try {
-      traffic.until("the cluster has recovered", RECOVERY, () -> hasRecovered(cluster));
+      traffic.until("the cluster has recovered", recovery(), () -> hasRecovered(cluster));
     } catch (ConditionTimeoutException e) {
       throw explained(cluster, e);
     }

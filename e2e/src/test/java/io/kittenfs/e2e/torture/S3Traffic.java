@@ -3,6 +3,7 @@ package io.kittenfs.e2e.torture;
 import io.kittenfs.simulation.checks.S3Users;
 import io.kittenfs.simulation.checks.TestedCluster;
 import io.kittenfs.simulation.checks.VersionUsers;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -29,11 +30,11 @@ final class S3Traffic implements AutoCloseable {
   }
 
   /** Stops the clients, and checks their answers and what they stored. */
-  void check() {
+  void check(Duration recovery) {
     close();
     clients.forEach(cluster.scheduler()::join);
-    users.check(Round.RECOVERY);
-    versions.check(Round.RECOVERY);
+    users.check(recovery);
+    versions.check(recovery);
   }
 
   @Override

@@ -14,11 +14,13 @@ import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -43,11 +45,16 @@ final class SmallValues {
 
   private final Servers cluster;
   private final Machines machines;
+  private final Supplier<Duration> recovery;
   private final Set<String> stored = ConcurrentHashMap.newKeySet();
   private final AtomicInteger sent = new AtomicInteger();
   private final AtomicInteger refused = new AtomicInteger();
 
-  SmallValues(Servers cluster, Machines machines) {
+  /**
+   * @param recovery how long the cluster may make no progress
+   */
+  SmallValues(Servers cluster, Machines machines, Supplier<Duration> recovery) {
+    this.recovery = recovery;
     this.cluster = cluster;
     this.machines = machines;
   }
@@ -75,7 +82,7 @@ final class SmallValues {
 
   private void fill(Node withLargerDisk) throws IOException {
     await("the cluster is at rest")
-        .atMost(Round.RECOVERY)
+        .atMost(recovery.get())
         .ignoreExceptions()
         .until(
             () -> {
@@ -85,18 +92,21 @@ final class SmallValues {
     for (Node worker : cluster.workers()) {
       disk(worker).leaveFree(MIN_FREE + (worker == withLargerDisk ? 2 : 1) * ROOM);
     }
-    long end = System.nanoTime() + 2 * Round.RECOVERY.toNanos();
+
     SideBySide.forEach(
         IntStream.range(0, CLIENTS).boxed().toList(),
         client -> {
           while (refused.get() < REFUSALS_OF_A_FULL_DISK) {
-            assertThat(end - System.nanoTime()).as("time left to fill the disks").isPositive();
-            putNext();
+            await("a value is stored or refused")
+                .atMost(recovery.get())
+                .pollInSameThread()
+                .until(this::putNext);
           }
         });
   }
 
-  private void putNext() {
+  /** Returns whether that brought the end nearer. */
+  private boolean putNext() {
     int number = sent.incrementAndGet();
     String key = (number % 10 == 0 ? STAYING : DELETED) + number;
     int status = send("PUT", key, BodyPublishers.ofString(value(key))).statusCode();
@@ -105,6 +115,7 @@ final class SmallValues {
     } else if (status == 507) {
       refused.incrementAndGet();
     }
+    return status == 201 || status == 507;
   }
 
   private HttpResponse<String> send(String method, String key, BodyPublisher body) {
@@ -123,7 +134,7 @@ final class SmallValues {
   /** Is repeated, because full workers hand over their groups, which interrupts it. */
   private void delete(boolean forever) {
     await("the keys can be deleted on the full disks")
-        .atMost(Round.RECOVERY)
+        .atMost(recovery.get())
         .ignoreException(UncheckedIOException.class)
         .until(
             () -> {
@@ -144,7 +155,7 @@ final class SmallValues {
   void check() throws InterruptedException {
     for (Node worker : cluster.workers()) {
       await("the space of " + worker.name() + " comes back")
-          .atMost(Round.RECOVERY)
+          .atMost(recovery.get())
           .untilAsserted(() -> checkSpace(worker));
     }
     assertThat(stored).as("values that filled the disks").isNotEmpty();

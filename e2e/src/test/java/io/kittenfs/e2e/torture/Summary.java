@@ -13,6 +13,7 @@ final class Summary {
   private int wrongRounds;
   private long requests;
   private long faults;
+  private double slowdown = 1;
 
   /**
    * @param terminal whether the output can overwrite a line
@@ -39,6 +40,11 @@ final class Summary {
     }
   }
 
+  /** Notes the {@link Slowdown} at the end of the round that is added next. */
+  void slowdown(double factor) {
+    slowdown = factor;
+  }
+
   /** Prints the result of a round. */
   void add(RoundResult round) {
     rounds++;
@@ -49,13 +55,14 @@ final class Summary {
         round.operations().stream().filter(it -> it.answer() instanceof Answer.Unknown).count();
     System.out.printf(
         Locale.ROOT,
-        "%sseed %d, %s: %,d requests, %,d of them unanswered, %d faults: %s%n",
+        "%sseed %d, %s: %,d requests, %,d of them unanswered, %d faults, slowdown %.1f: %s%n",
         terminal ? BEGIN_ANEW : "",
         round.seed(),
         round.copies() == 1 ? "1 copy" : round.copies() + " copies",
         round.operations().size(),
         unknown,
         round.incidents().size(),
+        slowdown,
         hasPassed(round) ? "no errors" : "ERRORS");
     round.violations().forEach(it -> System.out.println("  " + firstLines(it.toString())));
     round.problems().forEach(it -> System.out.println("  " + firstLines(it)));

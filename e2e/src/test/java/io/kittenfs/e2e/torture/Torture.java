@@ -93,8 +93,13 @@ public final class Torture implements Callable<Integer> {
       throws IOException {
     int copies = replicas == null ? number % 2 == 0 ? 1 : 3 : replicas;
     Path place = Files.createDirectory(directory.resolve("seed-" + number));
-    Round round = new Round(number, copies, means, what -> summary.progress(number, what));
-    RoundResult result = round.play(place, faults);
+    RoundResult result;
+    try (Slowdown slowdown = new Slowdown()) {
+      result =
+          new Round(number, copies, means, slowdown, what -> summary.progress(number, what))
+              .play(place, faults);
+      summary.slowdown(slowdown.factor());
+    }
     if (Summary.hasPassed(result)) {
       MoreFiles.deleteRecursively(place, RecursiveDeleteOption.ALLOW_INSECURE);
     }

@@ -13,23 +13,26 @@ import java.util.stream.IntStream;
 /**
  * What must hold while one machine is half broken: with three copies the others serve all keys, and
  * no health route reports more than is true.
+ *
+ * @param limit how soon after the fault that holds
  */
-public record Availability(TestedCluster cluster) {
+public record Availability(TestedCluster cluster, Duration limit) {
   private static final String PREFIX = "once/half-broken-";
 
-  private static final Duration LIMIT = Duration.ofSeconds(10);
+  /** The limit that the manual promises. */
+  public static final Duration LIMIT = Duration.ofSeconds(10);
 
   /** Enough to be in each group. */
   private static final int KEYS = 12;
 
   /**
-   * Checks the machines ten seconds after a fault that has just begun, and that lasts.
+   * Waits for the limit, and checks the machines after a fault that has just begun, and that lasts.
    *
    * @param machines the URLs that users call
    * @param healthy those of them that the fault must not affect if there are three copies
    */
   public void check(List<String> machines, List<String> healthy, int copies) {
-    cluster.pause(LIMIT);
+    cluster.pause(limit);
     List<String> serving = copies > 1 ? healthy : List.of();
     onEach(serving, this::assertServes);
     onEach(
@@ -48,7 +51,7 @@ public record Availability(TestedCluster cluster) {
   }
 
   private void assertServes(String machine) {
-    assertThat(firstFailure(machine)).as("a request to %s after %s", machine, LIMIT).isEmpty();
+    assertThat(firstFailure(machine)).as("a request to %s after %s", machine, limit).isEmpty();
     assertStatus(machine, "/ready/here", 200);
   }
 
