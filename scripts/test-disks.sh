@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Tests kittenfs serve on several ext4 file systems of unequal size. Exit status 77: root or a program is missing.
 # usage: test-disks.sh [CASE...]     all by default
-# one, four and six fill these numbers of disks through S3; with -later, the large disks join a full store.
-# limit does so with --capacity. faults unmounts, replaces, freezes and removes disks.
+# one-later and six-later fill a store with one copy or three through S3, add disks, and fill it again.
+# faults unmounts, replaces, freezes and removes disks. UnequalDisksIT simulates further layouts.
 set -euo pipefail
 self=$(readlink -f "${BASH_SOURCE[0]}")
 # shellcheck source=scripts/lib.sh
@@ -18,10 +18,10 @@ if [ $$ -ne 1 ]; then
     exit 77
   fi
   build_if_needed "$java"
-  [ $# -gt 0 ] || set -- faults limit {one,four,six}{,-later}
+  [ $# -gt 0 ] || set -- faults one-later six-later
   for name in "$@"; do
     scratch=$(mktemp -d)
-    timeout -s KILL 900 unshare --net --mount --pid --fork --kill-child --mount-proc "$self" "$name" "$scratch" ||
+    unshare --net --mount --pid --fork --kill-child --mount-proc "$self" "$name" "$scratch" ||
       { rm -f "$scratch"/*.image && fail "$name has failed; the logs are in $scratch"; }
     rm -rf "$scratch"
   done
@@ -30,15 +30,18 @@ fi
 
 scratch=$2
 jar=$(jar_of app)
-UNIT_MIB=256
+UNIT_MIB=160
 MIN_FREE=$((40 << 20))
 export KITTEN_CLUSTER_SECRET=the-secret-of-the-disks-of-this-test KITTEN_MIN_FREE=$MIN_FREE
 export KITTEN_URL=https://10.99.0.1:3000 KITTEN_TOKEN=$KITTEN_CLUSTER_SECRET KITTEN_TLS_CA=$scratch/ca.pem
 pids=()
 copies=1
 rounds=0
+# The first compiler of Java is enough for short runs, but lacks the instructions of the processor for AES and SHA.
+options=(-XX:+UseSerialGC)
+[ "$1" != faults ] || options+=(-XX:TieredStopAtLevel=1)
 
-kittenfs() { "$java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -jar "$jar" "$@"; }
+kittenfs() { timeout 240 "$java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -jar "$jar" "$@"; }
 
 # Makes and mounts a file system, and notes how much values can get of it. Its name begins with its machine.
 disk() { # NAME UNITS
@@ -53,21 +56,28 @@ disk() { # NAME UNITS
 start() { # MACHINE DIRECTORY...
   local place=(--host "10.99.0.$1")
   [ $copies -eq 1 ] || place+=(--join "10.99.0.1,10.99.0.2,10.99.0.3")
-  "$java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -jar "$jar" serve "${@:2}" "${place[@]}" >"$1.log" 2>&1 &
+  "$java" "${options[@]}" -jar "$jar" serve "${@:2}" "${place[@]}" >"$1.log" 2>&1 &
   pids[$1]=$!
 }
 
-stop() { kill "${pids[$1]}" && { wait "${pids[$1]}" || true; }; } # MACHINE
+has_ended() { ! kill -0 "${pids[$1]}"; } # MACHINE
+
+stop() { kill "${pids[$1]}" && await "the end of machine $1" has_ended "$1"; } # MACHINE
 
 send() { curl -q --noproxy '*' -s -m 60 --cacert "$KITTEN_TLS_CA" "$@"; }
 
 ask() { send -f -u "me:$KITTEN_TOKEN" "$KITTEN_URL$1" "${@:2}"; } # TARGET [OPTION...]
 
+layout() { ask /groups | jq -c 'map([.slots, (.members | map(.worker))])'; }
+
+# Fails after four minutes in which the slots and the groups have had no new layout.
 await() { # WHAT COMMAND...
-  local until=$((SECONDS + 400))
+  local until=0 seen="" now
   until "${@:2}" >/dev/null 2>&1; do
-    [ "$SECONDS" -lt "$until" ] || fail "waited in vain for $1: $(ask /problems) $(ask /rebalance)"
-    sleep 0.5
+    now="($(layout 2>/dev/null || true))"
+    [[ $seen = *"$now"* ]] || seen+=$now until=$((SECONDS + 240))
+    [ "$SECONDS" -lt "$until" ] || fail "no progress towards $1: $(ask /problems) $(ask /rebalance)"
+    sleep 1
   done
 }
 
@@ -100,7 +110,7 @@ fill_until_507() {
 # No machine can have two copies of a value, so the largest ones may not be filled.
 best_capacity() {
   local machine
-  for machine in 1 2 3 4; do cat "$machine"?.room 2>/dev/null | jq -s 'add // 0'; done | jq -s --argjson copies $copies \
+  for machine in 1 2 3; do cat "$machine"?.room 2>/dev/null | jq -s 'add // 0'; done | jq -s --argjson copies $copies \
     'sort | [range($copies) as $largest | (.[:length - $largest] | add) / ($copies - $largest)] | min | floor'
 }
 
@@ -114,44 +124,26 @@ check_capacity() { # NAME
   say "ok - $1: the first 507 came at $percent % of the best capacity, after $SECONDS seconds"
 }
 
-is_later() { [[ $1 = *-later ]]; } # NAME
-
-case_one() { # NAME
+case_one() {
   disk 1a 1
-  if is_later "$1"; then start 1 1a && await_rest 1 && fill_until_507 && stop 1; fi
-  disk 1b 5
-  start 1 1a 1b
-  await_rest 2
+  start 1 1a
+  await_rest 1
+  fill_until_507
+  stop 1
+  disk 1b 3 && disk 1c 3
+  say $((150000000 - MIN_FREE)) >1c.room
+  start 1 1a 1b 1c --capacity 1c=150MB
+  await_rest 3
 }
 
-case_limit() {
-  disk 1a 1 && disk 1b 5
-  say $((150000000 - MIN_FREE)) >1b.room
-  start 1 1a 1b --capacity 1b=150MB
-  await_rest 2
-}
-
-case_four() { # NAME
+case_six() {
   copies=3
-  disk 1a 1 && disk 2a 2 && disk 3a 2
-  for n in 1 2 3; do start $n ${n}a; done
-  if is_later "$1"; then await_rest 3 && fill_until_507; fi
-  disk 4a 3
-  start 4 4a
-  await_rest 4
-}
-
-case_six() { # NAME
-  copies=3
-  for n in 1 2 3; do disk ${n}a 1; done
-  if is_later "$1"; then
-    for n in 1 2 3; do start $n ${n}a; done
-    await_rest 3
-    fill_until_507
-  fi
+  for n in 1 2 3; do disk ${n}a 1 && start $n ${n}a; done
+  await_rest 3
+  fill_until_507
   for n in 1 2 3; do
-    if is_later "$1"; then stop $n; fi
-    disk ${n}b 3
+    stop $n
+    disk ${n}b 2
     start $n ${n}a ${n}b
   done
   await_rest 6
@@ -163,11 +155,17 @@ case_six() { # NAME
 # ---------------------------------------------------------------- faults
 
 # Prints how many of the 60 files can be read.
-readable() { send -m 3 -Z --parallel-max 60 -u "me:$KITTEN_TOKEN" "$KITTEN_URL/kv/box/[1-60]" 2>/dev/null | grep -c '^meow$' || true; }
+readable() { send -Z --parallel-max 60 -u "me:$KITTEN_TOKEN" "$KITTEN_URL/kv/box/[1-60]" "$@" 2>/dev/null | grep -c '^meow$' || true; }
 
-are_some_readable() { [ "$(readable)" -gt 0 ]; }
+# Requests for the keys of a missing disk wait for it, so each gets little time.
+are_some_readable() { [ "$(readable -m 3)" -gt 0 ]; }
 
 expect_all() { [ "$(readable)" -eq 60 ] || fail "$1: not all files can be read"; } # WHEN
+
+# The two other disks have at least half of the keys.
+takes_some_writes() { # FOLDER
+  [ "$(send -m 5 -Z -u "me:$KITTEN_TOKEN" -T file -w '%{http_code}\n' "$KITTEN_URL/kv/$1/[1-30]" | grep -c '20[01]$')" -ge 8 ]
+}
 
 worker_at() { ask /workers | jq "map(select(.directory == \"$scratch/$1/worker\")) | last.index"; } # DIRECTORY
 
@@ -182,7 +180,7 @@ check_missing() { # DISK
   [ -z "$(ls -A "$1")" ] || fail "something was written to the mount point $1"
   [ "$(send -o /dev/null -w '%{http_code}' "$KITTEN_URL/kv")" = 401 ] || fail "without $1, the store is open"
   if kittenfs status >/dev/null; then fail "without $1, the status is good"; fi
-  say "ok - without $1, the others serve $(readable) of 60 files"
+  say "ok - without $1, the others serve $(readable -m 3) of 60 files"
 }
 
 case_faults() {
@@ -211,9 +209,9 @@ case_faults() {
   for name in 1a 1b 1c; do
     fsfreeze --freeze $name
     send -m 8 -Z --parallel-max 300 -u "me:$KITTEN_TOKEN" -T file "$KITTEN_URL/kv/waiting/[1-600]" >/dev/null 2>&1 || true
-    send -m 5 -Z -u "me:$KITTEN_TOKEN" -T file -w '%{http_code}\n' "$KITTEN_URL/kv/$name/[1-30]" >statuses 2>/dev/null || true
+    # The namespace could not end with a frozen disk.
+    (await "writes beside the frozen disk $name" takes_some_writes $name) || { fsfreeze --unfreeze $name && exit 1; }
     fsfreeze --unfreeze $name
-    [ "$(grep -c '201$' statuses)" -ge 8 ] || fail "the frozen disk $name has stopped the others"
     await_rest 3
   done
   say "ok - a frozen disk does not stop the others"
@@ -246,6 +244,6 @@ case_faults() {
 
 cd "$scratch"
 ip link set lo up
-for n in 1 2 3 4; do ip address add "10.99.0.$n/32" dev lo; done
-"case_${1%-later}" "$1"
+for n in 1 2 3; do ip address add "10.99.0.$n/32" dev lo; done
+"case_${1%-later}"
 [ "$1" = faults ] || { fill_until_507 && check_capacity "$1"; }
