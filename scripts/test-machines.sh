@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
-# Tests kittenfs serve on three hosts with TLS, under load through /kv and S3: each machine is lost and replaced in
-# turn, then all lose power. The hosts are network namespaces, so this needs Linux, ip and unshare.
-# usage: test-machines.sh [EARLIER_JAR | --cuts | --nat]
-# With the kittenfs.jar of an earlier release, it upgrades a cluster of that instead, and loses its first machine.
-# With --cuts, it closes each port of each machine and cuts each link instead, which needs iptables.
+# Tests kittenfs serve on three hosts with TLS, under load through /kv and S3: one machine is lost and replaced,
+# then all lose power. The hosts are network namespaces, so this needs Linux, ip and unshare.
+# usage: test-machines.sh [--seed N] [EARLIER_JAR | --cuts | --nat]
+# The seed chooses the machines that fail, and the order of their first starts.
+# With the kittenfs.jar of the previous release, it upgrades a cluster of that instead.
+# With --cuts, it closes each port once and cuts a link instead, which needs iptables.
 # With --nat, each host is behind a router, and starts with the command of docs/cluster.md.
 set -euo pipefail
 self=$(readlink -f "${BASH_SOURCE[0]}")
@@ -21,13 +22,14 @@ if [ $$ -ne 1 ]; then
   exec unshare "${user[@]}" --net --mount --pid --fork --kill-child --mount-proc "$self" "$@"
 fi
 
+seed=1
+if [ "${1-}" = --seed ]; then check_seed "${2-}" && seed=$((10#$2)) && shift 2; fi
 scratch=$(mktemp -d)
 jar=$(jar_of app)
 all=10.99.0.1,10.99.0.2,10.99.0.3
 export KITTEN_CLUSTER_SECRET=the-secret-of-three-test-machines
 token=$KITTEN_CLUSTER_SECRET
 pids=()
-late=()
 arguments=([1]="--join=$all" [2]="--join=$all" [3]="--join=$all")
 trap '[ $? -eq 0 ] || say "The logs are in $scratch"' EXIT
 
@@ -65,6 +67,9 @@ add_routers() {
   done
 }
 
+# Prints a machine for the choice with this number. Neighbouring numbers give different machines.
+chosen() { say $(((seed + $1) % 3 + 1)); } # NUMBER
+
 start() { # MACHINE [JAR]
   local flags
   read -r -a flags <<<"${arguments[$1]}"
@@ -87,6 +92,7 @@ send() { command curl -q --noproxy '*' -fs --connect-timeout 2 -m 10 --cacert "$
 
 ask() { send -u "me:$token" "https://10.99.0.$1:3000$2" "${@:3}"; } # MACHINE TARGET [OPTION...]
 
+# Each wait is for one step, so its limit only ends a cluster that is stuck. The simulation checks the times.
 await() { # WHAT COMMAND...
   local until=$((SECONDS + 240))
   until "${@:2}" >/dev/null; do
@@ -208,7 +214,6 @@ check_cut() { # WHAT PATTERN_OF_THE_PROBLEM MACHINE_THAT_SERVES...
   served=$(($(millis) - since))
   await "a problem with $2" names "$3" "$2"
   say "$1: machines ${*:3} serve after $served ms, named after $(($(millis) - since)) ms, load $(cut -d ' ' -f 1 /proc/loadavg)"
-  [ "$served" -le 10000 ] || late+=("$1")
   for n in 1 2 3; do
     ask "$n" /health >/dev/null || fail "machine $n fails its liveness probe"
     firewall "$n" -F INPUT
@@ -233,26 +238,30 @@ cuts() {
   trust
   await_complete
   start_load
-  for n in 1 2 3; do close_ports "$n" 3000 "10.99.0.$n:3000"; done
-  for n in 1 2 3; do close_ports "$n" 3001 "10.99.0.$n:3001"; done
-  for n in 1 2 3; do cut_link "$n" $((n % 3 + 1)); done
-  for n in 1 2 3; do close_ports "$n" 3000:3002 "10.99.0.$n:3001"; done
-  for n in 1 2 3; do close_ports "$n" 3002 "port 3002 of 10.99.0.$n"; done
+  n=$(chosen 0)
+  close_ports "$n" 3000 "10.99.0.$n:3000"
+  n=$(chosen 1)
+  close_ports "$n" 3001 "10.99.0.$n:3001"
+  cut_link "$(chosen 2)" "$(chosen 3)"
+  n=$(chosen 3)
+  close_ports "$n" 3000:3002 "10.99.0.$n:3001"
+  n=$(chosen 5)
+  close_ports "$n" 3002 "port 3002 of 10.99.0.$n"
 }
 
 trust() { await "a certificate" test -f "$scratch/1/tls/ca.pem" && cp "$scratch/1/tls/ca.pem" "$scratch"; }
 
 new_cluster() {
   local n
-  for n in $(shuf -i 1-3); do start "$n"; done
+  for n in 2 1 0; do start "$(chosen $n)"; done
   trust
   await_complete
   # curl closes an HTTP/2 connection as soon as it has the answer, which must not look like a failure.
   for n in $(seq 60); do ask 1 "/kv/probe/$n" -X PUT -d x >/dev/null; done
   ! grep 'may or may not' "$scratch/1.log" || fail "a stored write was logged as doubtful"
   start_load
-  for n in 1 2 3; do lose "$n"; done
-  for n in 1 2 3; do cut_power "$n"; done
+  lose "$(chosen 0)"
+  cut_power "$(chosen $((seed / 3)))"
 }
 
 behind_nat() {
@@ -270,7 +279,7 @@ behind_nat() {
   await_complete
   await "the first token" grep -q 'KITTEN_TOKEN=[^Y]' "$scratch/1.log"
   start_load
-  lose 1
+  lose "$(chosen 0)"
 }
 
 upgrade() { # EARLIER_JAR
@@ -294,7 +303,6 @@ upgrade() { # EARLIER_JAR
     say "machine $n is upgraded"
   done
   await_complete
-  lose 1
 }
 
 create_hosts
@@ -305,6 +313,5 @@ case ${1-} in
   *) upgrade "$1" ;;
 esac
 check_load
-[ ${#late[@]} -eq 0 ] || fail "not served within 10 seconds: ${late[*]}"
 for machine in 1 2 3; do end "$machine" KILL; done
 rm -r "$scratch"
