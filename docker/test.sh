@@ -68,11 +68,14 @@ fi
 ready=$SECONDS
 
 cd / # from any directory
-compose build >"$scratch/build.log" 2>&1 || {
-  tail -n 30 "$scratch/build.log" >&2
-  fail "compose did not build the images, so nothing was tested; the reason is above"
-}
-say "compose built the images in $((SECONDS - ready)) seconds"
+# The tests of the packages build what they need themselves.
+if printf '%s\n' "$@" | grep -vxE 'package|systemd' >/dev/null; then
+  compose build >"$scratch/build.log" 2>&1 || {
+    tail -n 30 "$scratch/build.log" >&2
+    fail "compose did not build the images, so nothing was tested; the reason is above"
+  }
+  say "compose built the images in $((SECONDS - ready)) seconds"
+fi
 
 # Two at a time, because they mostly wait for nodes to start.
 export tests scratch
