@@ -58,6 +58,8 @@
     <it.test>FirstFileIT</it.test>
     <kittenfs.effort>1</kittenfs.effort>
     <kittenfs.seed/>
+    <!-- .ci/run gives each phase a directory of its own. -->
+    <kittenfs.reports>${project.build.directory}</kittenfs.reports>
     <!-- True for who only wants the jars: the scripts. -->
     <skipTestClasses>false</skipTestClasses>
     <!-- True where they are there from a build of the same sources. -->
@@ -334,6 +336,7 @@
           <version>3.6.1</version>
           <configuration>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
+            <reportsDirectory>${kittenfs.reports}/surefire-reports</reportsDirectory>
           </configuration>
         </plugin>
         <plugin>
@@ -341,6 +344,8 @@
           <version>3.6.1</version>
           <configuration>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
+            <reportsDirectory>${kittenfs.reports}/failsafe-reports</reportsDirectory>
+            <summaryFile>${kittenfs.reports}/failsafe-reports/${project.artifactId}.xml</summaryFile>
           </configuration>
         </plugin>
         <plugin>

@@ -1,7 +1,6 @@
 # shellcheck shell=bash
 # For .ci/run: installs the programs that suites need, and builds earlier releases. Sourced, never run.
 
-CACHE=${XDG_CACHE_HOME:-$HOME/.cache}/kittenfs
 RELEASES=$CACHE/releases
 export PATH="$PATH:/usr/sbin:/sbin:$CACHE/programs/bin"
 
@@ -43,7 +42,7 @@ missing_packages() { # SOURCE PROGRAM...
   for program in "${@:2}"; do is_installed "$program" || packages_of "$program"; done | sed -n "s/^$1 //p"
 }
 
-# Installs the programs that are missing. Exit status 77 if some still are.
+# Installs the programs that are missing, and with npm the packages of package.json. Exit status 77 if some still are.
 # shellcheck disable=SC2086 # lists of packages
 install_programs() { # PROGRAM...
   local packages program as_root="" verb=create status=0
@@ -61,6 +60,7 @@ install_programs() { # PROGRAM...
   for program in java mvn git curl "$@"; do
     is_installed "$program" || { echo "$program is missing, and could not be installed." >&2 && status=$CANNOT_RUN; }
   done
+  [[ " $* " != *" npm "* ]] || ! is_installed npm || npm ci --ignore-scripts --no-audit --no-fund --no-update-notifier || return
   return "$status"
 }
 

@@ -37,7 +37,7 @@ jobs:
           fetch-depth: 0
       - uses: ./.github/actions/suites
         with:
-          arguments: all
+          arguments: all --fresh
 
   build:
     name: Build

@@ -107,12 +107,15 @@ class SuitesTest {
   @Test
   void noLineIsIgnored() throws IOException {
     assertThat(lines())
-        .allMatch(line -> line.matches("# .+|(paths|needs|releases|tests [1-9]|run): \\S.*"));
+        .allMatch(
+            line ->
+                line.matches(
+                    "# .+|(paths|inputs|needs|releases|seed|apart|tests [1-9]|run): \\S.*"));
   }
 
   @Test
   void eachPathExists() throws IOException {
-    assertThat(wordsAfter("paths: "))
+    assertThat(wordsAfter("(paths|inputs): "))
         .isNotEmpty()
         .allSatisfy(path -> assertThat(Repository.ROOT.resolve(path)).exists());
   }
