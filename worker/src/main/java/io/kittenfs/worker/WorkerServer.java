@@ -82,9 +82,32 @@ public final class WorkerServer implements Closeable {
       Consumer<String> mustStop,
       WorkerMachine machine)
       throws IOException {
+    return start(settings, clock, mustStop, machine, /* checksPeers= */ true);
+  }
+
+  /**
+   * As above, for one of several workers whose server has called {@link #requireSupportedPeers} for
+   * all.
+   */
+  public static WorkerServer startInServer(
+      WorkerSettings settings,
+      InstantSource clock,
+      Consumer<String> mustStop,
+      WorkerMachine machine)
+      throws IOException {
+    return start(settings, clock, mustStop, machine, /* checksPeers= */ false);
+  }
+
+  private static WorkerServer start(
+      WorkerSettings settings,
+      InstantSource clock,
+      Consumer<String> mustStop,
+      WorkerMachine machine,
+      boolean checksPeers)
+      throws IOException {
     Closer parts = Closer.create();
     try {
-      return start(settings, clock, mustStop, machine, parts);
+      return start(settings, clock, mustStop, machine, checksPeers, parts);
     } catch (IOException | RuntimeException e) {
       try (parts) {
         throw e;
@@ -97,6 +120,7 @@ public final class WorkerServer implements Closeable {
       InstantSource wall,
       Consumer<String> mustStop,
       WorkerMachine machine,
+      boolean checksPeers,
       Closer parts)
       throws IOException {
     // Before there is any directory: a node that cannot listen leaves none behind.
@@ -114,7 +138,9 @@ public final class WorkerServer implements Closeable {
     }
     // Locked for as long as the process runs, also while the store is closed.
     Path data = parts.register(settings.data().lock()).directory();
-    requireSupportedPeers(settings, data, machine);
+    if (checksPeers) {
+      requireSupportedPeers(settings, data, machine);
+    }
     if (settings.http().secret().isPresent()) {
       settings.data().all().forEach(PrivateDirectory::restrict);
     }

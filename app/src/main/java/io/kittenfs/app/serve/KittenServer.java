@@ -116,15 +116,15 @@ public final class KittenServer implements Closeable {
 
   /** Before the master starts, which could otherwise take over from one that is too old. */
   private void requireSupportedPeers() {
-    Optional<WorkerSettings> joined =
-        settings.workers().stream().filter(KittenServer::hasJoined).findFirst();
-    try {
-      if (joined.isPresent()) {
-        WorkerServer.requireSupportedPeers(
-            joined.get(), ServerWorkers.directory(joined.get()), machine);
+    for (WorkerSettings worker : settings.workers()) {
+      try {
+        if (hasJoined(worker)) {
+          WorkerServer.requireSupportedPeers(worker, ServerWorkers.directory(worker), machine);
+          return;
+        }
+      } catch (IOException e) {
+        // The start of this worker reports the cause.
       }
-    } catch (IOException e) {
-      // The start of this worker reports the cause.
     }
   }
 

@@ -126,7 +126,7 @@ final class ServerWorkers implements Closeable {
 
   private void startWorker(WorkerSettings worker) throws IOException {
     CompletableFuture<String> refusal = new CompletableFuture<>();
-    WorkerServer started = WorkerServer.start(worker, clock, refusal::complete, machine);
+    WorkerServer started = WorkerServer.startInServer(worker, clock, refusal::complete, machine);
     if (add(started)) {
       Future<?> unused = refusal.thenAccept(reason -> mustStop(worker, started, reason));
     } else {
