@@ -25,7 +25,7 @@ enum Part {
 
   /** The name of one of its runs. */
   String run(int number) {
-    return this == HELD ? runs : runs + number;
+    return runs + number;
   }
 
   static Part ofRun(String name) {
