@@ -1,6 +1,8 @@
 package io.kittenfs.simulation;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kittenfs.simulation.checks.ReplacementStep;
+import io.kittenfs.simulation.checks.ReplacementStep.Victim;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,30 +21,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 class CrashAtEachStepOfAReplacementIT {
   private static final Duration OFTEN = Duration.ofMillis(20);
 
-  /** The steps that can be observed from outside. */
-  enum Step {
-    /** The master has recorded the joining worker. */
-    NOTED,
-    /** The joining worker has started a copy. */
-    BEGUN,
-    /** The joining worker is a member. */
-    JOINED,
-    /** The leaving worker is not a member. */
-    REMOVED,
-    /** The leaving worker has removed its copy. */
-    GIVEN_UP
-  }
-
-  private enum Victim {
-    LEADER,
-    JOINER,
-    LEAVER,
-    MASTER
-  }
-
   @ParameterizedTest
-  @EnumSource(Step.class)
-  void theReplacementFinishes(Step step, @TempDir Path directory) throws IOException {
+  @EnumSource(ReplacementStep.class)
+  void theReplacementFinishes(ReplacementStep step, @TempDir Path directory) throws IOException {
     Scenario.playWithOneGroup(
         directory,
         test -> {
@@ -70,7 +51,7 @@ class CrashAtEachStepOfAReplacementIT {
           IntStream.range(0, 4).filter(it -> !members.contains(it)).findAny().orElseThrow();
     }
 
-    void crash(Step step, Victim victim) {
+    void crash(ReplacementStep step, Victim victim) {
       test.order("POST", "/workers/" + leaver + "/drain");
       test.await("the step " + step, OFTEN, () -> isReached(step));
       Host host = hostOf(victim);
@@ -98,7 +79,7 @@ class CrashAtEachStepOfAReplacementIT {
       };
     }
 
-    private boolean isReached(Step step) {
+    private boolean isReached(ReplacementStep step) {
       return switch (step) {
         case NOTED -> !test.ask("GET", "/rebalance").json().findValues("add").isEmpty();
         case BEGUN -> hasCopy(joiner);

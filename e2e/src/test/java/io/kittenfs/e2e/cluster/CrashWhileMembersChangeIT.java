@@ -8,6 +8,8 @@ import io.kittenfs.e2e.Node;
 import io.kittenfs.fixture.Choices;
 import io.kittenfs.fixture.Effort;
 import io.kittenfs.model.Member;
+import io.kittenfs.simulation.checks.ReplacementStep;
+import io.kittenfs.simulation.checks.ReplacementStep.Victim;
 import io.kittenfs.simulation.clients.Clients;
 import io.kittenfs.simulation.clients.RandomRequests;
 import io.kittenfs.simulation.clients.Tolerance;
@@ -45,28 +47,6 @@ class CrashWhileMembersChangeIT {
   private RandomRequests requests;
   private Clients clients;
 
-  /** The steps of a replacement that can be observed from outside. */
-  private enum Step {
-    /** The master has recorded the joining worker. */
-    NOTED,
-    /** The joining worker has started a copy. */
-    BEGUN,
-    /** The joining worker is a member. */
-    JOINED,
-    /** The leaving worker is not a member. */
-    REMOVED,
-    /** The leaving worker has removed its copy. */
-    GIVEN_UP
-  }
-
-  /** The node to kill. */
-  private enum Victim {
-    LEADER,
-    JOINER,
-    LEAVER,
-    MASTER
-  }
-
   @Test
   void theReplacementFinishes() throws Exception {
     try (Cluster started = Cluster.startWithThreeCopies(directory, 3);
@@ -79,7 +59,7 @@ class CrashWhileMembersChangeIT {
         requests.start(clients, CLIENTS, cluster::urls, seed);
         Choices choices = new Choices(seed);
         crash(
-            choices.of(Step.values()),
+            choices.of(ReplacementStep.values()),
             choices.of(Victim.values()),
             members(group()).get(choices.nextInt(3)));
         clients.stop();
@@ -90,7 +70,7 @@ class CrashWhileMembersChangeIT {
     Verdict.of(history).assertLinearizable("members-change-seed-" + seed);
   }
 
-  private void crash(Step step, Victim victim, int leaver) throws Exception {
+  private void crash(ReplacementStep step, Victim victim, int leaver) throws Exception {
     String what = step + " and the " + victim + " killed, worker " + leaver + " goes: ";
     cluster.drain(leaver);
     clients.until(what + "a change starts", TIMEOUT, () -> joiner().isPresent());
@@ -117,7 +97,7 @@ class CrashWhileMembersChangeIT {
     };
   }
 
-  private boolean isReached(Step step, int joiner, int leaver) throws Exception {
+  private boolean isReached(ReplacementStep step, int joiner, int leaver) throws Exception {
     return switch (step) {
       case NOTED -> true;
       case BEGUN -> Files.exists(copy(joiner));

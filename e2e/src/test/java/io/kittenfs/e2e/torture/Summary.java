@@ -13,7 +13,6 @@ final class Summary {
   private int wrongRounds;
   private long requests;
   private long faults;
-  private double slowdown = 1;
 
   /**
    * @param terminal whether the output can overwrite a line
@@ -40,13 +39,8 @@ final class Summary {
     }
   }
 
-  /** Notes the {@link Slowdown} at the end of the round that is added next. */
-  void slowdown(double factor) {
-    slowdown = factor;
-  }
-
-  /** Prints the result of a round. */
-  void add(RoundResult round) {
+  /** Prints the result of a round, and the factor of its {@link Slowdown}. */
+  void add(RoundResult round, double slowdown) {
     rounds++;
     requests += round.operations().size();
     faults += round.incidents().size();

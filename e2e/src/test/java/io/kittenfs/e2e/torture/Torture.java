@@ -79,9 +79,7 @@ public final class Torture implements Callable<Integer> {
         left > MIN_DURATION.toNanos() && !(untilWrong && !summary.hasPassed());
         next++) {
       Duration faults = Duration.ofNanos(Math.min(left, FAULTS.toNanos()));
-      RoundResult result = play(next, faults, means, summary);
-      report.add(result);
-      summary.add(result);
+      report.add(play(next, faults, means, summary));
       left = end - System.nanoTime();
     }
     System.out.println(summary.verdict());
@@ -98,7 +96,7 @@ public final class Torture implements Callable<Integer> {
       result =
           new Round(number, copies, means, slowdown, what -> summary.progress(number, what))
               .play(place, faults);
-      summary.slowdown(slowdown.factor());
+      summary.add(result, slowdown.factor());
     }
     if (Summary.hasPassed(result)) {
       MoreFiles.deleteRecursively(place, RecursiveDeleteOption.ALLOW_INSECURE);
