@@ -20,10 +20,10 @@ values() { lines_of "$1" | sed -n "s/^$2: //p" | tr ' ' '\n'; } # SUITE KEY
 
 has_line() { grep -q "^$2: " ".ci/suites/$1"; } # SUITE KEY
 
-# Prints all names in the order in which they run: the gate first, and those with few inputs last.
+# Prints all names, the gate first.
 all_suites() {
   echo gate
-  { grep -L '^inputs: ' .ci/suites/* && grep -l '^inputs: ' .ci/suites/*; } | sed 's|.*/||' | grep -vx gate
+  printf '%s\n' .ci/suites/* | sed 's|.*/||' | grep -vx gate
 }
 
 # Prints the source files of test classes.
@@ -41,17 +41,17 @@ has_changed() { # SUITE COMMIT
 }
 
 # Prints the hashes of the files that a phase depends on, apart from the product.
-# shellcheck disable=SC2046,SC2086 # lists of paths and of classes
+# shellcheck disable=SC2086 # lists of paths and of classes
 hash_of_inputs() { # SUITE LINE
   local paths sources
-  paths="pom.xml scripts/lib.sh $(values "$1" paths && values "$1" inputs)"
+  paths="pom.xml scripts/lib.sh .ci/run .ci/phases.sh $(values "$1" paths && values "$1" inputs)"
   case $2 in
     run:*) hash_of_files $paths ;;
     *)
-      # Its own classes and the helpers beside them, but no other tests.
+      # Its own classes and all helpers, but no other tests.
       sources=$(sources_of ${2#*: })
       hash_of_files $sources
-      hash_of_files $paths $(xargs -n 1 dirname <<<"$sources") ':!*Test.java' ':!*IT.java'
+      hash_of_files $paths '*/src/test/*' ':!*Test.java' ':!*IT.java'
       ;;
   esac
 }
