@@ -39,6 +39,9 @@ class HealthSentenceIT {
    * same. Both are asked until they agree, because the cluster may change in between.
    */
   private static String sentence(DevCluster cluster, String type) {
+    // Before the wait: the first command builds the class archive, which takes long on a busy
+    // machine.
+    ProcessBuilder status = AppJar.command(Map.of("KITTEN_URL", cluster.master().url()), "status");
     AtomicReference<String> found = new AtomicReference<>();
     await(type)
         .untilAsserted(
@@ -50,9 +53,8 @@ class HealthSentenceIT {
                 }
               }
               assertThat(found.get()).isNotNull();
-              Map<String, String> master = Map.of("KITTEN_URL", cluster.master().url());
-              assertThat(EndedProcess.of(AppJar.command(master, "status")).output())
-                  .contains(found.get());
+
+              assertThat(EndedProcess.of(status).output()).contains(found.get());
             });
     return found.get();
   }
