@@ -23,6 +23,7 @@ import io.kittenfs.app.client.Undo;
 import io.kittenfs.app.cp.Cp;
 import io.kittenfs.app.cp.Mv;
 import io.kittenfs.app.disks.ConfirmTime;
+import io.kittenfs.app.disks.PurgeToken;
 import io.kittenfs.app.disks.ReplaceDisk;
 import io.kittenfs.app.home.Certificate;
 import io.kittenfs.app.mirror.Mirror;
@@ -148,6 +149,7 @@ public final class Main {
     all.put("cluster", () -> ClusterCommands.all(context));
     all.put("replace-disk", () -> new ReplaceDisk());
     all.put("confirm-time", () -> new ConfirmTime(context.clock()));
+    all.put("purge-token", () -> new PurgeToken(context));
     all.put("certificate", () -> new Certificate(environment));
     // No method reference: one to a class as old as picocli crashes Java 25 when it writes its AOT
     // cache.

@@ -85,7 +85,9 @@ class BucketCommandsTest {
     }
     try (OneMachine machine = new OneMachine(data.resolve("second"))) {
       assertThat(machine.run("restore", backup)).as(machine::messages).isZero();
-      assertThat(info(machine)).isEqualTo(before);
+      // Without versions, its history begins with the new store.
+      assertThat(info(machine).replaceAll("history.*", ""))
+          .isEqualTo(before.replaceAll("history.*", ""));
       assertThat(machine.client().sendText("PUT", "/kv/photos/dog", "x").status()).isEqualTo(507);
     }
   }

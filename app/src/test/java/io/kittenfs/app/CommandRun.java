@@ -22,6 +22,7 @@ final class CommandRun {
   final List<Duration> pauses = new ArrayList<>();
   FileSystem files = FileSystems.getDefault();
   String input = "";
+  boolean isAtTerminal;
   Interceptor network = chain -> chain.proceed(chain.request());
   String out = "";
   String messages = "";
@@ -46,7 +47,8 @@ final class CommandRun {
                     new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
                     network,
                     InstantSource.system(),
-                    pauses::add))
+                    pauses::add,
+                    () -> isAtTerminal))
             .setOut(new PrintWriter(results, true))
             .setErr(new PrintWriter(errors, true))
             .execute(Stream.of(arguments).map(Object::toString).toArray(String[]::new));

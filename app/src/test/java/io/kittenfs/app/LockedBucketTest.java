@@ -4,7 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.app.disks.ConfirmTime;
 import io.kittenfs.cluster.RemoteRules;
+import io.kittenfs.http.RawClient;
 import io.kittenfs.http.access.GuardedRoutes;
+import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.Removal;
+import io.kittenfs.model.VersionId;
+import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.worker.registration.CautiousClock;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -71,6 +76,69 @@ class LockedBucketTest {
       }
 
       assertThat(run(machine, "ls", "--versions", "kv:vault/")).hasLineCount(2);
+    }
+  }
+
+  @Test
+  void noWriterGetsAWeakerLockThanThatOfTheBucket() throws IOException {
+    try (Owner owner = new Owner(data)) {
+      owner.run("bucket create vault --lock 30d");
+      String writer = owner.token("writer", "write");
+
+      owner.send(
+          writer,
+          "PUT",
+          "/kv/vault/a",
+          "x",
+          "Kitten-Object-Lock: governance=" + Instant.now().plusSeconds(60));
+
+      assertThat(owner.history("vault/a").at("/0/lock").toString())
+          .contains("compliance", "\"days_after\":30");
+      assertThat(
+              owner
+                  .send(
+                      writer,
+                      "PUT",
+                      "/kv/vault/b",
+                      "x",
+                      "Kitten-Object-Lock: governance=" + Instant.now().plus(Duration.ofDays(40)))
+                  .status())
+          .isEqualTo(400);
+      owner.run("bucket set vault --lock none");
+      owner.machine.put("vault/b", "x");
+      owner.run("rm --forever kv:vault/b");
+      owner.run(1, "rm --forever kv:vault/a");
+    }
+  }
+
+  @Test
+  void noTokenPurgesAsAWorkerDoes() throws IOException {
+    try (Owner owner = new Owner(data)) {
+      owner.run("bucket create vault --lock 30d");
+      String admin = owner.token("thief", "admin");
+      owner.send(admin, "PUT", "/kv/vault/a", "x");
+      String purge =
+          Removal.purging(VersionId.of(owner.history("vault/a").at("/0/version").asText())).text();
+      RawClient worker =
+          new RawClient(
+              NodeUrl.parse(owner.machine.send("GET", "/workers/0", "").json().path("url").asText())
+                  .port());
+
+      assertThat(
+              worker
+                  .send(
+                      "DELETE",
+                      "/local/kv?key=vault/a",
+                      GuardedRoutes.bearer(admin),
+                      KvProtocol.REMOVAL + ": " + purge)
+                  .status())
+          .isEqualTo(403);
+      assertThat(
+              worker
+                  .sendText("POST", KvProtocol.MANY_VALUES, "[]", GuardedRoutes.bearer(admin))
+                  .status())
+          .isEqualTo(403);
+      assertThat(owner.history("vault/a")).hasSize(1);
     }
   }
 

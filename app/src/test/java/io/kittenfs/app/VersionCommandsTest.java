@@ -1,7 +1,6 @@
 package io.kittenfs.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ImmutableList;
@@ -10,8 +9,6 @@ import io.kittenfs.client.KittenClient;
 import io.kittenfs.http.access.GuardedRoutes;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -22,15 +19,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The commands and the Java client show the history of keys, and go back in it. */
 class VersionCommandsTest {
   @TempDir private Path data;
-
-  /** A time after all changes so far, and before all later ones. */
-  private static String now() {
-    Instant time = Instant.now().plusMillis(2);
-    await()
-        .pollInterval(Duration.ofMillis(5))
-        .until(() -> Instant.now().isAfter(time.plusMillis(2)));
-    return time.toString();
-  }
 
   private static String run(OneMachine machine, String... arguments) {
     assertThat(machine.run(arguments)).as(machine::messages).isZero();
@@ -55,12 +43,12 @@ class VersionCommandsTest {
       run(machine, "bucket", "set", "box", "--versions");
       machine.put("box/dir/large", "l".repeat(100_000));
       machine.put("box/same", "stays");
-      String tuesday = now();
+      String tuesday = Owner.now();
       for (String key : List.of("box/from-before", "box/dir/large", "box/dir/large", "box/new")) {
         machine.put(key, "garbage");
       }
       run(machine, "rm", "kv:box/dir/large");
-      String wednesday = now();
+      String wednesday = Owner.now();
 
       assertThat(run(machine, "ls", "-r", "--at", tuesday, "kv:box/"))
           .contains("from-before", "dir/large", "same")
@@ -85,7 +73,7 @@ class VersionCommandsTest {
   void aValueThatIsNoLongerKeptIsNoSuccess() throws IOException {
     try (OneMachine machine = new OneMachine(data)) {
       machine.put("box/a", "first");
-      String then = now();
+      String then = Owner.now();
       machine.put("box/a", "second");
       machine.put("box/a", "third");
 

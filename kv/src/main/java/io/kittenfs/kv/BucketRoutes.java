@@ -102,7 +102,16 @@ record BucketRoutes(BucketDirectory buckets, AccessControl control, Bulkhead lis
     if (found.isEmpty()) {
       throw missing(name);
     }
-    Json.write(exchange, 200, describe(found, Optional.empty()).get(0));
+    Json.write(
+        exchange,
+        200,
+        describe(found, Optional.empty())
+            .get(0)
+            .withPast(
+                new HistoryGaps(buckets.keys(), control::rules)
+                    .completeFrom(name + "/")
+                    .orElse(null),
+                control.rules().changes().of(name)));
   }
 
   private List<BucketInfo> describe(
@@ -126,7 +135,7 @@ record BucketRoutes(BucketDirectory buckets, AccessControl control, Bulkhead lis
               created,
               usage.counted() ? usage.of(name) : null,
               !usage.counted(),
-              buckets.settings(name)));
+              buckets.settings(name).withRestoredGaps(List.of())));
     }
     return all;
   }
@@ -186,7 +195,7 @@ record BucketRoutes(BucketDirectory buckets, AccessControl control, Bulkhead lis
     exchange.status(204);
   }
 
-  private static PrefixRules.Change settings(Exchange exchange, String name) {
+  private PrefixRules.Change settings(Exchange exchange, String name) {
     Query query = exchange.query();
     PrefixRules.Change change =
         PrefixRules.Change.ofQuota(name, limit(exchange, BYTES), limit(exchange, OBJECTS))
@@ -196,6 +205,13 @@ record BucketRoutes(BucketDirectory buckets, AccessControl control, Bulkhead lis
                     .get(DAYS)
                     .map(text -> text.equals("forever") ? 0 : query.number(DAYS, 0, 1, MAX_DAYS))
                     .orElse(null));
+    if (query.get(LOCK).filter("none"::equals).isPresent()) {
+      if (!buckets.settings(name).lock().enabled()) {
+        throw new KittenException(
+            ErrorCode.CONFLICT, "The bucket " + name + " has no lock. Nothing was changed.");
+      }
+      return change.with(LockRule.ON);
+    }
     return query.get(LOCK).isEmpty()
         ? change
         : change.with(LockRule.renewing(query.number(LOCK, 0, 1, MAX_DAYS)));

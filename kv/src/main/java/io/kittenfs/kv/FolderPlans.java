@@ -12,9 +12,12 @@ import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.KeyCall;
 import io.kittenfs.keys.KeyListing;
 import io.kittenfs.keys.VersionListing;
+import io.kittenfs.model.Gap;
 import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
+import io.kittenfs.model.LockRule;
+import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.Removal;
 import io.kittenfs.model.VersionId;
@@ -22,8 +25,11 @@ import io.kittenfs.wire.FolderUndo;
 import io.kittenfs.wire.ListedKey;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -36,21 +42,41 @@ import java.util.function.Supplier;
  */
 record FolderPlans(ClusterKeys keys, ListScope scope, ChangeOptions options) {
 
+  /** What the {@link io.kittenfs.wire.FolderTotals} count beside the changes. */
+  enum Note {
+    NONE,
+    NOT_OLDER,
+    LOST,
+    OVERTAKEN,
+    LOCKED,
+    NOT_KEPT,
+    OLDER_HELD
+  }
+
   /**
    * What becomes of a key.
    *
    * @param call empty if the key stays as it is
    * @param bytes of the values that it concerns
-   * @param isLost whether it stays because the wanted value is no longer kept
+   * @param ifUnchanged counts if the call changes nothing
    */
-  record Planned(Optional<KeyCall> call, long bytes, boolean isLost) {
-    /** Its kept value is not the older one. */
-    static final Planned NOT_OLDER = new Planned(Optional.empty(), 0, false);
-
-    static final Planned LOST = new Planned(Optional.empty(), 0, true);
-
+  record Planned(Optional<KeyCall> call, long bytes, Note note, Note ifUnchanged) {
+    /** A call that may find its key changed. */
     Planned(KeyCall call, long bytes) {
-      this(Optional.of(call), bytes, false);
+      this(Optional.of(call), bytes, Note.NONE, Note.OVERTAKEN);
+    }
+
+    /** A key that stays as it is. */
+    Planned(Note why) {
+      this(Optional.empty(), 0, why, Note.NONE);
+    }
+
+    static Planned ofRemoval(KeyCall call, long bytes, Note ifUnchanged) {
+      return new Planned(Optional.of(call), bytes, Note.NONE, ifUnchanged);
+    }
+
+    Planned noting(Note other) {
+      return new Planned(call, bytes, other, ifUnchanged);
     }
   }
 
@@ -59,8 +85,85 @@ record FolderPlans(ClusterKeys keys, ListScope scope, ChangeOptions options) {
     return Iterators.transform(
         Iterators.filter(values(scope), value -> !value.modifiedAt().isBefore(since)),
         value ->
-            new Planned(
-                new KeyCall.Delete(Key.of(value.key()), options, Removal.PRESENT), value.size()));
+            Planned.ofRemoval(
+                new KeyCall.Delete(Key.of(value.key()), options, Removal.PRESENT),
+                value.size(),
+                Note.NONE));
+  }
+
+  /** Notes the keys of a deletion that have a present value, and hold an earlier one. */
+  Iterator<Planned> notingHeld(Iterator<Planned> plan) {
+    return noting(plan, Note.NOT_KEPT, entry -> entry.latest() && entry.value() != null);
+  }
+
+  /** Notes the keys whose history has a held value below an entry of some kind. */
+  private Iterator<Planned> noting(
+      Iterator<Planned> plan, Note note, Predicate<VersionEntry> isAbove) {
+    PeekingIterator<VersionEntry> entries =
+        Iterators.peekingIterator(history(scope.as(ListScope.Kind.FORMER)));
+    return Iterators.transform(
+        plan,
+        planned ->
+            planned.call().filter(call -> holdsBelow(entries, call.key(), isAbove)).isPresent()
+                ? planned.noting(note)
+                : planned);
+  }
+
+  private static boolean holdsBelow(
+      PeekingIterator<VersionEntry> entries, Key key, Predicate<VersionEntry> isAbove) {
+    boolean isBelow = false;
+    while (skipsTo(entries, key)) {
+      VersionEntry entry = entries.next();
+      if (isBelow && entry.kind() == VersionEntry.Kind.UNDO && entry.held()) {
+        return true;
+      }
+      isBelow |= isAbove.test(entry);
+    }
+    return false;
+  }
+
+  /** Removes the versions that are not present. The owner of each keeps those that are locked. */
+  Iterator<Planned> removeOldVersions() {
+    PeekingIterator<VersionEntry> entries =
+        Iterators.peekingIterator(
+            Iterators.filter(
+                history(scope.isOfOneKey() ? scope : scope.as(ListScope.Kind.VERSIONS)),
+                entry -> !entry.latest() || entry.value() == null));
+    // The newest marker of a key can go only after the versions below it.
+    Deque<VersionEntry> marker = new ArrayDeque<>();
+    return iterate(
+        () -> {
+          if (marker.isEmpty() && entries.hasNext() && entries.peek().latest()) {
+            marker.add(entries.next());
+          }
+          boolean goesOn =
+              entries.hasNext()
+                  && (marker.isEmpty() || marker.element().key().equals(entries.peek().key()));
+          return Optional.ofNullable(goesOn ? entries.next() : marker.poll())
+              .map(this::removalOfOld);
+        });
+  }
+
+  private Planned removalOfOld(VersionEntry old) {
+    KeyCall call =
+        new KeyCall.Delete(
+            Key.of(old.key()), options, Removal.ofOldVersion(VersionId.of(old.version())));
+    return old.value() == null
+        ? Planned.ofRemoval(call, 0, Note.NONE)
+        : Planned.ofRemoval(call, old.value().size(), Note.LOCKED);
+  }
+
+  /** Gives the default lock of their bucket to the present values that lack it. */
+  Iterator<Planned> protect(LockRule rule, Instant now) {
+    ObjectLock lock = rule.lockUntil(now.plus(rule.length()));
+    return Iterators.transform(
+        Iterators.filter(
+            history(scope.as(ListScope.Kind.VERSIONS)),
+            entry -> ListedKey.isUnprotected(entry, rule, now)),
+        entry ->
+            ListedKey.lockOf(entry).governsBeyond(lock)
+                ? new Planned(Note.LOCKED)
+                : new Planned(new KeyCall.Lock(Key.of(entry.key()), lock), entry.value().size()));
   }
 
   /** Removes values for good: all, or the held ones. */
@@ -92,7 +195,9 @@ record FolderPlans(ClusterKeys keys, ListScope scope, ChangeOptions options) {
           while (entries.hasNext() && entries.peek().key().equals(key)) {
             bytes += Optional.ofNullable(entries.next().value()).map(ListingEntry::size).orElse(0L);
           }
-          return Optional.of(new Planned(new KeyCall.Delete(Key.of(key), options, removal), bytes));
+          return Optional.of(
+              Planned.ofRemoval(
+                  new KeyCall.Delete(Key.of(key), options, removal), bytes, Note.NONE));
         });
   }
 
@@ -100,12 +205,35 @@ record FolderPlans(ClusterKeys keys, ListScope scope, ChangeOptions options) {
    * Brings back deleted keys and, if asked, replaced values. Following it twice reverts nothing.
    */
   Iterator<Planned> undo(FolderUndo undo) {
-    if (undo.withReplaced() && undo.since().isPresent()) {
-      return restore(undo.since().get().minusMillis(1), false);
+    return noting(
+        undoLast(undo, any -> true),
+        Note.OLDER_HELD,
+        entry -> !entry.latest() && entry.value() != null);
+  }
+
+  /**
+   * Gives each key the value that it had at a time. A key that had none gets its last former value
+   * if that is dated earlier, as those from a backup are.
+   */
+  Iterator<Planned> undoTo(Instant time, FolderUndo undo) {
+    PeekingIterator<VersionEntry> then = Iterators.peekingIterator(history(scope.at(time)));
+    return Iterators.concat(
+        restore(time, false, List.of()), undoLast(undo, key -> !skipsTo(then, key)));
+  }
+
+  /** Passes the entries before a key, and returns whether the next one is of that key. */
+  private static boolean skipsTo(PeekingIterator<VersionEntry> entries, Key key) {
+    while (entries.hasNext() && Key.of(entries.peek().key()).compareTo(key) < 0) {
+      entries.next();
     }
+    return entries.hasNext() && entries.peek().key().equals(key.text());
+  }
+
+  private Iterator<Planned> undoLast(FolderUndo undo, Predicate<Key> isWanted) {
     Iterator<ListingEntry> former =
         Iterators.filter(
-            values(undo.withReplaced() ? scope.ofKept() : scope.ofDeleted()), undo::covers);
+            values(undo.withReplaced() ? scope.ofKept() : scope.ofDeleted()),
+            kept -> undo.covers(kept) && isWanted.test(Key.of(kept.key())));
     PeekingIterator<ListingEntry> present =
         Iterators.peekingIterator(
             undo.withReplaced() ? values(scope) : Collections.emptyIterator());
@@ -118,7 +246,7 @@ record FolderPlans(ClusterKeys keys, ListScope scope, ChangeOptions options) {
           }
           Optional<ListingEntry> now = take(present, kept.key());
           return now.isPresent() && !FolderUndo.isOlder(kept, now.get())
-              ? Planned.NOT_OLDER
+              ? new Planned(Note.NOT_OLDER)
               : new Planned(new KeyCall.Undo(Key.of(kept.key()), unchanged(now)), kept.size());
         });
   }
@@ -128,8 +256,9 @@ record FolderPlans(ClusterKeys keys, ListScope scope, ChangeOptions options) {
    *
    * @param deletesNewer whether keys go that had none. Their values are held, so that even a full
    *     disk loses none of them
+   * @param gaps those at that time. A key in one may have had a value, so it stays
    */
-  Iterator<Planned> restore(Instant time, boolean deletesNewer) {
+  Iterator<Planned> restore(Instant time, boolean deletesNewer, List<Gap> gaps) {
     PeekingIterator<VersionEntry> then = Iterators.peekingIterator(history(scope.at(time)));
     PeekingIterator<ListingEntry> present = Iterators.peekingIterator(values(scope));
     return iterate(
@@ -143,7 +272,12 @@ record FolderPlans(ClusterKeys keys, ListScope scope, ChangeOptions options) {
             Optional<ListingEntry> now = take(present, key.text());
             Optional<Planned> planned =
                 isNewer
-                    ? now.filter(any -> deletesNewer).map(value -> deletion(key, value))
+                    ? now.filter(any -> deletesNewer)
+                        .map(
+                            value ->
+                                gaps.stream().anyMatch(gap -> gap.concerns(key.text()))
+                                    ? new Planned(Note.LOST)
+                                    : deletion(key, value))
                     : restoration(key, then.next(), now);
             if (planned.isPresent()
                 && !InternalKeys.isOfUpload(key)
@@ -164,7 +298,7 @@ record FolderPlans(ClusterKeys keys, ListScope scope, ChangeOptions options) {
 
   private Optional<Planned> restoration(Key key, VersionEntry then, Optional<ListingEntry> now) {
     if (then.kind() == VersionEntry.Kind.LOST) {
-      return Optional.of(Planned.LOST);
+      return Optional.of(new Planned(Note.LOST));
     }
     return then.latest()
         ? Optional.empty()

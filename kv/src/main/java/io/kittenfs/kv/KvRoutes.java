@@ -34,7 +34,7 @@ public final class KvRoutes {
   private final KeyLocks locks;
   private final KvList list;
   private final KeyPages pages;
-  private final PrefixOperations prefixes;
+
   private final Function<Key, ?> explanation;
   private final Bulkheads limits;
   private final InstantSource clock;
@@ -64,7 +64,6 @@ public final class KvRoutes {
 
     this.list = new KvList(keys, lists);
     this.pages = new KeyPages(keys, forwarding, lists);
-    this.prefixes = new PrefixOperations(keys, lists, clock);
 
     this.explanation = explanation;
   }
@@ -76,6 +75,9 @@ public final class KvRoutes {
     watch.addTo(routes);
     new VersionRoutes(keys, routes.control(), limits, clock).addTo(routes);
     Sites sites = new Sites(keys, pages, routes.control(), limits.forwarding());
+    PrefixOperations prefixes =
+        new PrefixOperations(keys, limits.lists(), clock, routes.control()::rules);
+    routes.command(KvProtocol.PROTECT, prefixes::protect, "prefix", "exact", "dry_run");
     Routes perKey = routes.openTo(Access.PER_KEY);
     routes
         .openTo(Access.PER_KEY_OR_SIGNED)
@@ -109,6 +111,8 @@ public final class KvRoutes {
             KvProtocol.FOREVER,
             KvProtocol.HELD,
             PrefixOperations.SINCE)
+        .deleteKey(KvProtocol.VERSIONS, prefixes::removeOldVersionsOf, "dry_run")
+        .deleteList(KvProtocol.VERSIONS, prefixes::removeOldVersions, "prefix", "exact", "dry_run")
         .postKey("/kv:undo", this::undo, KvProtocol.VERSION)
         .postList(
             "/kv:undo",
@@ -212,7 +216,7 @@ public final class KvRoutes {
   }
 
   private void undo(Exchange exchange, Key key) throws IOException {
-    answer(exchange, values -> values.undo(exchange, key));
+    answer(exchange, values -> values.undoForClient(exchange, key));
   }
 
   @FunctionalInterface

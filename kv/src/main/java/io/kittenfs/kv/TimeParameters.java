@@ -3,6 +3,7 @@ package io.kittenfs.kv;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Query;
+import io.kittenfs.model.GivenOrigin;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.GivenVersion;
 import io.kittenfs.model.Removal;
@@ -56,7 +57,13 @@ public final class TimeParameters {
                     KittenException.invalid(
                         "Give ?version= as 16 hex digits, and ?kind= as version, marker or held. Nothing was stored.")),
         query.flag("null_version"),
-        query.get("ended_at").map(text -> parse("ended_at", text)));
+        query.get("ended_at").map(text -> parse("ended_at", text)),
+        new GivenOrigin(
+            query.get("stored_by").orElse(""),
+            query.get("ended_by").orElse(""),
+            GivenOrigin.parseSpans(query.get("spans").orElse("")),
+            query.get("same_as").orElse(""),
+            query.flag("undone")));
   }
 
   /**

@@ -162,9 +162,27 @@ public record ValueHandler(KeyOperations keys) {
    * id: 200 with its metadata, or 404 when none is kept.
    */
   public void undo(Exchange exchange, Key key) throws IOException {
-    Optional<WriteResult> restored =
-        keys.restore(key, WriteHeaders.ofPut(exchange), version(exchange));
-    KvResponses.written(exchange, key, restored.orElseThrow(KvResponses::nothingKept));
+    KvResponses.written(exchange, key, restore(exchange, key));
+  }
+
+  /** As {@link #undo}, but also reports a held value that it has passed over. */
+  void undoForClient(Exchange exchange, Key key) throws IOException {
+    WriteResult restored = restore(exchange, key);
+    try {
+      if (version(exchange).isEmpty()
+          && keys.head(key, ReadOptions.NONE.from(ReadSource.HELD)).isPresent()) {
+        exchange.header(KvProtocol.OLDER_HELD, "true");
+      }
+    } catch (KittenException e) {
+      // The undo is done, and a client that repeated it would revert it.
+      exchange.header(KvProtocol.OLDER_HELD, "unknown");
+    }
+    KvResponses.written(exchange, key, restored);
+  }
+
+  private WriteResult restore(Exchange exchange, Key key) {
+    return keys.restore(key, WriteHeaders.ofPut(exchange), version(exchange))
+        .orElseThrow(KvResponses::nothingKept);
   }
 
   /** Replaces the tags of a value: 204, or 404 when there is none. */

@@ -1,7 +1,6 @@
 package io.kittenfs.kv;
 
 import io.kittenfs.api.VersionEntry;
-import io.kittenfs.api.internal.VersionPage;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Bulkheads;
 import io.kittenfs.http.Exchange;
@@ -13,16 +12,23 @@ import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.PutOptions;
 import io.kittenfs.keys.ReadSource;
 import io.kittenfs.keys.VersionListing;
+import io.kittenfs.model.Gap;
+import io.kittenfs.model.GivenVersion;
 import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.VersionId;
+import io.kittenfs.wire.HistoryPage;
 import io.kittenfs.wire.KvProtocol;
+import io.kittenfs.wire.VersionDetails;
 import java.io.IOException;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Lists and reads the histories of keys, and adds saved entries to them: {@code /kv:versions}. Safe
@@ -31,6 +37,7 @@ import java.util.function.IntFunction;
 record VersionRoutes(
     ClusterKeys keys, AccessControl control, Bulkheads limits, InstantSource clock) {
   static final String AT = "at";
+  private static final String DETAILS = "details";
   private static final int DEFAULT_LIMIT = 100;
   private static final int MAX_LIMIT = 1_000;
 
@@ -46,12 +53,10 @@ record VersionRoutes(
     routes.putKey(
         KvProtocol.VERSIONS,
         this::put,
-        KvProtocol.VERSION,
-        "kind",
-        "null_version",
-        "ended_at",
-        KvProtocol.MODIFIED_AT,
-        KvProtocol.EXPIRES_AT);
+        Stream.concat(
+                GivenVersion.PARAMETERS.stream(),
+                Stream.of(KvProtocol.MODIFIED_AT, KvProtocol.EXPIRES_AT))
+            .toArray(String[]::new));
   }
 
   /** A reader sees what undo keeps only if it is an admin: a deleted value is meant to be gone. */
@@ -65,10 +70,15 @@ record VersionRoutes(
         query
             .scope()
             .as(exchange.query().flag("former") ? ListScope.Kind.FORMER : ListScope.Kind.HISTORY);
-    ListScope scope = TimeParameters.past(exchange, AT, clock).map(all::at).orElse(all);
+    Optional<Instant> at = TimeParameters.past(exchange, AT, clock);
+    ListScope scope = at.map(all::at).orElse(all);
+    HistoryGaps gaps = new HistoryGaps(keys, control::rules);
     list(
         exchange,
-        most -> new VersionListing(keys, scope, query.after(), afterVersion(exchange), most));
+        most -> new VersionListing(keys, scope, query.after(), afterVersion(exchange), most),
+        () ->
+            at.map(time -> gaps.at(all.prefix(), time))
+                .orElseGet(() -> exchange.query().flag(DETAILS) ? gaps.below(all.prefix()) : null));
   }
 
   private static Optional<VersionId> afterVersion(Exchange exchange) {
@@ -84,7 +94,8 @@ record VersionRoutes(
               .below(key, afterVersion(exchange).map(VersionId::value).orElse(Long.MAX_VALUE));
       list(
           exchange,
-          most -> new VersionListing(keys, scope, Optional.empty(), Optional.empty(), most));
+          most -> new VersionListing(keys, scope, Optional.empty(), Optional.empty(), most),
+          () -> null);
       return;
     }
     ClusterKeys cluster = keys.forRequest(exchange.requestId());
@@ -95,24 +106,33 @@ record VersionRoutes(
                 new ValueHandler(cluster).get(exchange, key, source(exchange, id.get(), control)));
   }
 
-  private void list(Exchange exchange, IntFunction<VersionListing> listing) throws IOException {
+  /**
+   * @param gaps is asked after the list is read, so that no removal in between is missed; may
+   *     return null
+   */
+  private void list(
+      Exchange exchange, IntFunction<VersionListing> listing, Supplier<List<Gap>> gaps)
+      throws IOException {
     int limit = exchange.query().number("limit", DEFAULT_LIMIT, 1, MAX_LIMIT);
     limits
         .lists()
         .run(
-            () ->
-                Json.write(
-                    exchange,
-                    200,
-                    page(listing.apply(limit + 1), limit, control.isAdmin(exchange))));
+            () -> Json.write(exchange, 200, page(exchange, listing.apply(limit + 1), limit, gaps)));
   }
 
-  private static VersionPage page(VersionListing listing, int limit, boolean withTokens) {
+  private HistoryPage page(
+      Exchange exchange, VersionListing listing, int limit, Supplier<List<Gap>> gaps) {
+    boolean withTokens = control.isAdmin(exchange);
     List<VersionListing.Item> items = listing.stream().limit(limit + 1).toList();
     List<VersionListing.Item> page = items.subList(0, Math.min(limit, items.size()));
     Optional<VersionListing.Item> last =
         items.size() > limit ? Optional.of(page.get(limit - 1)) : Optional.empty();
-    return new VersionPage(
+    List<Optional<VersionDetails>> details =
+        page.stream()
+            .filter(item -> item.entry().isPresent())
+            .map(VersionListing.Item::details)
+            .toList();
+    return new HistoryPage(
         page.stream()
             .flatMap(item -> item.entry().stream())
             .map(entry -> withTokens ? entry : entry.withoutTokens())
@@ -125,7 +145,14 @@ record VersionRoutes(
         last.filter(item -> item.name().equals(items.get(limit).name()))
             .flatMap(VersionListing.Item::entry)
             .map(VersionEntry::version)
-            .orElse(null));
+            .orElse(null),
+        gaps.get(),
+        exchange.query().flag(DETAILS) && details.stream().allMatch(Optional::isPresent)
+            ? details.stream()
+                .map(Optional::orElseThrow)
+                .map(it -> withTokens ? it : it.withoutTokens())
+                .toList()
+            : null);
   }
 
   private void put(Exchange exchange, Key key) throws IOException {

@@ -196,6 +196,7 @@ paths:
         - {name: prefix, in: query, description: only keys that begin so, schema: {type: string}}
         - {name: delimiter, in: query, description: sums up the keys below it in prefixes, schema: {type: string}, example: /}
         - {$ref: "#/components/parameters/At"}
+        - {name: details, in: query, description: "also what a backup needs: all gaps, and details of each entry", schema: {type: boolean}}
         - {name: former, in: query, description: only keys that have a former value, schema: {type: boolean}}
         - {name: after, in: query, description: the member next of the last page, schema: {type: string}}
         - {$ref: "#/components/parameters/AfterVersion"}
@@ -205,6 +206,20 @@ paths:
           description: a page of entries
           content:
             application/json: {schema: {$ref: "#/components/schemas/Versions"}}
+        default: {$ref: "#/components/responses/Problem"}
+    delete:
+      tags: [keys]
+      summary: Destroy the old versions below a prefix; present values stay
+      parameters:
+        - {name: prefix, in: query, required: true, schema: {type: string}, example: photos/}
+        - {name: exact, in: query, description: required for a prefix without a final slash, schema: {type: boolean}}
+        - {name: dry_run, in: query, description: only count, schema: {type: boolean}}
+      responses:
+        "200":
+          description: the count, or lines of progress
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Deleted"}}
+            application/x-ndjson: {schema: {$ref: "#/components/schemas/Deleted"}}
         default: {$ref: "#/components/responses/Problem"}
   /kv:versions/{key}:
     parameters:
@@ -225,6 +240,18 @@ paths:
         "206": {$ref: "#/components/responses/Value"}
         "304": {description: the value is unchanged}
         default: {$ref: "#/components/responses/Problem"}
+    delete:
+      tags: [keys]
+      summary: Destroy the old versions of a key; its present value stays
+      parameters:
+        - {name: dry_run, in: query, description: only count, schema: {type: boolean}}
+      responses:
+        "200":
+          description: the count, or lines of progress
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Deleted"}}
+            application/x-ndjson: {schema: {$ref: "#/components/schemas/Deleted"}}
+        default: {$ref: "#/components/responses/Problem"}
     put:
       tags: [keys]
       summary: Add an entry to the history of a key, with its id; for restores
@@ -232,6 +259,11 @@ paths:
         - {name: version, in: query, required: true, schema: {type: string}}
         - {name: kind, in: query, schema: {enum: [version, marker, held], default: version}}
         - {name: null_version, in: query, description: whether S3 calls it null, schema: {type: boolean}}
+        - {name: stored_by, in: query, description: the token that stored it, schema: {type: string}}
+        - {name: ended_by, in: query, description: the token that deleted or replaced it, schema: {type: string}}
+        - {name: spans, in: query, description: "when it was present, in milliseconds since 1970", schema: {type: string}, example: "100-200,300-400"}
+        - {name: same_as, in: query, description: the id of a newer version whose bytes it shares, schema: {type: string}}
+        - {name: undone, in: query, description: a marker whose key was restored, schema: {type: boolean}}
         - {name: ended_at, in: query, description: when it was deleted or replaced, schema: {type: string, format: date-time}}
         - {name: modified_at, in: query, description: when the value was last changed; now by default, schema: {type: string, format: date-time}}
         - {name: expires_at, in: query, description: when the value expires, schema: {type: string, format: date-time}}
@@ -263,6 +295,21 @@ paths:
         - {name: prefix, in: query, required: true, schema: {type: string}, example: photos/}
       responses:
         "204": {description: all live nodes know it}
+        default: {$ref: "#/components/responses/Problem"}
+  /kv:protect:
+    post:
+      tags: [keys]
+      summary: Give the default lock of their bucket to the present values that lack it
+      parameters:
+        - {name: prefix, in: query, required: true, schema: {type: string}, example: photos/}
+        - {name: exact, in: query, description: required for a prefix without a final slash, schema: {type: boolean}}
+        - {name: dry_run, in: query, description: only count, schema: {type: boolean}}
+      responses:
+        "200":
+          description: the count, or lines of progress
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Protected"}}
+            application/x-ndjson: {schema: {$ref: "#/components/schemas/Protected"}}
         default: {$ref: "#/components/responses/Problem"}
   /kv:undo:
     post:
@@ -687,6 +734,8 @@ paths:
       tags: [cluster]
       x-node: master
       summary: List what is wrong in the cluster, the worst first, and what to do
+      parameters:
+        - {name: warnings, in: query, description: "also risks, such as a lock without a quota", schema: {type: boolean}}
       responses:
         "200":
           description: the answer
@@ -946,7 +995,7 @@ components:
     At: {name: at, in: query, description: "the keys as they were at this timestamp, or so long ago", schema: {type: string}, example: 2h}
     Versioning: {name: versioning, in: query, schema: {enum: [enabled, suspended]}}
     KeepVersions: {name: keep_versions, in: query, description: "the days after which an old version is removed, or forever", schema: {type: string}, example: "30"}
-    LockDays: {name: lock_days, in: query, description: "lock each new value until so many days after it is deleted or replaced", schema: {type: integer, minimum: 1}}
+    LockDays: {name: lock_days, in: query, description: "lock each new value until so many days after it is deleted or replaced; none ends that for new values", schema: {anyOf: [{type: integer, minimum: 1}, {const: none}]}}
     IdempotencyKey: {name: Idempotency-Key, in: header, description: "with the same one, a repeated request gets the same answer for ten minutes", schema: {type: string, maxLength: 255}}
     IfMatch: {name: If-Match, in: header, description: the ETag the key must have, schema: {type: string}}
     IfNoneMatch: {name: If-None-Match, in: header, description: "*, for a key that must not exist; to read, the ETag that you have", schema: {type: string}}
@@ -1047,6 +1096,27 @@ components:
         prefixes: {type: array, items: {type: string}}
         next: {type: [string, "null"], description: ask with this as after for the next page}
         next_version: {type: [string, "null"], description: and with this as after_version}
+        gaps: {$ref: "#/components/schemas/Gaps"}
+        details: {type: array, description: one for each of the versions, items: {type: object}}
+    Gaps:
+      type: array
+      description: keys with these prefixes may have had values in these times that the history no longer has
+      items:
+        type: object
+        required: [prefix, from, to]
+        properties:
+          prefix: {type: string}
+          from: {type: string, format: date-time}
+          to: {type: string, format: date-time}
+    Protected:
+      type: object
+      required: [keys, bytes]
+      properties:
+        keys: {type: integer}
+        bytes: {type: integer}
+        newly_locked: {type: integer}
+        locked: {type: integer, description: the keys that keep a longer lock in the mode governance}
+        overtaken: {type: integer, description: the keys that were deleted meanwhile}
     Keys:
       type: object
       required: [keys, next]
@@ -1061,6 +1131,8 @@ components:
         keys: {type: integer}
         bytes: {type: integer}
         deleted: {type: integer}
+        not_kept: {type: integer, description: "with since or dry_run: the keys that hold an earlier value. Undo brings back the deleted one first"}
+        locked: {type: integer, description: "the old versions that stay, because they are locked or held"}
     Restored:
       type: object
       required: [keys, bytes]
@@ -1070,7 +1142,9 @@ components:
         restored: {type: integer}
         not_older: {type: integer, description: "with replaced: the keys that stay, because their kept value is not older than the present one"}
         deleted: {type: integer, description: "with at: the keys that did not exist then"}
-        lost: {type: integer, description: "the keys that stay, because their value of that time is no longer kept"}
+        lost: {type: integer, description: "the keys that stay, because their state of that time is no longer kept"}
+        gaps: {$ref: "#/components/schemas/Gaps"}
+        older_held: {type: integer, description: the keys that hold an older value than the one that came back}
         overtaken: {type: integer, description: "the keys that stay, because they have changed meanwhile"}
     BatchLine:
       type: object

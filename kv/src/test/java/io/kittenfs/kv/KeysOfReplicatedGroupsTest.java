@@ -47,6 +47,7 @@ import io.kittenfs.wire.ClusterMap;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.FeedPage;
 import io.kittenfs.wire.FeedRequest;
+import io.kittenfs.wire.GapsPage;
 import io.kittenfs.wire.KeyReplica;
 import io.kittenfs.wire.ListingPage;
 import io.kittenfs.wire.UsagePage;
@@ -235,6 +236,11 @@ class KeysOfReplicatedGroupsTest {
 
   /** Worker 0 with this copy of every slot, which explains nothing. */
   private record OneCopy(boolean answers, StoreKeys copy) implements LocalWorker {
+    @Override
+    public GapsPage gaps(int group, String prefix) {
+      throw new UnsupportedOperationException();
+    }
+
     @Override
     public UsagePage usage(int group, String from, int limit) {
       throw new UnsupportedOperationException();

@@ -48,7 +48,7 @@ class ReleasesOfWorkersTest {
 
     // The master has not counted that start.
     old.incarnation--;
-    old.format = Releases.PREVIOUS_FORMAT;
+    old.format = Releases.FORMAT;
     assertThat(old.register(master.server()).index()).isNotNull();
   }
 
@@ -62,5 +62,14 @@ class ReleasesOfWorkersTest {
 
     assertThat(reply.commonFormat()).isEqualTo(Releases.FORMAT);
     assertThat(reply.keepDeletedMs()).isEqualTo(Duration.ofDays(1).toMillis());
+  }
+
+  @Test
+  void thePreviousReleaseIsRefusedOnceAllWorkersAreUpgraded() {
+    cluster.heartbeat();
+    FakeWorker old = cluster.workers.get(0);
+    old.format = Releases.PREVIOUS_FORMAT;
+
+    assertThatThrownBy(() -> old.register(master.server())).hasMessageContaining("Upgrade it");
   }
 }

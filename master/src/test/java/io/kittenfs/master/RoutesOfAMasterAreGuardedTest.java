@@ -211,6 +211,8 @@ class RoutesOfAMasterAreGuardedTest {
             "DELETE /kv",
             "DELETE /kv/{key}",
             "DELETE /kv:buckets/{name}",
+            "DELETE /kv:versions",
+            "DELETE /kv:versions/{key}",
             "GET /ca.pem",
             "GET /health",
             "GET /minio/health/cluster",

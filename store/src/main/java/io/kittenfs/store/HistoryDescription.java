@@ -1,9 +1,12 @@
 package io.kittenfs.store;
 
 import com.google.common.base.Strings;
+import com.google.common.collect.Maps;
 import io.kittenfs.api.VersionEntry;
+import io.kittenfs.model.GivenOrigin;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Origin;
+import io.kittenfs.model.Span;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.Versioning;
 import io.kittenfs.store.record.ExpiryTime;
@@ -11,8 +14,9 @@ import io.kittenfs.store.record.HistoryEntry;
 import io.kittenfs.store.record.KeyHistory;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.wire.ListedKey;
-import java.time.Instant;
+import io.kittenfs.wire.VersionDetails;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -21,12 +25,40 @@ import java.util.stream.Stream;
 /** The history of a key as users see it. Not thread-safe. */
 record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioning> versioning) {
 
+  /** An entry of a list. */
+  record Described(VersionEntry entry, Supplier<VersionDetails> details) {}
+
   /** The entries of some layers below an id, the newest first. */
-  Stream<VersionEntry> below(long id, Set<Layer> layers) {
+  Stream<Described> below(long id, Set<Layer> layers) {
     return history
         .below(id, layers)
         .filter(this::exists)
-        .map(entry -> describe(entry, isLatest(entry)));
+        .map(
+            entry ->
+                new Described(
+                    describe(history.withBytes(entry), isLatest(entry)), () -> details(entry)));
+  }
+
+  private VersionDetails details(HistoryEntry entry) {
+    Origin origin = entry.metadata().origin();
+    boolean isPlain = entry.timeline().since() == 0 || entry.isMarker();
+    GivenOrigin given =
+        new GivenOrigin(
+            "",
+            "",
+            isPlain ? List.of() : entry.spans().isEmpty() ? List.of(Span.NONE) : entry.spans(),
+            history.twins(entry).stream()
+                .map(HistoryEntry::id)
+                .filter(id -> id > entry.id())
+                .max(Long::compare)
+                .map(id -> new VersionId(id).text())
+                .orElse(""),
+            origin.is(Origin.Trait.UNDONE));
+    return new VersionDetails(
+        given.equals(GivenOrigin.NONE) ? null : given,
+        Maps.filterKeys(entry.metadata().fields().values(), VersionDetails.CHANGING::contains),
+        entry.timeline().lost().isEmpty() ? null : entry.timeline().lost(),
+        origin.added().equals(Origin.Added.NONE) ? null : origin.added());
   }
 
   /** A version that has expired is about to become an old one. Any other such value is gone. */
@@ -43,82 +75,58 @@ record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioni
   }
 
   /**
-   * The value that the key had just before a version; empty if it had none. It counts as the latest
-   * one if restoring it would change nothing, so that restoring it can be repeated.
+   * The value that the key had just before a version; empty if no entry shows one, which proves its
+   * absence only outside the {@linkplain io.kittenfs.model.Gap gaps}. It counts as the latest one
+   * if restoring it would change nothing, so that restoring it can be repeated.
    */
   Optional<VersionEntry> at(long end) {
-    Optional<HistoryEntry> then =
-        history
-            .next(end, KeyHistory.ALL)
-            .filter(this::exists)
-            .filter(entry -> !hasEnded(entry, end));
-    if (then.isEmpty()) {
-      return fromLater(end);
+    long moment = end / Metadata.PER_MILLI - 1;
+    Optional<HistoryEntry> likely =
+        history.next(end, KeyHistory.ALL).filter(entry -> entry.wasPresentAt(moment));
+    if (likely.isPresent()) {
+      return likely.map(entry -> describeAt(entry, moment));
     }
-    return then.filter(entry -> !entry.isMarker())
-        .map(entry -> describe(entry, isLikePresent(entry)));
-  }
-
-  private static boolean hasEnded(HistoryEntry entry, long end) {
-    // A version lasts until the next one, so that one which was removed leaves no gap.
-    return entry.isForUndo()
-        ? entry.metadata().version() < end
-        : entry.metadata().expires().filter(Metadata.timeOf(end)::isAfter).isPresent();
-  }
-
-  /**
-   * Undo gives a value a later id, but leaves its time. Among such values the time decides, and not
-   * their order, which each undo changes. A value may also have come with its time, as from a
-   * backup. Otherwise the oldest entry shows whether there was one.
-   */
-  private Optional<VersionEntry> fromLater(long end) {
-    Instant moment = Metadata.timeOf(end);
-    Optional<HistoryEntry> oldest = Optional.empty();
-    Optional<HistoryEntry> restored = Optional.empty();
-    Optional<HistoryEntry> dated = Optional.empty();
-    Iterator<HistoryEntry> later =
-        history
-            .below(Long.MAX_VALUE, KeyHistory.ALL)
-            .takeWhile(entry -> entry.id() >= end)
-            .filter(this::exists)
-            .iterator();
-    while (later.hasNext()) {
-      oldest = Optional.of(later.next());
-      Metadata value = oldest.get().metadata();
-      if (value.isMarker() || !value.modified().isBefore(moment)) {
-        continue;
+    // A value that has come back may have any id.
+    Optional<VersionEntry> lost = Optional.empty();
+    for (Iterator<HistoryEntry> all = history.below(Long.MAX_VALUE, KeyHistory.ALL).iterator();
+        all.hasNext(); ) {
+      HistoryEntry entry = all.next();
+      if (entry.wasPresentAt(moment)) {
+        return Optional.of(describeAt(entry, moment));
       }
-      if (value.origin().is(Origin.Trait.RESTORED)) {
-        if (restored.isEmpty() || value.modified().isAfter(restored.get().metadata().modified())) {
-          restored = oldest;
-        }
-      } else if (!value.hasId()) {
-        dated = oldest;
+      if (entry.timeline().lost().contains(moment)) {
+        lost = Optional.of(lost(entry));
       }
     }
-    Optional<HistoryEntry> found = restored.isPresent() ? restored : dated;
-    if (found.isPresent()) {
-      return found.map(entry -> describe(entry, isLikePresent(entry)));
+    return lost;
+  }
+
+  private VersionEntry describeAt(HistoryEntry entry, long moment) {
+    if (!exists(entry)) {
+      return lost(entry);
     }
-    return oldest
-        .map(HistoryEntry::metadata)
-        .filter(
-            value -> value.created().isBefore(moment) && !value.created().equals(value.modified()))
-        .map(
-            value ->
-                new VersionEntry(
-                    value.key().text(),
-                    null,
-                    VersionEntry.Kind.LOST,
-                    false,
-                    false,
-                    false,
-                    null,
-                    null,
-                    null,
-                    null,
-                    null,
-                    null));
+    HistoryEntry then =
+        history.withBytes(
+            entry.timeline().expiringSince() > moment
+                ? new HistoryEntry(entry.layer(), entry.record().withExpiry(Optional.empty()))
+                : entry);
+    return describe(then, isLikePresent(then));
+  }
+
+  private static VersionEntry lost(HistoryEntry ofKey) {
+    return new VersionEntry(
+        ofKey.metadata().key().text(),
+        null,
+        VersionEntry.Kind.LOST,
+        false,
+        false,
+        false,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null);
   }
 
   /**

@@ -1,10 +1,11 @@
 package io.kittenfs.store;
 
+import com.google.common.collect.Lists;
 import com.google.common.primitives.Bytes;
-import io.kittenfs.api.VersionEntry;
 import io.kittenfs.leveldb.Cursor;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
+import io.kittenfs.store.HistoryDescription.Described;
 import io.kittenfs.store.record.ExpiryTime;
 import io.kittenfs.store.record.Formats;
 import io.kittenfs.store.record.KeyHistory;
@@ -15,13 +16,16 @@ import io.kittenfs.store.record.SlotStates;
 import io.kittenfs.store.record.StoreView;
 import io.kittenfs.wire.ListedKey;
 import io.kittenfs.wire.ListingPage;
+import io.kittenfs.wire.VersionDetails;
 import io.kittenfs.wire.VersionsOfKey;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -79,7 +83,7 @@ final class HistoryLister {
           folder.isPresent()
               ? 1
               : (int) Math.max(1, Math.min(room, bytesLeft / key.get().utf8().length));
-      List<VersionEntry> entries =
+      List<Described> entries =
           entries(key.get()).limit(folder.isPresent() ? 1 : most + 1L).toList();
       if (entries.isEmpty() && folder.isPresent()) {
         from = Bytes.concat(key.get().utf8(), new byte[1]);
@@ -93,14 +97,25 @@ final class HistoryLister {
             folder
                 .map(ListedKey::ofPrefix)
                 .orElseGet(
-                    () ->
-                        new VersionsOfKey(
-                                key.get().text(), entries.subList(0, shown), entries.size() > shown)
-                            .listed()));
+                    () -> listed(key.get(), entries.subList(0, shown), entries.size() > shown)));
       }
       room -= shown;
       bytesLeft -= (long) shown * last.orElseThrow().utf8().length;
     }
+  }
+
+  private ListedKey listed(Key key, List<Described> entries, boolean hasMore) {
+    Map<String, VersionDetails> details = null;
+    if (scope.kind() == ListScope.Kind.HISTORY || scope.kind() == ListScope.Kind.FORMER) {
+      details = new TreeMap<>();
+      for (Described each : entries) {
+        details.put(each.entry().version(), each.details().get());
+      }
+      details.values().removeIf(VersionDetails.NONE::equals);
+    }
+    return new VersionsOfKey(
+            key.text(), Lists.transform(entries, Described::entry), hasMore, details)
+        .listed();
   }
 
   /** The first key from these bytes on that has anything in the layers that are listed. */
@@ -113,7 +128,7 @@ final class HistoryLister {
     return Stream.concat(ofFormer.stream(), ofPresent.stream()).min(Key::compareTo);
   }
 
-  private Stream<VersionEntry> entries(Key key) {
+  private Stream<Described> entries(Key key) {
     NameEntry name =
         former.head.filter(it -> it.key().equals(key)).or(() -> present.head).orElseThrow().entry();
     KeyHistory history =
@@ -127,6 +142,7 @@ final class HistoryLister {
         new HistoryDescription(history, time, () -> view.versioning(key));
     return scope.kind() == ListScope.Kind.AT
         ? description.at(scope.before()).stream()
+            .map(entry -> new Described(entry, () -> VersionDetails.NONE))
         : description.below(scope.before(), layers);
   }
 

@@ -141,10 +141,13 @@ final class Lister {
           .map(found -> new Shown(found.metadata().withKey(name.key()), false))
           .orElse(null);
     }
+    KeyHistory history =
+        new KeyHistory(view, KeyHistory.Seek.of(cursor), name.entry(), generation, name.hash());
     return present.isPresent()
         ? null
-        : new KeyHistory(view, KeyHistory.Seek.of(cursor), name.entry(), generation, name.hash())
+        : history
             .former(time)
+            .map(history::withBytes)
             .map(found -> new Shown(found.metadata(), found.layer() == Layer.HELD))
             .orElse(null);
   }

@@ -84,8 +84,13 @@ public record PutRequest(
                     .formatted(
                         times.modified(),
                         times.expires(),
-                        times.version().map(GivenVersion::toString).orElse("")))
+                        times.version().map(PutRequest::text).orElse("")))
         .hash()
         .asBytes();
+  }
+
+  private static String text(GivenVersion place) {
+    return "GivenVersion[id=%s, kind=%s, isNull=%s, ended=%s]"
+        .formatted(place.id(), place.kind(), place.isNull(), place.ended());
   }
 }

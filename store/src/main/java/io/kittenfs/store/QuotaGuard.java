@@ -66,8 +66,9 @@ public final class QuotaGuard {
    * A write to a bucket with a quota.
    *
    * @param holds whether it holds the value that it replaces, which then still counts
+   * @param isUndo whether it has the limits of {@link Quota#forUndo}
    */
-  public record Demand(Key key, BucketShare share, boolean holds) {}
+  public record Demand(Key key, BucketShare share, boolean holds, boolean isUndo) {}
 
   QuotaGuard(
       StoreView view,
@@ -92,7 +93,7 @@ public final class QuotaGuard {
     BucketShare share = BucketShare.of(key, fields, size);
     return view.quota(share.bucket()).equals(Quota.NONE)
         ? Optional.empty()
-        : Optional.of(new Demand(key, share, holds));
+        : Optional.of(new Demand(key, share, holds, false));
   }
 
   /** By how much a write would change its bucket now. */
@@ -222,9 +223,10 @@ public final class QuotaGuard {
       Map<Key, KittenException> refusals = new HashMap<>();
       for (Demand demand : demands) {
         Usage growth = growth(demand);
-        if (!quota.allows(used.plus(silent), growth)) {
-          refusals.put(demand.key(), refusal(bucket, quota, used, growth));
-        } else if (!quota.allows(used.plus(silent).plus(underWay), growth)) {
+        Quota limit = demand.isUndo() ? quota.forUndo() : quota;
+        if (!limit.allows(used.plus(silent), growth)) {
+          refusals.put(demand.key(), refusal(demand, quota, used, growth));
+        } else if (!limit.allows(used.plus(silent).plus(underWay), growth)) {
           return false;
         } else {
           // A write that shrinks its bucket may yet fail, so it makes no room for others.
@@ -250,9 +252,14 @@ public final class QuotaGuard {
         Math.min(share.bytes(), quota.maxBytes() - taken.bytes()));
   }
 
-  private static KittenException refusal(String bucket, Quota quota, Usage used, Usage growth) {
+  private static KittenException refusal(Demand demand, Quota quota, Usage used, Usage growth) {
+    String bucket = demand.share().bucket();
     try {
-      quota.require(bucket, used, growth);
+      if (demand.isUndo()) {
+        quota.requireForUndo(bucket, used, growth);
+      } else {
+        quota.require(bucket, used, growth);
+      }
       return unavailable(
           "Some workers do not answer, and the others hold their share of the quota of the bucket "
               + bucket

@@ -6,6 +6,7 @@ import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.Precondition;
 import io.kittenfs.model.Removal;
 import io.kittenfs.model.Versioning;
 import io.kittenfs.store.blob.StagedValues;
@@ -15,6 +16,7 @@ import io.kittenfs.store.maintenance.Reclaimer;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.record.StoredRecord;
+import io.kittenfs.wire.Releases;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -38,6 +40,9 @@ final class Removals {
   /** As {@link Store#remove}. */
   PreparedWrite<Optional<Metadata>> prepare(
       Key key, ChangeOptions options, Removal removal, StoreReader.Records records) {
+    if (removal.kind() == Removal.Kind.PURGE && !view.hasFormat6()) {
+      throw Releases.notUpgraded();
+    }
     boolean holds = options.holds() && Commands.isHeldBySafeWrite(key);
     Object what =
         removal.isOrdinaryWithoutVersions()
@@ -57,7 +62,10 @@ final class Removals {
     return commands
         .prepared(
             change,
-            commands.retiring(layerFor(key, removal, holds, records), options.author(), command))
+            commands.retiring(
+                layerFor(key, removal, holds, options.condition(), records),
+                options.author(),
+                command))
         .then(
             result -> {
               Optional<Metadata> removed = result.get();
@@ -75,13 +83,22 @@ final class Removals {
    * Where the deleted value goes, unless it is a version. Refuses a deletion that needs room and
    * has none.
    */
-  private Layer layerFor(Key key, Removal removal, boolean holds, StoreReader.Records records) {
+  private Layer layerFor(
+      Key key,
+      Removal removal,
+      boolean holds,
+      Precondition condition,
+      StoreReader.Records records) {
     boolean hasVersions = view.versioning(key) != Versioning.OFF;
     if (!removal.isOrdinaryWithoutVersions()
         || (hasVersions && removal.kind() == Removal.Kind.VERSION)) {
       return holds ? Layer.HELD : Layer.VALUES;
     }
-    if (hasVersions) {
+    if ((hasVersions || holds) && condition instanceof Precondition.Matches) {
+      // Going back deletes what is new in this way, and must work on a full disk. Each such
+      // deletion needs a value, so they come to an end.
+      space.awaitUrgent(commands.submitter().scheduler());
+    } else if (hasVersions) {
       // It frees nothing, and writes a marker.
       values.checkSpace();
     } else if (holds) {

@@ -11,6 +11,7 @@ import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
+import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.ValueDigests;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.store.blob.BlobContent;
@@ -19,6 +20,8 @@ import io.kittenfs.store.blob.StagedValues;
 import io.kittenfs.store.blob.ValueWriter;
 import io.kittenfs.store.command.RestoreCommand;
 import io.kittenfs.store.command.RetiringCommand;
+import io.kittenfs.store.command.Twins;
+import io.kittenfs.store.record.BucketShare;
 import io.kittenfs.store.record.HistoryEntry;
 import io.kittenfs.store.record.KeyHistory;
 import io.kittenfs.store.record.Layer;
@@ -31,8 +34,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Brings back former values. One that is kept or held moves back. An old version is copied, so that
- * the history stays as it was; a large one shares its file with the copy. Thread-safe.
+ * Brings back former values. One that is kept or held moves back. An old version stays in the
+ * history, and gets one of its {@link Twins}, or else a copy that counts like any write.
+ * Thread-safe.
  */
 record Restores(Commands commands, StoreWriter writer, StagedValues values, SpaceGuard space) {
 
@@ -44,6 +48,38 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
             key,
             (history, time) ->
                 id.isPresent() ? history.find(id.get(), KeyHistory.ALL) : history.former(time));
+  }
+
+  private boolean needsCopy(HistoryEntry entry, String author) {
+    return entry.layer() == Layer.VERSIONS
+        && (!commands.view().hasFormat6()
+            || (entry.hasTwins()
+                && commands
+                    .reader()
+                    .entryWithinRead(
+                        entry.metadata().key(),
+                        (history, time) ->
+                            history
+                                .find(new VersionId(entry.id()), KeyHistory.VERSIONS)
+                                .filter(old -> !Twins.isFree(history, old, author)))
+                    .isPresent()));
+  }
+
+  /** What an undo would add to its bucket; empty for nothing. */
+  Optional<QuotaGuard.Demand> demand(Key key, Optional<VersionId> id, String author) {
+    // A held value counts already, but not as an object.
+    return wanted(key, id)
+        .filter(entry -> entry.isForUndo() || needsCopy(entry, author))
+        .map(
+            entry ->
+                new QuotaGuard.Demand(
+                    key,
+                    BucketShare.of(
+                        key,
+                        RepresentationFields.NONE,
+                        entry.layer() == Layer.HELD ? 0 : entry.metadata().size()),
+                    false,
+                    entry.isForUndo()));
   }
 
   /**
@@ -63,7 +99,12 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
         id.isPresent()
             ? List.of("undo", options.condition(), id.get())
             : List.of("undo", options.condition());
-    if (wanted.filter(entry -> entry.layer() == Layer.VERSIONS).isPresent()) {
+    if (wanted.filter(HistoryEntry::isMarker).isPresent()) {
+      throw new KittenException(
+          ErrorCode.CONFLICT,
+          "This version is a deletion. Choose an earlier one, or delete the key.");
+    }
+    if (wanted.filter(entry -> needsCopy(entry, options.author())).isPresent()) {
       return copy(
           wanted.get(),
           options,
@@ -72,14 +113,8 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
           isAlone);
     }
 
-    if (wanted.filter(entry -> entry.layer() == Layer.HELD).isPresent()) {
-      // A stolen token can fill the disk; restoring a held value must still work.
-      space.checkUrgent();
-    } else {
-      // Making room could remove the very value that is wanted.
-      space.check(0);
-      values.checkOtherCopies();
-    }
+    // A stolen token can fill the disk, and making room could remove the very value that is wanted.
+    space.awaitUrgent(commands.submitter().scheduler());
     Commands.Change change =
         new Commands.Change(
             key, commands.submitter().nowMillis(), options.idempotencyKey(), content);
@@ -115,11 +150,7 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
       List<?> content,
       Precondition condition,
       boolean isAlone) {
-    if (old.isMarker()) {
-      throw new KittenException(
-          ErrorCode.CONFLICT,
-          "This version is a deletion. Choose an earlier one, or delete the key.");
-    }
+
     if (old.record().blob().isPresent() && !isAlone) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE, "A large version is restored by itself. Try again.");

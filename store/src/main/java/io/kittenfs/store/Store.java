@@ -32,7 +32,6 @@ import io.kittenfs.store.feed.StoreFeed;
 import io.kittenfs.store.record.Checkpoint;
 import io.kittenfs.store.record.Counters;
 import io.kittenfs.store.record.KeyHistory;
-import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.StagedValue;
 import io.kittenfs.store.record.StoreTotals;
 import io.kittenfs.store.record.Stored;
@@ -337,7 +336,7 @@ public final class Store implements Closeable {
   /** As {@link io.kittenfs.keys.KeyOperations#lock}, but returns the metadata. */
   public Optional<Metadata> lock(
       Key key, Optional<VersionId> id, ObjectLock change, boolean bypassesGovernance) {
-    return parts.writer.lock(key, id, change, bypassesGovernance);
+    return parts.writer.lock(key, id, change, bypassesGovernance).run();
   }
 
   /**
@@ -357,20 +356,13 @@ public final class Store implements Closeable {
    * What such an undo would add to a bucket with a quota; empty for any other, or without that
    * value.
    */
-  public Optional<QuotaGuard.Demand> demandOfUndo(Key key, Optional<VersionId> id) {
-    QuotaGuard quotas = parts.buckets.quotas();
-    // A held value counts already, but not as an object.
-    return quotas
+  public Optional<QuotaGuard.Demand> demandOfUndo(Key key, Optional<VersionId> id, String author) {
+    return parts
+        .buckets
+        .quotas()
         .ofPut(key, RepresentationFields.NONE, 0, false)
         .filter(any -> parts.slots.isHere(key.hash().slot(parts.slotReader.slots())))
-        .flatMap(any -> parts.restores.wanted(key, id))
-        .flatMap(
-            entry ->
-                quotas.ofPut(
-                    key,
-                    RepresentationFields.NONE,
-                    entry.layer() == Layer.HELD ? 0 : entry.metadata().size(),
-                    false));
+        .flatMap(any -> parts.restores.demand(key, id, author));
   }
 
   /**

@@ -3,6 +3,7 @@ package io.kittenfs.store;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.Removal;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.store.blob.OpenValue;
@@ -52,9 +53,14 @@ public final class StoreBatch {
     return parts.removals.prepare(key, options, removal, reader::recordWithinRead);
   }
 
-  /** As {@link Store#undo}, but refuses a large version with UNAVAILABLE. */
+  /** As {@link Store#undo}, but refuses to copy a large version, with UNAVAILABLE. */
   public PreparedWrite<Optional<Metadata>> undo(
       Key key, ChangeOptions options, Optional<VersionId> id) {
     return parts.restores.prepare(key, options, id, false);
+  }
+
+  /** As {@link Store#lock}, for the present value. */
+  public PreparedWrite<Optional<Metadata>> lock(Key key, ObjectLock change) {
+    return parts.writer.lock(key, Optional.empty(), change, false);
   }
 }

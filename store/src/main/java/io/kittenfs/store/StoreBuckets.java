@@ -3,32 +3,43 @@ package io.kittenfs.store;
 import io.kittenfs.leveldb.Cursor;
 import io.kittenfs.leveldb.Database;
 import io.kittenfs.log.CommandLog;
+import io.kittenfs.model.SlotRange;
 import io.kittenfs.model.Usage;
 import io.kittenfs.store.database.SlotStatesCache;
+import io.kittenfs.store.maintenance.GapUpdates;
 import io.kittenfs.store.maintenance.RuleUpdates;
 import io.kittenfs.store.maintenance.UsageCount;
 import io.kittenfs.store.record.BucketRows;
 import io.kittenfs.store.record.Formats;
 import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.store.record.StoreView;
+import io.kittenfs.wire.GapsPage;
 import io.kittenfs.wire.UsagePage;
 import java.util.Arrays;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The usage of the buckets in a store that leads. Thread-safe. */
+/** The usage and the gaps of the buckets in a store that leads. Thread-safe. */
 public final class StoreBuckets {
   private final Database database;
   private final CommandLog log;
   private final RuleUpdates rules;
+  private final GapUpdates gaps;
   private final UsageCount count;
   private final QuotaGuard quotas;
   private final SlotStatesCache slotStates;
 
-  StoreBuckets(RuleUpdates rules, UsageCount count, QuotaGuard quotas, SlotStatesCache slotStates) {
+  StoreBuckets(
+      RuleUpdates rules,
+      GapUpdates gaps,
+      UsageCount count,
+      QuotaGuard quotas,
+      SlotStatesCache slotStates) {
     this.database = rules.database();
     this.log = rules.log();
     this.rules = rules;
+    this.gaps = gaps;
     this.count = count;
     this.quotas = quotas;
     this.slotStates = slotStates;
@@ -51,6 +62,20 @@ public final class StoreBuckets {
     // First: a write that ends meanwhile may be counted twice, but is never missed.
     Usage reserved = quotas.reserved(from);
     return log.read(() -> read(from, limit, reserved));
+  }
+
+  /** What the histories of the keys with a prefix lack here. */
+  public GapsPage gaps(String prefix) {
+    log.requireLeader();
+    gaps.catchUp();
+    return log.read(
+        () -> {
+          try (Cursor cursor = database.cursor()) {
+            // The slots first, since they arrive after their gaps.
+            List<SlotRange> owned = slotStates.of(cursor).owned();
+            return new GapsPage(gaps.below(prefix), owned);
+          }
+        });
   }
 
   private UsagePage read(String from, int limit, Usage reserved) {

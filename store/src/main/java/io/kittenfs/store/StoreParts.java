@@ -34,6 +34,7 @@ import io.kittenfs.store.database.WatchedMachine;
 import io.kittenfs.store.feed.Horizons;
 import io.kittenfs.store.feed.RecentChanges;
 import io.kittenfs.store.feed.StoreFeed;
+import io.kittenfs.store.maintenance.GapUpdates;
 import io.kittenfs.store.maintenance.ImportSilence;
 import io.kittenfs.store.maintenance.IndexBuilder;
 import io.kittenfs.store.maintenance.Janitor;
@@ -177,10 +178,12 @@ final class StoreParts implements Closeable {
     IndexBuilder indexes = new IndexBuilder(database, log, space);
     this.usage = new UsageCount(database, log, space);
     RuleUpdates rules = new RuleUpdates(database, log, options.buckets());
+    GapUpdates gaps = new GapUpdates(database, log, options, clock);
     SlotStatesCache slotStates = new SlotStatesCache(options.slots());
     this.buckets =
         new StoreBuckets(
             rules,
+            gaps,
             usage,
             new QuotaGuard(view, log, new OwnedSlots(slotReader), options, scheduler, random),
             slotStates);
@@ -217,7 +220,8 @@ final class StoreParts implements Closeable {
             submitter,
             new OutgoingMoves(submitter, moves, this::export),
             new IncomingMoves(submitter, values, view, silence),
-            rules);
+            rules,
+            gaps);
   }
 
   /** As {@link Store#open}. */

@@ -158,10 +158,10 @@ final class StoreReader {
         () -> {
           try (Cursor cursor = database.cursor()) {
             StoreView then = new StoreView(cursor::get);
-            return choice.in(
+            KeyHistory history =
                 KeyHistory.of(
-                    then, KeyHistory.Seek.of(cursor), slot, then.owned(slot).generation(), key),
-                view.time(now));
+                    then, KeyHistory.Seek.of(cursor), slot, then.owned(slot).generation(), key);
+            return choice.in(history, view.time(now)).map(history::withBytes);
           }
         });
   }

@@ -33,6 +33,7 @@ import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.record.Stored;
 import io.kittenfs.store.record.StoredRecord;
 import io.kittenfs.store.runtime.Submitter;
+import io.kittenfs.wire.Releases;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -157,7 +158,9 @@ final class StoreWriter {
     int slot = hash.slot(slots);
     StoreCommand<Stored> plain =
         dated(
-            request.times(),
+            request.times().version().isEmpty() || view.hasFormat6()
+                ? request.times()
+                : request.times().withoutOrigin(),
             new PutCommand(
                 slot,
                 key,
@@ -216,12 +219,16 @@ final class StoreWriter {
   }
 
   /** As {@link Store#lock}. */
-  Optional<Metadata> lock(Key key, Optional<VersionId> id, ObjectLock change, boolean bypasses) {
+  PreparedWrite<Optional<Metadata>> lock(
+      Key key, Optional<VersionId> id, ObjectLock change, boolean bypasses) {
+    if (change.daysAfter() > 0 && !view.hasFormat6()) {
+      throw Releases.notUpgraded();
+    }
     // Ending a lock is the first step to room on a full disk.
     if (change.isHeld() || (change.period().isPresent() && !bypasses)) {
       values.checkSpace();
     }
-    return submitter.submit(
+    return commands.prepared(
         commands.timed(
             new LockCommand(
                 commands.slotOf(key),

@@ -28,10 +28,12 @@ import io.kittenfs.store.ModelHistory.Entry;
 import io.kittenfs.store.ModelHistory.Place;
 import io.kittenfs.store.blob.OpenValue;
 import io.kittenfs.store.blob.ValueWriter;
+import io.kittenfs.store.command.Twins;
 import io.kittenfs.store.maintenance.CountersCheck;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.wire.ListedKey;
 import io.kittenfs.wire.ListingPage;
+import io.kittenfs.wire.Releases;
 import io.kittenfs.wire.VersionsOfKey;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -46,8 +48,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Random changes leave the histories that a model predicts, while versioning is turned on and
@@ -77,22 +80,24 @@ class HistoryModelTest {
 
   @TempDir Path directory;
 
-  @Test
-  void historiesAreThoseOfTheModel() throws IOException {
+  @ParameterizedTest
+  @ValueSource(ints = {Releases.PREVIOUS_FORMAT, Releases.FORMAT})
+  void historiesAreThoseOfTheModel(int format) throws IOException {
     for (long seed : Effort.seeds(1).toArray()) {
-      try (Store one = open(seed + "a");
-          Store other = open(seed + "b")) {
+      try (Store one = open(seed + "a", format);
+          Store other = open(seed + "b", format)) {
         new Run(new Random(seed), one, other).play("seed " + seed);
       }
     }
   }
 
-  private Store open(String name) {
+  private Store open(String name, int format) {
     return TestStores.open(
         directory.resolve(name),
         EngineChoice.AUTO,
         new StoreOptions(1, false, SlotFixture.INLINE_MAX)
-            .keepingDeleted(() -> Optional.of(Duration.ofDays(1))),
+            .keepingDeleted(() -> Optional.of(Duration.ofDays(1)))
+            .withFormat(() -> format),
         InstantSource.system());
   }
 
@@ -117,6 +122,7 @@ class HistoryModelTest {
 
     void play(String name) throws IOException {
       store.slots().assign(SLOT, 1);
+      other.slots().gaps().catchUp();
       for (step = 1; step <= STEPS; step++) {
         Step kind = any(List.of(Step.values()));
         Key key = any(KEYS);
@@ -246,6 +252,12 @@ class HistoryModelTest {
       assertThat(restored.isPresent()).isEqualTo(wanted.isPresent());
       wanted.ifPresent(
           old -> {
+            if (old.isVersion()
+                && store.parts.view.hasFormat6()
+                && history.twins(old) < Twins.MAX_FREE_RESTORES) {
+              history.restoreTwin(restored.orElseThrow().id(), old, versioning);
+              return;
+            }
             history.remove(entry -> entry.equals(old) && !old.isVersion());
             history.change(restored.orElseThrow().id(), old.text(), versioning, false);
           });

@@ -4,9 +4,11 @@ import io.kittenfs.model.Usage;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.Versioning;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -21,10 +23,11 @@ final class ModelHistory {
 
   /**
    * @param text null for a delete marker
+   * @param bytes is equal for versions that share their bytes
    */
-  record Entry(long id, Place place, boolean isNull, String text) {
+  record Entry(long id, Place place, boolean isNull, String text, long bytes) {
     Entry in(Place other) {
-      return new Entry(id, other, isNull, text);
+      return new Entry(id, other, isNull, text, bytes);
     }
 
     boolean isVersion() {
@@ -38,6 +41,31 @@ final class ModelHistory {
 
   /** The newest first. */
   private final NavigableMap<Long, Entry> entries = new TreeMap<>(Comparator.reverseOrder());
+
+  /** The markers whose keys were restored. */
+  private final Set<Long> undone = new HashSet<>();
+
+  /** How many other versions share the bytes of one. */
+  long twins(Entry entry) {
+    return entries.values().stream()
+        .filter(it -> it.bytes() == entry.bytes() && it.id() != entry.id())
+        .count();
+  }
+
+  /** Restores a version without a copy. It gets an id even while versioning is suspended. */
+  void restoreTwin(long id, Entry old, Versioning setting) {
+    present()
+        .ifPresentOrElse(
+            replaced -> retire(replaced, effective(setting), false),
+            () -> undone.add(first(Entry::isVersion).orElseThrow().id()));
+    put(new Entry(id, Place.PRESENT, false, old.text(), old.bytes()));
+  }
+
+  private Versioning effective(Versioning setting) {
+    return present().filter(it -> it.isNull() && twins(it) > 0).isPresent()
+        ? Versioning.ENABLED
+        : setting;
+  }
 
   List<Entry> all() {
     return List.copyOf(entries.values());
@@ -56,7 +84,8 @@ final class ModelHistory {
   }
 
   /** Stores a value, or deletes the key if the text is null. */
-  void change(long id, String text, Versioning versioning, boolean holds) {
+  void change(long id, String text, Versioning setting, boolean holds) {
+    Versioning versioning = effective(setting);
     if (versioning == Versioning.SUSPENDED) {
       first(entry -> entry.place() == Place.VERSION && entry.isNull())
           .ifPresent(old -> retire(old, versioning, holds));
@@ -68,7 +97,8 @@ final class ModelHistory {
               id,
               text == null ? Place.VERSION : Place.PRESENT,
               versioning != Versioning.ENABLED,
-              text));
+              text,
+              id));
     }
   }
 
@@ -76,7 +106,7 @@ final class ModelHistory {
     entries.remove(old.id());
     if (!old.isNull() || versioning == Versioning.ENABLED) {
       put(old.in(Place.VERSION));
-    } else if (old.text() != null) {
+    } else if (old.text() != null && twins(old) == 0) {
       entries.values().removeIf(entry -> !holds && entry.place() == Place.KEPT);
       put(old.in(holds ? Place.HELD : Place.KEPT));
     }
@@ -94,7 +124,9 @@ final class ModelHistory {
   }
 
   Usage usage() {
+    Set<Long> counted = new HashSet<>(undone);
     return entries.values().stream()
+        .filter(entry -> counted.add(entry.bytes()))
         .map(
             entry -> {
               int size = entry.text() == null ? 0 : entry.text().length();

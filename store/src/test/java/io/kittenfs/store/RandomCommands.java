@@ -28,6 +28,7 @@ import io.kittenfs.store.command.Format4Commands.HoldingCommand;
 import io.kittenfs.store.command.Format4Commands.KeepingCommand;
 import io.kittenfs.store.command.Format4Commands.UndoCommand;
 import io.kittenfs.store.command.FormatCommand;
+import io.kittenfs.store.command.GapsCommand;
 import io.kittenfs.store.command.HorizonCommand;
 import io.kittenfs.store.command.IdempotentChange;
 import io.kittenfs.store.command.IdempotentPut;
@@ -145,6 +146,11 @@ public final class RandomCommands {
         MoveInCommand.Abandon.class,
         () -> new MoveInCommand.Abandon(anyInt(), anyLong(), anyLong()));
 
+    add(GapsCommand.Begin.class, () -> new GapsCommand.Begin(anyLong(), anyLong()));
+    add(
+        GapsCommand.Merge.class,
+        () -> new GapsCommand.Merge(anyLong(), anyLong(), anyLong(), choices.bytes(51)));
+
     add(ImportCommand.Begin.class, () -> new ImportCommand.Begin(anyInt()));
     add(
         ImportCommand.Write.class,
@@ -252,6 +258,7 @@ public final class RandomCommands {
 
   private Removal removal() {
     return choices.of(
+        Removal.purging(version()),
         Removal.PRESENT,
         Removal.FOREVER.onlySince(time()),
         Removal.HELD.onlySince(time()),

@@ -25,6 +25,7 @@ import io.kittenfs.model.WriteRules;
 import io.kittenfs.store.blob.ValueWriter;
 import io.kittenfs.store.command.PurgeCommand;
 import io.kittenfs.store.runtime.StoreOptions;
+import io.kittenfs.wire.Releases;
 import io.kittenfs.wire.VersionsOfKey;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -66,9 +67,11 @@ class VersionsOfAStoreTest {
             directory,
             EngineChoice.AUTO,
             new StoreOptions(4, true, StoreOptions.DEFAULT_INLINE_MAX)
-                .keepingDeleted(() -> Optional.of(Duration.ofDays(1))),
+                .keepingDeleted(() -> Optional.of(Duration.ofDays(1)))
+                .withFormat(() -> Releases.FORMAT),
             now::get,
             new SpaceGuard(free::get, MIN_FREE));
+    store.slots().gaps().catchUp();
     store
         .slots()
         .rules()

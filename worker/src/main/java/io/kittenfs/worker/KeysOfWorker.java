@@ -23,6 +23,7 @@ import io.kittenfs.store.blob.OpenValue;
 import io.kittenfs.wire.ChangeHints;
 import io.kittenfs.wire.FeedPage;
 import io.kittenfs.wire.FeedRequest;
+import io.kittenfs.wire.GapsPage;
 import io.kittenfs.wire.KeyReplica;
 import io.kittenfs.wire.ListedKey;
 import io.kittenfs.wire.ListingPage;
@@ -222,6 +223,11 @@ record KeysOfWorker(
     return replicas
         .ofGroup(OptionalInt.of(group))
         .call(store -> store.buckets().usage(from, limit));
+  }
+
+  @Override
+  public GapsPage gaps(int group, String prefix) throws IOException {
+    return replicas.ofGroup(OptionalInt.of(group)).call(store -> store.buckets().gaps(prefix));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.kittenfs.worker;
 
 import com.google.common.base.Enums;
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ObjectArrays;
 import com.google.common.primitives.Longs;
 import io.kittenfs.cluster.KeyCallsJson;
@@ -20,6 +21,7 @@ import io.kittenfs.http.KeyRoute;
 import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.Problem;
 import io.kittenfs.http.ProgressReports;
+import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.Route;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.KeyCall;
@@ -30,6 +32,7 @@ import io.kittenfs.kv.ListQuery;
 import io.kittenfs.kv.NamedIds;
 import io.kittenfs.kv.ReadConsistency;
 import io.kittenfs.kv.ValueHandler;
+import io.kittenfs.model.GivenVersion;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
@@ -69,15 +72,10 @@ final class PeerRoutes {
   private static final int MAX_PAGE = 1000;
   private static final long MAX_PAGE_BYTES = 128 << 10;
   private static final List<String> PUT_PARAMETERS =
-      List.of(
-          "ttl",
-          KvProtocol.MODIFIED_AT,
-          KvProtocol.EXPIRES_AT,
-          KvProtocol.HOLD,
-          KvProtocol.VERSION,
-          "kind",
-          "null_version",
-          "ended_at");
+      ImmutableList.<String>builder()
+          .add("ttl", KvProtocol.MODIFIED_AT, KvProtocol.EXPIRES_AT, KvProtocol.HOLD)
+          .addAll(GivenVersion.PARAMETERS)
+          .build();
   private static final Logger LOGGER = LoggerFactory.getLogger(PeerRoutes.class);
 
   private final KeysOfWorker keys;
@@ -123,7 +121,7 @@ final class PeerRoutes {
             KvProtocol.VERSION)
         .deleteKey(
             "/local/kv",
-            answering(this::delete),
+            answering((exchange, key) -> delete(exchange, key, routes.control())),
             KvProtocol.FOREVER,
             KvProtocol.HOLD,
             KvProtocol.HELD,
@@ -136,6 +134,7 @@ final class PeerRoutes {
         .post(KvProtocol.MANY_VALUES, exchange -> answer(exchange, this::runAll), "key")
         .get(KvProtocol.UPLOADS, exchange -> answer(exchange, this::listUploads))
         .get(KvProtocol.USAGE, exchange -> answer(exchange, this::usage))
+        .get(KvProtocol.GAPS, exchange -> answer(exchange, this::gaps))
         .getKey("/local/explain", answering(this::explain))
         .post("/local/changes", exchange -> answer(exchange, this::changes), KvProtocol.GROUP)
         .getLater("/local/hints", this::hints)
@@ -242,13 +241,16 @@ final class PeerRoutes {
     }
   }
 
-  private void delete(Exchange exchange, Key key) {
+  private void delete(Exchange exchange, Key key, AccessControl control) {
     Optional<Removal> named =
         exchange
             .query()
             .get(KvProtocol.REMOVAL)
             .or(() -> exchange.header(KvProtocol.REMOVAL))
             .map(Removal::parse);
+    if (named.filter(removal -> removal.kind() == Removal.Kind.PURGE).isPresent()) {
+      control.requireSecretBesideLocks(exchange);
+    }
     if (named.isPresent() || exchange.query().flag(KvProtocol.HELD)) {
       values(key).remove(exchange, key, named.orElse(Removal.HELD));
     } else {
@@ -334,6 +336,13 @@ final class PeerRoutes {
     keys.replicas()
         .ofGroup(NamedIds.group(exchange))
         .with(store -> Json.write(exchange, 200, store.buckets().usage(from, limit)));
+  }
+
+  private void gaps(Exchange exchange) throws IOException {
+    String prefix = ListQuery.of(exchange).scope().prefix();
+    keys.replicas()
+        .ofGroup(NamedIds.group(exchange))
+        .with(store -> Json.write(exchange, 200, store.buckets().gaps(prefix)));
   }
 
   private void explain(Exchange exchange, Key key) throws IOException {

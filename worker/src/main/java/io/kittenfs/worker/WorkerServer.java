@@ -4,6 +4,7 @@ import com.google.common.io.Closer;
 import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.cluster.ClusterClient;
 import io.kittenfs.cluster.Jitter;
+import io.kittenfs.cluster.RoutedKeys;
 import io.kittenfs.cluster.TokenUses;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.PrivateDirectory;
@@ -179,6 +180,7 @@ public final class WorkerServer implements Closeable {
                 identity::rules,
                 bucket -> keys.get().usage(bucket, 1),
                 settings.http().s3().maxRetention()),
+            identity::commonFormat,
             new LogMetrics(),
             scheduler,
             machine.base().random());
@@ -255,6 +257,10 @@ public final class WorkerServer implements Closeable {
     registration.get().map(parts::register).ifPresent(Registration::start);
     parts.register(stores.limitWaitForClock()::cancel);
     cluster.start();
+    parts
+        .register(
+            new PurgeOrders(data, new TokenPurge(new RoutedKeys(cluster.client())), scheduler))
+        .start();
     return new WorkerServer(parts, url, cluster, http, registration.get(), port.url().port());
   }
 

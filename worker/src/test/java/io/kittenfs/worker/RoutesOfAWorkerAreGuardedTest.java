@@ -149,6 +149,8 @@ class RoutesOfAWorkerAreGuardedTest {
             "DELETE /kv",
             "DELETE /kv/{key}",
             "DELETE /kv:buckets/{name}",
+            "DELETE /kv:versions",
+            "DELETE /kv:versions/{key}",
             "DELETE /ui/uploads/{key}",
             "GET /health",
             "GET /minio/health/cluster",

@@ -131,7 +131,8 @@ public final class Backup extends ClientCommand {
 
   private Manifest write(BackupRun run, OutputStream out) throws IOException {
     OutputStream buffered = new BufferedOutputStream(out, 64 << 10);
-    Manifest manifest = run.write(new ArchiveWriter(buffered, context().clock()));
+    Manifest manifest =
+        run.write(new ArchiveWriter(buffered, context().clock()), context().clock().instant());
     buffered.flush();
     return manifest;
   }

@@ -15,9 +15,12 @@ import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.Key;
 import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -81,7 +84,7 @@ final class BackupRun {
   }
 
   /** Writes the whole backup. */
-  Manifest write(ArchiveWriter archive) throws IOException {
+  Manifest write(ArchiveWriter archive, Instant begun) throws IOException {
     new KeyVersions(keys).requireHistories(folder);
     try (Closer lists = Closer.create()) {
       KeyList present = lists.register(new KeyList(NAME));
@@ -106,8 +109,12 @@ final class BackupRun {
       if (hasNews) {
         omissions.add("the last changes of keys that kept changing");
       }
-      Manifest manifest = manifest();
-      archive.finish(manifest, former, present);
+      Optional<SettingsDocument> settings = settings();
+      KeyList described = lists.register(new KeyList(NAME));
+      history.describePresent(
+          present, settings.map(it -> it.withVersions().keySet()).orElse(Set.of()), described);
+      Manifest manifest = manifest(settings, begun);
+      archive.finish(manifest, former, described);
       return manifest;
     }
   }
@@ -172,9 +179,7 @@ final class BackupRun {
             }
           });
       steps.finish();
-      while (known.hasNext()) {
-        next.add(known.read().orElseThrow());
-      }
+      known.forEach(next::add);
     }
   }
 
@@ -226,7 +231,8 @@ final class BackupRun {
         .asNewest(value.header(KvProtocol.VERSION_ID), false);
   }
 
-  private Manifest manifest() throws IOException {
+  /** Also notes what the backup leaves out. */
+  private Optional<SettingsDocument> settings() throws IOException {
     if (history.heldLeftOut() > 0) {
       omissions.add("%,d held values (they need the admin right)".formatted(history.heldLeftOut()));
     }
@@ -240,13 +246,19 @@ final class BackupRun {
       omissions.add("keys outside kv:" + folder);
       omissions.add(Settings.NAME);
     }
+    return settings;
+  }
+
+  private Manifest manifest(Optional<SettingsDocument> settings, Instant begun) {
+    boolean isWhole = !selection.excludesAny() && failures.count() + history.heldLeftOut() == 0;
     return new Manifest(
         cluster(),
         folder,
         selection.excluded().stream().map(ExcludePattern::text).toList(),
         since.isPresent(),
         settings,
-        List.copyOf(omissions));
+        List.copyOf(omissions),
+        isWhole ? history.gaps(begun) : Map.of());
   }
 
   private String cluster() {

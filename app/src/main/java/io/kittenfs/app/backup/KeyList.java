@@ -6,6 +6,7 @@ import com.google.common.io.ByteSource;
 import com.google.common.io.MoreFiles;
 import io.kittenfs.api.internal.ApiJson;
 import io.kittenfs.app.client.CommandFailure;
+import io.kittenfs.app.client.Sequence;
 import io.kittenfs.app.client.Spool;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Key;
@@ -112,6 +113,18 @@ final class KeyList implements Closeable {
         next = parse();
       }
       return line;
+    }
+
+    /** Reads all lines that are left. */
+    void forEach(Sequence.Visitor<? super Line> visitor) throws IOException {
+      while (hasNext()) {
+        visitor.visit(read().orElseThrow());
+      }
+    }
+
+    /** The line that {@link #read} returns next. */
+    Optional<Line> peek() {
+      return next;
     }
 
     boolean hasNext() {

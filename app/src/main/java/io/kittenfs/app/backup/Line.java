@@ -5,11 +5,15 @@ import com.google.common.base.Strings;
 import io.kittenfs.api.ListingEntry;
 import io.kittenfs.api.VersionEntry;
 import io.kittenfs.app.client.RemoteKeys;
+import io.kittenfs.model.GivenOrigin;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.GivenVersion;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.VersionId;
+import io.kittenfs.wire.VersionDetails;
 import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -19,28 +23,51 @@ import java.util.Optional;
  * @param times as they were when the list was written: an expiry can change without the version.
  *     Empty in backups that have only the header {@link Archive#EXPIRES}
  * @param ofFirstRun what earlier releases read instead, if the value is in a later run
+ * @param fields those of {@link VersionDetails#CHANGING} as they were when the list was written;
+ *     empty if only the entry of the value has them
  */
-record Line(Key key, String etag, GivenTimes times, Optional<Line> ofFirstRun) {
+record Line(
+    Key key,
+    String etag,
+    GivenTimes times,
+    Optional<Line> ofFirstRun,
+    Optional<Map<String, String>> fields) {
   /** A line as it is stored. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record Json(
-      String key, String etag, Instant modifiedAt, Instant expiresAt, Place version, Json later) {}
+      String key,
+      String etag,
+      Instant modifiedAt,
+      Instant expiresAt,
+      Place version,
+      Map<String, String> fields,
+      Json later) {}
 
   /** A {@link GivenVersion} as it is stored. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  record Place(String id, GivenVersion.Kind kind, boolean nullVersion, Instant endedAt) {
+  record Place(
+      String id, GivenVersion.Kind kind, boolean nullVersion, Instant endedAt, GivenOrigin origin) {
     static Place of(GivenVersion given) {
-      return new Place(given.id().text(), given.kind(), given.isNull(), given.ended().orElse(null));
+      return new Place(
+          given.id().text(),
+          given.kind(),
+          given.isNull(),
+          given.ended().orElse(null),
+          given.origin().equals(GivenOrigin.NONE) ? null : given.origin());
     }
 
     GivenVersion given() {
       return new GivenVersion(
-          VersionId.of(Strings.nullToEmpty(id)), kind, nullVersion, Optional.ofNullable(endedAt));
+          VersionId.of(Strings.nullToEmpty(id)),
+          kind,
+          nullVersion,
+          Optional.ofNullable(endedAt),
+          Objects.requireNonNullElse(origin, GivenOrigin.NONE));
     }
   }
 
   Line(Key key, String etag, GivenTimes times) {
-    this(key, etag, times, Optional.empty());
+    this(key, etag, times, Optional.empty(), Optional.empty());
   }
 
   static Line ofUnsaved(Key key) {
@@ -87,6 +114,26 @@ record Line(Key key, String etag, GivenTimes times, Optional<Line> ofFirstRun) {
                     Optional.ofNullable(former.endedAt())))));
   }
 
+  /** Adds what the list of histories knows of its version. */
+  Line with(VersionEntry entry, Optional<VersionDetails> details) {
+    GivenOrigin origin =
+        details
+            .map(VersionDetails::origin)
+            .orElse(GivenOrigin.NONE)
+            .by(entry.storedBy(), entry.endedBy());
+    return new Line(
+        key,
+        etag,
+        times.with(times.version().orElseThrow().with(origin)),
+        ofFirstRun,
+        details.map(VersionDetails::fields));
+  }
+
+  /** Whether it needs a bucket with versions. */
+  boolean isVersion() {
+    return times.version().isPresent() && !is(GivenVersion.Kind.HELD);
+  }
+
   /** The id of its version; empty text without one. */
   String id() {
     return times.version().map(place -> place.id().text()).orElse("");
@@ -108,7 +155,7 @@ record Line(Key key, String etag, GivenTimes times, Optional<Line> ofFirstRun) {
   /** This line for a value in a later run, in place of the one that the key had. */
   Line replacing(Optional<Line> former) {
     Line first = former.map(line -> line.ofFirstRun.orElse(line)).orElse(ofUnsaved(key));
-    return new Line(key, etag, times, Optional.of(first));
+    return new Line(key, etag, times, Optional.of(first), fields);
   }
 
   Json json() {
@@ -122,6 +169,7 @@ record Line(Key key, String etag, GivenTimes times, Optional<Line> ofFirstRun) {
         times.modified().orElse(null),
         times.expires().orElse(null),
         times.version().map(Place::of).orElse(null),
+        fields.orElse(null),
         later);
   }
 
@@ -133,7 +181,9 @@ record Line(Key key, String etag, GivenTimes times, Optional<Line> ofFirstRun) {
             new GivenTimes(
                 Optional.ofNullable(json.modifiedAt()),
                 Optional.ofNullable(json.expiresAt()),
-                Optional.ofNullable(json.version()).map(Place::given)));
+                Optional.ofNullable(json.version()).map(Place::given)),
+            Optional.empty(),
+            Optional.ofNullable(json.fields()));
     return json.later() == null ? line : of(json.later()).replacing(Optional.of(line));
   }
 }

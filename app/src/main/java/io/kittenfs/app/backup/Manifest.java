@@ -3,10 +3,12 @@ package io.kittenfs.app.backup;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.google.common.hash.Hashing;
 import io.kittenfs.app.client.ExcludePattern;
+import io.kittenfs.model.Gap;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -21,6 +23,7 @@ import java.util.stream.Stream;
  * @param continues whether it was made with {@code --since}
  * @param settings tokens and bucket settings, as the master has sent them
  * @param omissions what it lacks, and other backups may have
+ * @param gaps for each bucket whose whole history it has, what that history lacks
  */
 record Manifest(
     String cluster,
@@ -28,7 +31,8 @@ record Manifest(
     List<String> excluded,
     boolean continues,
     Optional<SettingsDocument> settings,
-    List<String> omissions) {
+    List<String> omissions,
+    Map<String, List<Gap>> gaps) {
   static final Manifest OF_EARLIER_RELEASE =
       new Manifest(
           "",
@@ -36,11 +40,12 @@ record Manifest(
           List.of(),
           false,
           Optional.empty(),
-          List.of(Settings.NAME + ", and held values (an earlier release made the backup)"));
+          List.of(Settings.NAME + ", and held values (an earlier release made the backup)"),
+          Map.of());
 
   /** Stands for one that cannot be read. */
   static final Manifest DAMAGED =
-      new Manifest("", "", List.of(), false, Optional.empty(), List.of(Settings.NAME));
+      new Manifest("", "", List.of(), false, Optional.empty(), List.of(Settings.NAME), Map.of());
 
   /** A manifest as it is stored. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -50,7 +55,8 @@ record Manifest(
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> excluded,
       boolean continues,
       SettingsDocument settings,
-      List<String> omissions) {}
+      List<String> omissions,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<Gap>> gaps) {}
 
   /** Empty if the bytes do not have this digest. */
   static Optional<Manifest> read(byte[] bytes, String digest) throws IOException {
@@ -65,7 +71,8 @@ record Manifest(
             Objects.requireNonNullElse(json.excluded(), List.of()),
             json.continues(),
             Optional.ofNullable(json.settings()),
-            json.omissions()));
+            json.omissions(),
+            Objects.requireNonNullElse(json.gaps(), Map.of())));
   }
 
   static String digest(byte[] bytes) {
@@ -74,7 +81,7 @@ record Manifest(
 
   byte[] json() {
     return WireJson.write(
-        new Json(cluster, folder, excluded, continues, settings.orElse(null), omissions));
+        new Json(cluster, folder, excluded, continues, settings.orElse(null), omissions, gaps));
   }
 
   /** Whether it is known to be of other keys than an earlier backup. */

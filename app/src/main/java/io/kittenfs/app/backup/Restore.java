@@ -1,8 +1,10 @@
 package io.kittenfs.app.backup;
 
+import com.google.common.collect.Maps;
 import com.google.common.collect.Multiset;
 import com.google.common.io.Closer;
 import io.kittenfs.app.backup.RestoreTarget.Outcome;
+import io.kittenfs.app.client.AmbiguousPatterns;
 import io.kittenfs.app.client.ClientCommand;
 import io.kittenfs.app.client.CommandContext;
 import io.kittenfs.app.client.CommandFailure;
@@ -10,12 +12,14 @@ import io.kittenfs.app.client.ExcludePattern;
 import io.kittenfs.app.client.FailureLog;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.Selection;
+import io.kittenfs.app.client.Sequence;
 import io.kittenfs.model.GivenVersion;
 import io.kittenfs.wire.SavedSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import picocli.CommandLine.Command;
@@ -28,8 +32,7 @@ import picocli.CommandLine.Parameters;
     name = "restore",
     description = {
       "Stores the keys of a backup in a cluster of any size, with the values of that time.",
-      "Other keys in the cluster do not change. An empty cluster also gets the tokens, public"
-          + " folders and lifecycle rules."
+      "Other keys in the cluster do not change. An empty cluster also gets the tokens and the settings of buckets."
     })
 public final class Restore extends ClientCommand {
   @Parameters(
@@ -63,6 +66,11 @@ public final class Restore extends ClientCommand {
   private Boolean wantsSettings;
 
   @Option(
+      names = "--no-versions",
+      description = "Restore only the present objects, without their old versions, ids and locks.")
+  private boolean isWithoutVersions;
+
+  @Option(
       names = {"-y", "--yes"},
       description = "Do not ask before replacing values that undo cannot bring back.")
   private boolean isSure;
@@ -89,21 +97,64 @@ public final class Restore extends ClientCommand {
       }
       Chain chain = new Chain(archives, key -> isWanted(key, named));
       requireMatchingPaths(chain.last(), named);
+      new AmbiguousPatterns(this, selection)
+          .refuseFor(namesBelow(RemoteKeys.folder(named), chain.last()));
       Chain.Contents contents = examine(chain, failures);
       if (isCheck) {
         check(chain, contents, failures);
       } else {
         Settings settings = new Settings(keys, failures, omissions);
+        requirePlaceForVersions(keys, chain, named, settings);
         Optional<SavedSettings> quotas = restoreSettings(settings, chain.last());
-        restore(keys, chain, failures);
+        boolean isWhole = restore(keys, chain, failures);
         if (quotas.isPresent()) {
           settings.restoreQuotas(quotas.get(), selection.isDryRun(), messages());
+        }
+        if (isWhole && !selection.isDryRun() && !selection.excludesAny()) {
+          settings.restoreGaps(
+              Maps.filterKeys(
+                  chain.last().manifest().orElse(Manifest.DAMAGED).gaps(),
+                  bucket -> isWanted(bucket + "/", named)));
         }
       }
       Manifest manifest = chain.last().manifest().orElse(Manifest.DAMAGED);
       messages().println(printable(manifest.notIncluded(omissions)));
     }
     return failures.exitCode();
+  }
+
+  private static Sequence<String> namesBelow(String folder, Archive backup) {
+    Sequence<Line> all =
+        visitor -> {
+          try (KeyList.Reader lines = backup.list(Part.PRESENT)) {
+            lines.forEach(visitor);
+          }
+        };
+    return all.map(line -> line.key().text())
+        .filter(key -> key.startsWith(folder))
+        .map(key -> key.substring(folder.length()));
+  }
+
+  private void requirePlaceForVersions(
+      RemoteKeys keys, Chain chain, String named, Settings settings) throws IOException {
+    if (isWithoutVersions) {
+      omissions.add("old versions, ids and locks");
+      return;
+    }
+    HistoryCheck check =
+        new HistoryCheck(keys, chain, named, isOnlyMissing, context().clock().instant());
+    if (check.hasVersions()) {
+      Optional<SettingsDocument> saved =
+          chain.last().manifest().flatMap(Manifest::settings).filter(any -> includesSettings());
+      check.require(
+          saved.isPresent() && settings.wouldRestore(saved.get(), wantsSettings != null)
+              ? saved.get().withVersions()
+              : Map.of());
+    }
+  }
+
+  private boolean includesSettings() {
+    return wantsSettings == null ? only == null : wantsSettings;
   }
 
   private boolean isWanted(String key, String named) {
@@ -216,7 +267,7 @@ public final class Restore extends ClientCommand {
       if (isForced) {
         throw new CommandFailure(backup + " has no " + Settings.NAME + ". Nothing was restored.");
       }
-    } else if (isForced || (wantsSettings == null && only == null)) {
+    } else if (includesSettings()) {
       return settings.restore(saved.get(), isForced, selection.isDryRun(), messages());
     } else {
       omissions.add(Settings.NAME);
@@ -224,7 +275,8 @@ public final class Restore extends ClientCommand {
     return Optional.empty();
   }
 
-  private void restore(RemoteKeys keys, Chain chain, FailureLog failures) throws IOException {
+  /** Returns whether the cluster has all of the saved histories now. */
+  private boolean restore(RemoteKeys keys, Chain chain, FailureLog failures) throws IOException {
     boolean isDryRun = selection.isDryRun();
     RestoreTarget target =
         new RestoreTarget(keys, this::requireConsent, context().clock(), isOnlyMissing, isDryRun);
@@ -236,7 +288,8 @@ public final class Restore extends ClientCommand {
             Part.PRESENT,
             any -> true,
             value -> {
-              Outcome outcome = target.store(value);
+              Outcome outcome =
+                  target.store(isWithoutVersions ? value.withoutId().unlocked() : value);
               if (isDryRun && outcome == Outcome.RESTORED) {
                 Selection.would(this, "restore", "kv:" + value.key());
               }
@@ -247,12 +300,15 @@ public final class Restore extends ClientCommand {
     // The newest entry of each key first: an older one would get a marker of its own above it.
     Predicate<Line> isNewest =
         line -> line.times().version().flatMap(GivenVersion::ended).isEmpty();
-    Predicate<Line> isMarker = line -> line.is(GivenVersion.Kind.MARKER);
+    Predicate<Line> isMarker = line -> !isWithoutVersions && line.is(GivenVersion.Kind.MARKER);
     Multiset<Outcome> markers =
         run.forEach(Part.HISTORY, isMarker.and(isNewest), target::addFormer);
     markers.addAll(run.forEach(Part.HISTORY, isMarker.and(isNewest.negate()), target::addFormer));
     Multiset<Outcome> versions =
-        run.forEach(Part.HISTORY, line -> line.is(GivenVersion.Kind.VERSION), target::addFormer);
+        run.forEach(
+            Part.HISTORY,
+            line -> !isWithoutVersions && line.is(GivenVersion.Kind.VERSION),
+            target::addFormer);
     messages()
         .printf(
             "%,d keys %s%s%s%s%s%s%n",
@@ -266,19 +322,26 @@ public final class Restore extends ClientCommand {
             run.isStopped() ? "; any others were not tried" : "");
     int leftOut = versions.count(Outcome.LEFT_OUT) + markers.count(Outcome.LEFT_OUT);
     if (leftOut > 0) {
-      omissions.add(
-          "%,d old versions and deletions (they need the admin right, a bucket with --versions, and keys that have no older value)"
-              .formatted(leftOut));
+      failures.add(
+          "%,d old versions and deletions".formatted(leftOut),
+          "their keys have other versions in their place. Restore into an empty store.");
     }
     if (target.hasLostIds()) {
-      omissions.add(
-          "the ids of present versions (they need the admin right, and a bucket with --versions)");
+      omissions.add("the ids of present versions (their keys have other values here)");
+    }
+    if (target.hasLostOrigins()) {
+      omissions.add("who stored each version (all machines must be upgraded)");
     }
     if (held.contains(Outcome.LEFT_OUT)) {
       omissions.add(
           "%,d held values (they need the admin right, undo, and keys that are not in use)"
               .formatted(held.count(Outcome.LEFT_OUT)));
     }
+    return !isWithoutVersions
+        && failures.count() == 0
+        && !target.hasLostIds()
+        && !target.hasLostOrigins()
+        && !held.contains(Outcome.LEFT_OUT);
   }
 
   static String unlessZero(long count, String what) {

@@ -8,9 +8,11 @@ import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.FailureLog;
 import io.kittenfs.model.GivenVersion;
 import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 
 /** Reads the values of backups, and stores several at a time. Used by one thread. */
@@ -20,6 +22,21 @@ final class RestoreRun {
   /** Stores a value. */
   interface Step {
     Outcome apply(SavedValue value) throws IOException;
+  }
+
+  /** The versions of one key that were begun so far. */
+  private record OfKey(String key, CompletableFuture<Boolean> areStored) {
+    static final OfKey NONE = new OfKey("", CompletableFuture.completedFuture(true));
+
+    /** Lets a step wait for them where the order matters. */
+    Step before(Step step) {
+      return value -> {
+        if (value.followsNewerVersions() && !areStored.join()) {
+          throw new CommandFailure("a newer version must be restored first. Repeat this.");
+        }
+        return step.apply(value);
+      };
+    }
   }
 
   private final Chain chain;
@@ -55,6 +72,7 @@ final class RestoreRun {
     Multiset<Outcome> outcomes = ConcurrentHashMultiset.create();
     ExecutorService threads = Executors.newFixedThreadPool(PARALLELISM);
     Semaphore room = new Semaphore(2 * PARALLELISM);
+    AtomicReference<OfKey> last = new AtomicReference<>(OfKey.NONE);
     try {
       chain.visit(
           part,
@@ -68,14 +86,20 @@ final class RestoreRun {
                       ? SavedValue.marker(line)
                       : source.orElseThrow(RestoreRun::unsaved).read(line);
               room.acquireUninterruptibly();
-              threads.execute(
-                  () -> {
-                    try {
-                      store(name(line, part), value, step, outcomes);
-                    } finally {
-                      room.release();
-                    }
-                  });
+              OfKey newer = last.get().key().equals(value.key()) ? last.get() : OfKey.NONE;
+              CompletableFuture<Boolean> isStored =
+                  CompletableFuture.supplyAsync(
+                      () -> {
+                        try {
+                          return store(name(line, part), value, newer.before(step), outcomes);
+                        } finally {
+                          room.release();
+                        }
+                      },
+                      threads);
+              last.set(
+                  new OfKey(
+                      value.key(), newer.areStored().thenCombine(isStored, Boolean::logicalAnd)));
             } catch (CommandFailure e) {
               failures.add(name(line, part), e);
             }
@@ -88,17 +112,19 @@ final class RestoreRun {
     return outcomes;
   }
 
-  private void store(String name, SavedValue value, Step step, Multiset<Outcome> outcomes) {
+  private boolean store(String name, SavedValue value, Step step, Multiset<Outcome> outcomes) {
     try (value) {
       if (!isStopped) {
         outcomes.add(step.apply(value));
       }
+      return true;
     } catch (IOException | RuntimeException | Error e) {
       // Errors, too: the key must not be missing unnoticed.
       failures.add(name, e);
       if (CommandFailure.of(e).concernsAllKeys()) {
         isStopped = true;
       }
+      return false;
     }
   }
 }

@@ -8,7 +8,9 @@ import io.kittenfs.client.Value;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.GivenVersion;
-import io.kittenfs.model.VersionId;
+import io.kittenfs.model.ObjectLock;
+import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.Span;
 import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -46,6 +48,7 @@ final class RestoreTarget {
   private final boolean isDryRun;
 
   private volatile boolean hasLostIds;
+  private Optional<Boolean> takesOrigins = Optional.empty();
 
   /** Empty until a node has told. */
   private Optional<Boolean> isUndoOff = Optional.empty();
@@ -94,7 +97,7 @@ final class RestoreTarget {
   /** Empty unless the key was missing, and has this version as its value now. */
   private Optional<Outcome> storeWithId(SavedValue value) throws IOException {
     Outcome outcome = addVersion(value);
-    if (outcome == Outcome.LEFT_OUT) {
+    if (outcome == Outcome.LEFT_OUT || (outcome == Outcome.THERE && !hasWithLock(value))) {
       hasLostIds = true;
     } else if (outcome == Outcome.EXPIRED) {
       Outcome unused = addVersion(value.asExpired());
@@ -117,23 +120,53 @@ final class RestoreTarget {
     if (place.kind() == GivenVersion.Kind.HELD && isUndoOff()) {
       return Outcome.LEFT_OUT;
     }
-    if (place.kind() != GivenVersion.Kind.MARKER && has(value.key(), place.id())) {
+    if (place.kind() != GivenVersion.Kind.MARKER && hasWithLock(value)) {
       return Outcome.THERE;
     }
     Outcome outcome = isDryRun ? Outcome.RESTORED : addVersion(value);
     return outcome == Outcome.THERE ? Outcome.LEFT_OUT : outcome;
   }
 
-  private boolean has(String key, VersionId id) throws IOException {
-    try {
-      keys.send(Call.ofVersion("HEAD", key, id.text())).close();
-      return true;
+  /**
+   * Whether the cluster has a version already. If its lock is weaker there, it gets the saved one.
+   */
+  private boolean hasWithLock(SavedValue value) throws IOException {
+    ObjectLock there;
+    try (Value head =
+        keys.send(
+            Call.ofVersion(
+                "HEAD", value.key(), value.times().version().orElseThrow().id().text()))) {
+      there = ObjectLock.parse(head.header(RepresentationFields.LOCK).orElse(""));
     } catch (CommandFailure e) {
       if (e.concernsAllKeys() || !Settings.isNotOffered(e)) {
         throw e;
       }
       return false;
     }
+    if (!isDryRun && !there.atLeast(value.lock()).equals(there)) {
+      Outcome unused = put(sendable(value), KvProtocol.VERSIONS, Map.of());
+    }
+    return true;
+  }
+
+  /** A cluster that is not upgraded takes no origins. It shows that by a gap without an end. */
+  private synchronized SavedValue sendable(SavedValue value) throws IOException {
+    if (value.times().equals(value.times().withoutOrigin())) {
+      return value;
+    }
+    if (takesOrigins.isEmpty()) {
+      takesOrigins =
+          Optional.of(
+              versions.firstPage(value.key(), Map.of("details", "true")).stream()
+                  .flatMap(page -> page.gapsBelow(value.key()).stream())
+                  .noneMatch(gap -> gap.span().to() == Span.OPEN));
+    }
+    return takesOrigins.get() ? value : value.withoutOrigin();
+  }
+
+  /** Whether the cluster has not taken who stored the versions. */
+  synchronized boolean hasLostOrigins() {
+    return !takesOrigins.orElse(true);
   }
 
   /** THERE if the key has a value that is in the way. */
@@ -145,7 +178,10 @@ final class RestoreTarget {
             .filter(place -> place.kind() == GivenVersion.Kind.VERSION && place.ended().isEmpty())
             .isPresent();
     try {
-      return put(value, KvProtocol.VERSIONS, isPresent ? Map.of("If-None-Match", "*") : Map.of());
+      return put(
+          sendable(value),
+          KvProtocol.VERSIONS,
+          isPresent ? Map.of("If-None-Match", "*") : Map.of());
     } catch (CommandFailure e) {
       if (!e.concernsAllKeys()
           && (Settings.isNotOffered(e)

@@ -1,19 +1,36 @@
 package io.kittenfs.app.backup;
 
+import com.google.common.collect.Maps;
 import io.kittenfs.api.VersionEntry;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.FailureLog;
 import io.kittenfs.app.client.KeyVersions;
 import io.kittenfs.app.client.RemoteKeys;
+import io.kittenfs.app.client.Sequence;
 import io.kittenfs.client.Value;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.error.ErrorCode;
+import io.kittenfs.model.BucketName;
+import io.kittenfs.model.Gap;
 import io.kittenfs.model.GivenVersion;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.Span;
+import io.kittenfs.wire.VersionDetails;
 import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Saves the old versions, the delete markers and the held values of a backup. Not thread-safe. */
 final class SavedHistory {
@@ -28,6 +45,13 @@ final class SavedHistory {
   private long versions;
   private long held;
   private long heldLeftOut;
+
+  /** The folders of the buckets that have versions, in the order of their keys. */
+  private final SortedSet<String> buckets = new TreeSet<>();
+
+  private final Map<String, List<Gap>> gaps = new TreeMap<>();
+
+  private record Detailed(VersionEntry entry, Optional<VersionDetails> details) {}
 
   /**
    * @param since its values are left out
@@ -56,12 +80,13 @@ final class SavedHistory {
         KeyList.Reader before =
             since.isPresent() ? since.get().list(Part.HISTORY) : new KeyList(NAME).open();
         ReadAhead steps = new ReadAhead(keys)) {
-      new KeyVersions(keys)
-          .history(folder, Map.of("former", "true"))
-          .filter(entry -> isWanted.test(entry.key()) && belongsHere(entry))
+      list(folder, true, unused -> {})
+          .filter(it -> isWanted.test(it.entry().key()) && belongsHere(it.entry()))
           .forEach(
-              entry -> {
-                Line line = Line.of(entry);
+              listed -> {
+                VersionEntry entry = listed.entry();
+                Line line = Line.of(entry).with(entry, listed.details());
+                noteBucket(line);
                 if (!line.hasValue() || known.has(line) || before.has(line)) {
                   steps.add(() -> add(next, line));
                 } else {
@@ -73,6 +98,109 @@ final class SavedHistory {
               });
       steps.finish();
     }
+  }
+
+  private Sequence<Detailed> list(
+      String prefix, boolean isOnlyFormer, Consumer<List<Gap>> gapsOfPage) {
+    return visitor ->
+        new KeyVersions(keys)
+            .pages(prefix, Map.of("details", "true", "former", Boolean.toString(isOnlyFormer)))
+            .forEach(
+                page -> {
+                  gapsOfPage.accept(page.gapsBelow(prefix));
+                  for (int i = 0; i < page.versions().size(); i++) {
+                    visitor.visit(
+                        new Detailed(
+                            page.versions().get(i),
+                            Optional.ofNullable(
+                                page.details() == null ? null : page.details().get(i))));
+                  }
+                });
+  }
+
+  private void noteBucket(Line line) {
+    BucketName.of(line.key())
+        .filter(any -> line.isVersion())
+        .ifPresent(name -> buckets.add(name + "/"));
+  }
+
+  /**
+   * Copies the list of present values, with the locks and the origins that versions have now. It
+   * also finds the {@link #gaps}, so call it after all values are saved.
+   *
+   * @param others further buckets with versions, which may be empty
+   */
+  void describePresent(KeyList present, Set<String> others, KeyList described) throws IOException {
+    others.forEach(name -> buckets.add(name + "/"));
+    try (KeyList.Reader lines = present.open()) {
+      lines.forEach(this::noteBucket);
+    }
+    try (KeyList.Reader lines = present.open()) {
+      for (String bucket : buckets) {
+        describeBucket(bucket, lines, described);
+      }
+      lines.forEach(described::add);
+    }
+  }
+
+  private void describeBucket(String bucket, KeyList.Reader lines, KeyList described)
+      throws IOException {
+    boolean isWhole = bucket.startsWith(folder);
+    AtomicReference<List<Gap>> ofStore = new AtomicReference<>();
+    AtomicReference<List<Gap>> ofBackup = new AtomicReference<>(List.of());
+    list(isWhole ? bucket : folder, false, ofStore::set)
+        .forEach(
+            listed -> {
+              VersionEntry entry = listed.entry();
+              unsaved(listed)
+                  .forEach(
+                      span -> ofBackup.set(Gap.add(ofBackup.get(), Gap.of(entry.key(), span))));
+              while (lines.isBefore(Key.of(entry.key()))) {
+                described.add(lines.read().orElseThrow());
+              }
+              Optional<Line> line =
+                  entry.latest() ? lines.find(Key.of(entry.key())) : Optional.empty();
+              if (line.isPresent()) {
+                described.add(
+                    line.get().id().equals(entry.version())
+                        ? line.get().with(entry, listed.details())
+                        : line.get());
+              }
+            });
+    if (isWhole) {
+      gaps.put(
+          bucket.substring(0, bucket.length() - 1),
+          Stream.concat(ofStore.get().stream(), ofBackup.get().stream()).toList());
+    }
+  }
+
+  /** The times for which an entry knows of a value that a restore may not bring back. */
+  private static List<Span> unsaved(Detailed listed) {
+    List<Span> spans = new ArrayList<>();
+    VersionEntry entry = listed.entry();
+    listed.details().map(VersionDetails::lost).ifPresent(spans::add);
+    if (entry.kind() == VersionEntry.Kind.UNDO
+        && (!entry.held() || entry.value().expiresAt() != null)) {
+      spans.add(new Span(entry.storedAt().toEpochMilli(), entry.endedAt().toEpochMilli()));
+      listed
+          .details()
+          .map(VersionDetails::origin)
+          .ifPresent(origin -> spans.addAll(origin.spans()));
+    }
+    return spans;
+  }
+
+  /**
+   * What the saved history of each whole bucket with versions lacks, including all after a time.
+   */
+  Map<String, List<Gap>> gaps(Instant begun) {
+    return Maps.transformEntries(
+        gaps,
+        (bucket, some) ->
+            Stream.concat(
+                    some.stream(),
+                    Stream.of(Gap.of(bucket + "/", new Span(begun.toEpochMilli(), Span.OPEN))))
+                .toList());
   }
 
   /** The present value is in another part, and what undo keeps without holding it in none. */

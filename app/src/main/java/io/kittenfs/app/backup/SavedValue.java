@@ -15,8 +15,10 @@ import io.kittenfs.client.internal.Call;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.GivenVersion;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.ValueDigests;
+import io.kittenfs.wire.VersionDetails;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -52,6 +54,12 @@ record SavedValue(
   static SavedValue read(Line line, TarArchiveEntry entry, InputStream content) throws IOException {
     Map<String, String> fields =
         StoredFields.read(name -> entry.getExtraPaxHeader(Archive.FIELD + name));
+    line.fields()
+        .ifPresent(
+            latest -> {
+              fields.keySet().removeAll(VersionDetails.CHANGING);
+              fields.putAll(latest);
+            });
     GivenTimes times =
         line.times().isEmpty()
             ? new GivenTimes(
@@ -82,10 +90,39 @@ record SavedValue(
         key, fields, new GivenTimes(times.modified(), times.expires()), body, spool);
   }
 
+  /** Leaves out the lock, for a restore without versions. */
+  SavedValue unlocked() {
+    return new SavedValue(
+        key,
+        Maps.filterKeys(fields, name -> !name.equals(RepresentationFields.LOCK)),
+        times,
+        body,
+        spool);
+  }
+
+  /** Leaves out what a cluster of format 5 would refuse. */
+  SavedValue withoutOrigin() {
+    return new SavedValue(key, fields, times.withoutOrigin(), body, spool);
+  }
+
+  ObjectLock lock() {
+    return ObjectLock.parse(fields.getOrDefault(RepresentationFields.LOCK, ""));
+  }
+
+  /**
+   * Whether the newer versions of its key must be there first: none fits above a lock, and a twin
+   * needs its bytes.
+   */
+  boolean followsNewerVersions() {
+    return fields.containsKey(RepresentationFields.LOCK)
+        || times.version().filter(place -> !place.origin().sameAs().isEmpty()).isPresent();
+  }
+
   /** The same as an old version that ended when it expired. */
   SavedValue asExpired() {
     GivenVersion was = times.version().orElseThrow();
-    GivenVersion old = new GivenVersion(was.id(), was.kind(), was.isNull(), times.expires());
+    GivenVersion old =
+        new GivenVersion(was.id(), was.kind(), was.isNull(), times.expires(), was.origin());
     return new SavedValue(
         key,
         fields,

@@ -1,5 +1,6 @@
 package io.kittenfs.app.backup;
 
+import com.google.common.collect.Maps;
 import io.kittenfs.app.client.ClientCommand;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.FailureLog;
@@ -8,10 +9,14 @@ import io.kittenfs.client.internal.Call;
 import io.kittenfs.client.internal.Transport;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.master.registry.RestoreSettings;
+import io.kittenfs.model.BucketSettings;
+import io.kittenfs.model.Gap;
+import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.wire.SavedSettings;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -101,6 +106,53 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
     } catch (CommandFailure e) {
       failures.add("Quotas", e.getMessage() + " Then repeat this with --settings.");
       omissions.add("quotas");
+    }
+  }
+
+  /** Whether {@link #restore} would bring the settings of buckets. Changes nothing. */
+  boolean wouldRestore(SettingsDocument saved, boolean isForced) throws IOException {
+    try {
+      return send(saved.withoutQuotas(), isForced, true).needsForce().isEmpty();
+    } catch (CommandFailure e) {
+      if (e.concernsAllKeys() || !isNotOffered(e)) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  /**
+   * Tells the cluster how complete the histories are that it has got. Until then, it takes them for
+   * incomplete.
+   */
+  void restoreGaps(Map<String, List<Gap>> gaps) throws IOException {
+    if (gaps.isEmpty()) {
+      return;
+    }
+    try {
+      Map<String, BucketSettings> there =
+          Maps.filterKeys(
+              keys.read(Call.of("GET", "/settings:backup"), SettingsDocument.class).withVersions(),
+              gaps::containsKey);
+      RestoreSettings.Report unused =
+          send(
+              new SavedSettings(
+                  null,
+                  PublicPrefixes.NONE,
+                  List.of(),
+                  Maps.transformEntries(
+                      there,
+                      (name, own) ->
+                          BucketSettings.NONE
+                              .with(own.versioning())
+                              .withRestoredGaps(gaps.get(name)))),
+              true,
+              false);
+    } catch (CommandFailure e) {
+      if (!isNotOffered(e)) {
+        throw e;
+      }
+      omissions.add("the times from which histories are complete (" + remedy(e) + ")");
     }
   }
 

@@ -6,6 +6,7 @@ import com.google.common.collect.Maps;
 import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.model.Quota;
+import io.kittenfs.model.Versioning;
 import io.kittenfs.wire.SavedSettings;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
@@ -29,6 +30,13 @@ record SettingsDocument(@JsonValue Map<String, Object> members) {
     } catch (IOException e) {
       return Optional.empty();
     }
+  }
+
+  /** The settings of the buckets that have versions. */
+  Map<String, BucketSettings> withVersions() {
+    return Maps.filterValues(
+        known().map(SavedSettings::buckets).orElse(Map.of()),
+        it -> it.versioning() != Versioning.OFF);
   }
 
   boolean hasTokens() {

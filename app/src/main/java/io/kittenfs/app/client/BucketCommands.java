@@ -4,6 +4,7 @@ import com.google.common.base.CharMatcher;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.model.BucketName;
 import io.kittenfs.wire.BucketInfo;
+import io.kittenfs.wire.FolderTotals;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
@@ -32,6 +33,7 @@ public final class BucketCommands {
         .addSubcommand(new Show(context))
         .addSubcommand(new Info(context))
         .addSubcommand(new Change(context))
+        .addSubcommand(new Protect(context))
         .addSubcommand(new Remove(context));
   }
 
@@ -51,6 +53,10 @@ public final class BucketCommands {
         throw wrong(BucketName.RULE + ".");
       }
       return name;
+    }
+
+    final List<String> aboutLock(RemoteKeys keys, BucketInfo bucket) throws IOException {
+      return new LockReport(keys, bucket, context().clock().instant()).lines();
     }
 
     final String path() {
@@ -122,7 +128,9 @@ public final class BucketCommands {
     @Override
     protected int run(RemoteKeys keys) throws IOException {
       BucketInfo bucket = keys.ask(path(), BucketInfo.class);
-      (isJson ? List.of(WireJson.text(bucket)) : BucketText.details(bucket))
+      (isJson
+              ? List.of(WireJson.text(bucket))
+              : BucketText.details(bucket, aboutLock(keys, bucket)))
           .forEach(out()::println);
       return ExitCode.OK;
     }
@@ -150,6 +158,47 @@ public final class BucketCommands {
       }
       if (!versions.isEmpty()) {
         keys.ask(versions.addedTo(Call.of("PUT", path() + "/versions")));
+      }
+      if (versions.changesLock()) {
+        BucketInfo bucket = keys.read(Call.of("GET", path()), BucketInfo.class);
+        messages()
+            .println(
+                bucket.settings().lock().mode() == null
+                    ? "New objects get no lock. Existing locks stay."
+                    : "New objects are locked from now on.");
+        aboutLock(keys, bucket).forEach(messages()::println);
+      }
+      return ExitCode.OK;
+    }
+  }
+
+  @Command(
+      name = "lock",
+      description =
+          "Gives the lock of a bucket to the objects that lack it, such as those from before --lock. Nobody can end that early.")
+  private static final class Protect extends ForOne {
+    @Option(names = "--dry-run", description = "Only count them.")
+    private boolean isDryRun;
+
+    Protect(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+      Call call = Call.of("POST", KvProtocol.PROTECT).with("prefix", name() + "/");
+      FolderTotals totals =
+          isDryRun
+              ? keys.ask(call.with("dry_run", true), FolderTotals.class)
+              : keys.changeMany(call);
+      messages()
+          .printf(
+              "%s %,d objects.%n",
+              isDryRun ? "Would lock" : "Locked", isDryRun ? totals.keys() : totals.newlyLocked());
+      if (totals.locked() > 0) {
+        throw new CommandFailure(
+            "%,d objects keep a longer lock in the mode governance, which an admin can bypass. Shorten it through S3, and repeat this."
+                .formatted(totals.locked()));
       }
       return ExitCode.OK;
     }

@@ -34,7 +34,7 @@ final class BucketText {
         bucket.settings() == null ? "-" : quota(bucket));
   }
 
-  static List<String> details(BucketInfo bucket) {
+  static List<String> details(BucketInfo bucket, List<String> aboutLock) {
     Multimap<String, String> lines = LinkedListMultimap.create();
     Optional<Usage> usage = Optional.ofNullable(bucket.usage());
     BucketSettings settings = bucket.settings();
@@ -56,8 +56,14 @@ final class BucketText {
                               + " of the objects are old versions or deletions")
                   .orElse(""));
     }
+    lines.put(
+        "history",
+        bucket.historyCompleteFrom() == null
+            ? "may be incomplete until all machines are upgraded"
+            : "complete since " + bucket.historyCompleteFrom());
     if (settings.lock().enabled()) {
       lines.put("lock", lock(settings.lock()));
+      lines.putAll("lock", aboutLock);
     }
     settings.open().read().forEach(prefix -> lines.put("public", "read kv:" + prefix));
     settings.open().list().forEach(prefix -> lines.put("public", "list kv:" + prefix));

@@ -182,8 +182,14 @@ public abstract class ClientCommand implements Callable<Integer> {
 
   /** Asks a question; no answer is a no. */
   public final boolean isConfirmed(String question) throws IOException {
-    messages().print(question + " [y/N] ");
-    messages().flush();
+    return isConfirmed(question, messages(), answers);
+  }
+
+  /** Asks a question on these streams. */
+  public static boolean isConfirmed(String question, PrintWriter messages, BufferedReader answers)
+      throws IOException {
+    messages.print(question + " [y/N] ");
+    messages.flush();
     String answer = answers.readLine();
     return answer != null && answer.strip().toLowerCase(Locale.ROOT).startsWith("y");
   }

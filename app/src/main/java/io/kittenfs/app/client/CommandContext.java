@@ -7,6 +7,8 @@ import java.nio.file.FileSystems;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import okhttp3.Interceptor;
 
@@ -17,6 +19,7 @@ import okhttp3.Interceptor;
  * @param in standard input
  * @param network sees each request to a cluster
  * @param pause waits between attempts
+ * @param isAtTerminal whether a person can answer questions
  */
 public record CommandContext(
     Map<String, String> environment,
@@ -24,7 +27,19 @@ public record CommandContext(
     InputStream in,
     Interceptor network,
     InstantSource clock,
-    Consumer<Duration> pause) {
+    Consumer<Duration> pause,
+    BooleanSupplier isAtTerminal) {
+  /** The context of a script. */
+  public CommandContext(
+      Map<String, String> environment,
+      FileSystem files,
+      InputStream in,
+      Interceptor network,
+      InstantSource clock,
+      Consumer<Duration> pause) {
+    this(environment, files, in, network, clock, pause, () -> false);
+  }
+
   /** That of this process, with these variables. */
   public static CommandContext ofProcess(Map<String, String> environment) {
     return new CommandContext(
@@ -33,11 +48,18 @@ public record CommandContext(
         System.in,
         chain -> chain.proceed(chain.request()),
         InstantSource.system(),
-        Uninterruptibles::sleepUninterruptibly);
+        Uninterruptibles::sleepUninterruptibly,
+        CommandContext::hasTerminal);
+  }
+
+  private static boolean hasTerminal() {
+    // With their default provider, Java 22 to 24 also have a console in a pipe.
+    System.setProperty("jdk.console", "java.base");
+    return Optional.ofNullable(System.console()).isPresent();
   }
 
   /** The same with other variables. */
   CommandContext with(Map<String, String> variables) {
-    return new CommandContext(variables, files, in, network, clock, pause);
+    return new CommandContext(variables, files, in, network, clock, pause, isAtTerminal);
   }
 }

@@ -4,7 +4,9 @@ import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
@@ -22,6 +24,9 @@ public record ExcludePattern(String text, Pattern regex) {
       Pattern.compile(
           "(?s)\\*\\*+/?|\\*|\\?|\\\\.|\\[[!^]?+.[^]/]*]|\\{[^{}]*,[^{}]*}|.[^*?\\\\\\[{]*");
 
+  private static final String BRACKETS = "(?s)\\[[!^]?+.[^]/]*]";
+  private static final String BRACES = "(?s)\\{[^{}]*,[^{}]*}";
+
   /** What other programs would understand, each with its remedy. */
   private static final List<Map.Entry<String, String>> FOREIGN =
       List.of(
@@ -29,7 +34,8 @@ public record ExcludePattern(String text, Pattern regex) {
               "^(?i:kv:)|^~/|(^|/)\\.\\.(/|$)|./\\.(/|$)",
               "Write the path below the folder that the command names"),
           Map.entry(
-              "^!|^[+-] ", "There are no rules that include names. Write only what to leave out"),
+              "^!|^[+-] ",
+              "There are no rules that include names. Write only what to leave out, with a backslash before a name that begins so"),
           Map.entry(
               "^\\^|\\{\\{|\\[\\[:|[@+*?!]\\(.*\\||\\{\\w+\\.\\.\\w+}|\\{[^{}]*\\{[^{}]*,",
               "Only *, **, ?, [a-z] and {a,b} have a meaning, not regular expressions"),
@@ -95,10 +101,10 @@ public record ExcludePattern(String text, Pattern regex) {
     if (part.startsWith("**")) {
       return part.endsWith("/") ? "(?:.*/)?" : ".*";
     }
-    if (part.matches("(?s)\\[[!^]?+.[^]/]*]")) {
+    if (part.matches(BRACKETS)) {
       return "(?:" + itself + "|(?!/)" + regexOfBrackets(part) + ")";
     }
-    if (part.matches("(?s)\\{[^{}]*,[^{}]*}")) {
+    if (part.matches(BRACES)) {
       return Splitter.on(',')
           .splitToStream(part.substring(1, part.length() - 1))
           .map(ExcludePattern::regexOf)
@@ -127,6 +133,28 @@ public record ExcludePattern(String text, Pattern regex) {
    */
   public boolean matches(String name) {
     return regex.matcher(name).find();
+  }
+
+  /** Its brackets and braces that stand for a choice. */
+  List<String> choices() {
+    return PART.matcher(text)
+        .results()
+        .map(MatchResult::group)
+        .filter(ExcludePattern::isChoice)
+        .toList();
+  }
+
+  private static boolean isChoice(String part) {
+    return part.matches(BRACKETS) || part.matches(BRACES);
+  }
+
+  /** Rewrites each of its {@link #choices}. */
+  String rewritten(UnaryOperator<String> change) {
+    return PART.matcher(text)
+        .replaceAll(
+            part ->
+                Matcher.quoteReplacement(
+                    isChoice(part.group()) ? change.apply(part.group()) : part.group()));
   }
 
   /** Whether it begins at the top of the folder, instead of matching names at any depth. */

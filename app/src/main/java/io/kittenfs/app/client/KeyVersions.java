@@ -2,19 +2,18 @@ package io.kittenfs.app.client;
 
 import io.kittenfs.api.ListingEntry;
 import io.kittenfs.api.VersionEntry;
-import io.kittenfs.api.internal.VersionPage;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.error.ErrorCode;
+import io.kittenfs.wire.HistoryPage;
 import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
 /** The present values of keys, and their histories. Each list is in the order of its keys. */
 public record KeyVersions(RemoteKeys keys) {
-  static final String LOST = "its value of that time is no longer kept";
+
   private static final String DELETED = "deleted";
 
   /** A question about keys, which must be asked in ascending order. */
@@ -42,20 +41,22 @@ public record KeyVersions(RemoteKeys keys) {
    *
    * @param parameters further query parameters
    */
-  Sequence<VersionPage> pages(String prefix, Map<String, String> parameters) {
-    Call first =
-        Call.of("GET", KvProtocol.VERSIONS)
-            .with("prefix", prefix)
-            .with("limit", RemoteKeys.PAGE)
-            .withAll(parameters);
-    return pages(first);
+  public Sequence<HistoryPage> pages(String prefix, Map<String, String> parameters) {
+    return pages(firstCall(prefix, parameters));
   }
 
-  private Sequence<VersionPage> pages(Call first) {
+  static Call firstCall(String prefix, Map<String, String> parameters) {
+    return Call.of("GET", KvProtocol.VERSIONS)
+        .with("prefix", prefix)
+        .with("limit", RemoteKeys.PAGE)
+        .withAll(parameters);
+  }
+
+  private Sequence<HistoryPage> pages(Call first) {
     return visitor -> {
       Optional<Map<String, String>> place = Optional.of(Map.of());
       while (place.isPresent()) {
-        VersionPage page = read(first.withAll(place.get()));
+        HistoryPage page = read(first.withAll(place.get()));
         visitor.visit(page);
         place = page.following();
       }
@@ -73,7 +74,7 @@ public record KeyVersions(RemoteKeys keys) {
         pages(Call.of("GET", KvProtocol.VERSIONS).with("key", key).with("limit", RemoteKeys.PAGE)));
   }
 
-  private static Sequence<VersionEntry> entries(Sequence<VersionPage> pages) {
+  private static Sequence<VersionEntry> entries(Sequence<HistoryPage> pages) {
     return visitor ->
         pages.forEach(
             page -> {
@@ -85,7 +86,7 @@ public record KeyVersions(RemoteKeys keys) {
 
   /** Fails for a cluster that cannot list histories, before any work is done for it. */
   public void requireHistories(String prefix) throws IOException {
-    VersionPage unused =
+    HistoryPage unused =
         read(
             Call.of("GET", KvProtocol.VERSIONS)
                 .with("prefix", prefix)
@@ -93,9 +94,9 @@ public record KeyVersions(RemoteKeys keys) {
                 .with("limit", 1));
   }
 
-  private VersionPage read(Call call) throws IOException {
+  HistoryPage read(Call call) throws IOException {
     try {
-      return keys.read(call, VersionPage.class);
+      return keys.read(call, HistoryPage.class);
     } catch (CommandFailure e) {
       throw e.is(ErrorCode.NOT_FOUND)
           ? new CommandFailure(
@@ -111,53 +112,25 @@ public record KeyVersions(RemoteKeys keys) {
         .isEmpty();
   }
 
-  /** Finds the values that keys had at a time, and reports those that are no longer kept. */
-  public RemoteKeys.Walker at(Instant time, FailureLog failures) {
-    Map<String, String> then = Map.of("at", time.toString());
-    return (key, reader) -> {
-      Sequence.Visitor<VersionEntry> visitor =
-          entry -> {
-            if (entry.value() == null) {
-              failures.add("kv:" + entry.key(), LOST);
-            } else {
-              reader.read(RemoteKeys.entry(entry.value(), entry.version()));
-            }
-          };
-      if (!key.equals(RemoteKeys.folder(key))) {
-        Optional<VersionEntry> itself = first(key, then);
-        if (itself.isPresent()) {
-          visitor.visit(itself.get());
-        }
-      }
-      history(RemoteKeys.folder(key), then).forEach(visitor);
-    };
-  }
-
-  /**
-   * The id of the value that a key had at a time. Fails if it had none, or that is no longer kept.
-   */
-  public String idAt(String key, Instant time) throws IOException {
-    VersionEntry then =
-        first(key, Map.of("at", time.toString()))
-            .orElseThrow(
-                () ->
-                    new CommandFailure(
-                        "This key had no value at that time.", CommandFailure.NOT_FOUND));
-    if (then.value() == null) {
-      throw new CommandFailure("kv:" + ClientCommand.printable(key) + ": " + LOST);
-    }
-    return then.version();
-  }
-
   /** The first entry of one key in a list. A token may be for the folder of that name alone. */
   Optional<VersionEntry> first(String key, Map<String, String> parameters) throws IOException {
+    return firstPage(key, parameters).flatMap(page -> entryOf(key, page));
+  }
+
+  static Optional<VersionEntry> entryOf(String key, HistoryPage page) {
+    return page.versions().stream().filter(entry -> entry.key().equals(key)).findAny();
+  }
+
+  /** A page that begins with a key, if that is listed. Empty if the token may not list it. */
+  public Optional<HistoryPage> firstPage(String key, Map<String, String> parameters)
+      throws IOException {
     try {
       Call call =
           Call.of("GET", KvProtocol.VERSIONS)
               .with("prefix", key)
               .with("limit", 1)
               .withAll(parameters);
-      return read(call).versions().stream().filter(entry -> entry.key().equals(key)).findAny();
+      return Optional.of(read(call));
     } catch (CommandFailure e) {
       if (e.is(ErrorCode.FORBIDDEN)) {
         return Optional.empty();

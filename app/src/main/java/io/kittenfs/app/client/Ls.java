@@ -124,12 +124,15 @@ public final class Ls extends ClientCommand {
               }
               page.prefixes().forEach(this::printFolder);
               page.versions().forEach(entry -> printVersion(entry, failures));
+              if (at != null && page.next() == null) {
+                PastKeys.report(page.gapsBelow(wanted), failures);
+              }
             });
   }
 
   private void printVersion(VersionEntry entry, FailureLog failures) {
     if (entry.kind() == VersionEntry.Kind.LOST) {
-      failures.add("kv:" + entry.key(), KeyVersions.LOST);
+      failures.add("kv:" + entry.key(), PastKeys.LOST);
     } else if (isJson) {
       out().println(WireJson.text(entry));
     } else if (at != null) {

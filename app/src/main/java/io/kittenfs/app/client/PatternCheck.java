@@ -1,12 +1,16 @@
 package io.kittenfs.app.client;
 
+import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Streams;
 import io.kittenfs.error.ErrorCode;
 import java.io.IOException;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +36,13 @@ public record PatternCheck(ClientCommand command, RemoteKeys keys, Selection sel
    * @param places the sources and that target
    */
   public void requireBelow(List<String> sources, List<String> places) throws IOException {
+    new AmbiguousPatterns(command, selection)
+        .refuseFor(
+            visitor -> {
+              for (String source : sources) {
+                visitNames(source, visitor);
+              }
+            });
     for (ExcludePattern pattern : selection.excluded()) {
       for (String place : places) {
         Optional<String> below = partBelow(pattern, place);
@@ -47,6 +58,40 @@ public record PatternCheck(ClientCommand command, RemoteKeys keys, Selection sel
         }
       }
     }
+  }
+
+  /** Includes the keys that only the history has. */
+  private void visitNames(String place, Sequence.Visitor<? super String> visitor)
+      throws IOException {
+    if (ClientCommand.isRemote(place)) {
+      String folder = RemoteKeys.folder(ClientCommand.key(place));
+      new KeyVersions(keys)
+          .history(folder, Map.of())
+          .map(entry -> entry.key().substring(folder.length()))
+          .forEach(visitor);
+      return;
+    }
+    Path named = command.localPath(place);
+    if (!Files.isDirectory(named)) {
+      return;
+    }
+    Path top = named.toRealPath();
+    Files.walkFileTree(
+        top,
+        new SimpleFileVisitor<>() {
+          @Override
+          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
+              throws IOException {
+            visitor.visit(Joiner.on('/').join(top.relativize(file)));
+            return FileVisitResult.CONTINUE;
+          }
+
+          /** The command itself reports it. */
+          @Override
+          public FileVisitResult visitFileFailed(Path file, IOException e) {
+            return FileVisitResult.CONTINUE;
+          }
+        });
   }
 
   private ParameterException refusal(ExcludePattern pattern, String place, String below) {

@@ -27,7 +27,7 @@ final class ProgressLines {
         last = line.getBytes(StandardCharsets.UTF_8);
       }
       FolderTotals totals = WireJson.read(last, FolderTotals.class);
-      if (totals.deleted() != null || totals.restored() != null) {
+      if (totals.deleted() != null || totals.restored() != null || totals.newlyLocked() != null) {
         return totals;
       }
     } catch (IOException e) {

@@ -260,12 +260,18 @@ public final class RemoteKeys {
         .close();
   }
 
-  /** Brings back the version with an id, or else the newest former value. */
-  void undo(String key, Optional<String> version) throws IOException {
-    send(Call.of("POST", "/kv:undo")
-            .with("key", key)
-            .withAll(version.map(id -> Map.of(KvProtocol.VERSION, id)).orElse(Map.of())))
-        .close();
+  /**
+   * Brings back the version with an id, or else the newest former value. Returns whether the key
+   * holds an older one.
+   */
+  boolean undo(String key, Optional<String> version) throws IOException {
+    try (Value answer =
+        send(
+            Call.of("POST", "/kv:undo")
+                .with("key", key)
+                .withAll(version.map(id -> Map.of(KvProtocol.VERSION, id)).orElse(Map.of())))) {
+      return answer.header(KvProtocol.OLDER_HELD).filter("true"::equals).isPresent();
+    }
   }
 
   /** Lists a key and all keys below it, but not those whose names only begin like it. */

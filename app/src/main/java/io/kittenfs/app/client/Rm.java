@@ -72,6 +72,12 @@ public final class Rm extends ClientCommand {
               + " replaced. This cannot be undone.")
   private boolean isOnlyHeld;
 
+  @Option(
+      names = "--old-versions",
+      description =
+          "Delete no present object, but the old versions, also those of deleted objects. This cannot be undone.")
+  private boolean isOnlyOld;
+
   @Mixin private Selection selection;
 
   public Rm(CommandContext context) {
@@ -83,6 +89,9 @@ public final class Rm extends ClientCommand {
     List<String> wanted = places.stream().map(this::wanted).distinct().toList();
     if ((since != null || isOnlyHeld) && !wanted.stream().allMatch(key -> key.endsWith("/"))) {
       throw wrong("--since and --held are for folders, which end in a slash.");
+    }
+    if (isOnlyOld && (isForever || isOnlyHeld || since != null || selection.excludesAny())) {
+      throw wrong("Give --old-versions without --forever, --held, --since and --exclude.");
     }
     if (isOnlyHeld && selection.excludesAny()) {
       throw wrong("--held works on whole folders, not with --exclude.");
@@ -157,6 +166,9 @@ public final class Rm extends ClientCommand {
 
   /** Returns whether there was something to delete. */
   private boolean removeKey(RemoteKeys keys, String key) throws IOException {
+    if (isOnlyOld) {
+      return removeOldVersions(keys, key);
+    }
     if (selection.excludes(key, key)) {
       return true;
     }
@@ -184,7 +196,14 @@ public final class Rm extends ClientCommand {
   }
 
   private boolean removeFolder(RemoteKeys keys, String folder) throws IOException {
+    if (isOnlyOld) {
+      return removeOldVersions(keys, folder);
+    }
     return selection.needsNames() ? byName(keys, folder) : atOnce(keys, folder);
+  }
+
+  private boolean removeOldVersions(RemoteKeys keys, String place) throws IOException {
+    return new OldVersions(this, keys, isSure || isForced, selection.isDryRun()).remove(place);
   }
 
   private boolean atOnce(RemoteKeys keys, String folder) throws IOException {
@@ -280,6 +299,10 @@ public final class Rm extends ClientCommand {
   }
 
   private CommandFailure notFound(String key) {
+    if (isOnlyOld) {
+      return new CommandFailure(
+          "kv:" + printable(key) + " has no old versions.", CommandFailure.NOT_FOUND);
+    }
     if (!key.endsWith("/")) {
       return isRecursive
           ? CommandFailure.nothingUnder(key)

@@ -5,6 +5,8 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.api.ClusterProblem;
 import io.kittenfs.api.ClusterStatus;
 import io.kittenfs.client.KittenClient;
+import io.kittenfs.client.internal.Call;
+import io.kittenfs.master.health.BucketWatch;
 import io.kittenfs.master.rebalance.RebalanceStatus;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.model.SpaceUse;
@@ -18,6 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
@@ -89,6 +92,7 @@ public final class Status extends ClientCommand {
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record Report(
       List<ClusterProblem> problems,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ClusterProblem> warnings,
       List<WorkerStatus> workers,
       RebalanceStatus rebalance,
       int replicas,
@@ -99,8 +103,15 @@ public final class Status extends ClientCommand {
 
   private static Report read(RemoteKeys keys) throws IOException {
     ClusterStatus status = keys.use(KittenClient::status);
+    Map<Boolean, List<ClusterProblem>> isWarning =
+        Stream.of(
+                keys.ask(
+                    Call.of("GET", "/problems").with("warnings", true), ClusterProblem[].class))
+            .collect(
+                Collectors.partitioningBy(it -> it.type().equals(BucketWatch.LOCK_WITHOUT_QUOTA)));
     return new Report(
-        List.of(keys.ask("/problems", ClusterProblem[].class)),
+        isWarning.get(false),
+        isWarning.get(true),
         keys.workers(),
         keys.ask("/rebalance", RebalanceStatus.class),
         Objects.requireNonNullElse(status.replicas(), 1),
@@ -126,6 +137,7 @@ public final class Status extends ClientCommand {
     }
     printCopies(now);
     now.problems().forEach(this::printProblem);
+    now.warnings().forEach(this::printProblem);
     out().println();
     printWorkers(out(), now.workers());
     if (now.replicas() > 1) {

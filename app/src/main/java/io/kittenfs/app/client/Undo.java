@@ -1,10 +1,13 @@
 package io.kittenfs.app.client;
 
 import io.kittenfs.api.ListingEntry;
+import io.kittenfs.app.home.ThisProgram;
 import io.kittenfs.client.internal.Call;
+import io.kittenfs.model.Gap;
 import io.kittenfs.wire.FolderTotals;
 import io.kittenfs.wire.FolderUndo;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
@@ -57,7 +60,7 @@ public final class Undo extends ClientCommand {
 
   @Option(
       names = {"-y", "--yes"},
-      description = "With --at: do not ask if the cluster keeps nothing for undo.")
+      description = "With --at: do not ask before keys are deleted.")
   private boolean isSure;
 
   @Mixin private Selection selection;
@@ -67,8 +70,9 @@ public final class Undo extends ClientCommand {
    *
    * @param lost the keys that stay, because their value from before that time is no longer kept
    * @param notOlder the keys that stay, because their kept value is not the older one
+   * @param olderHeld the keys that hold an older value than the one that came back
    */
-  private record Totals(long restored, long notOlder, long lost) {}
+  private record Totals(long restored, long notOlder, long lost, long olderHeld, List<Gap> gaps) {}
 
   public Undo(CommandContext context) {
     super(context);
@@ -109,7 +113,9 @@ public final class Undo extends ClientCommand {
       return;
     }
     try {
-      keys.undo(key, Optional.ofNullable(version));
+      if (keys.undo(key, Optional.ofNullable(version))) {
+        reportOlderHeld("This key holds", key);
+      }
     } catch (CommandFailure e) {
       if (e.exitCode() != CommandFailure.UNKNOWN || version != null) {
         throw e;
@@ -120,6 +126,13 @@ public final class Undo extends ClientCommand {
               + key,
           CommandFailure.UNKNOWN);
     }
+  }
+
+  private void reportOlderHeld(String subject, String key) {
+    messages()
+        .printf(
+            "%s an older value, which a token with safe_write has deleted or replaced. `kittenfs ls -r --versions %s` lists it, and --at brings it back.%n",
+            subject, printable(ThisProgram.quoted("kv:" + key)));
   }
 
   private boolean isKept(KeyVersions versions, String key) throws IOException {
@@ -153,6 +166,10 @@ public final class Undo extends ClientCommand {
               "Left as they are: %,d whose value from before that time is no longer kept.%n",
               totals.lost());
     }
+    if (totals.olderHeld() > 0) {
+      reportOlderHeld("%,d of the keys also hold".formatted(totals.olderHeld()), folder);
+    }
+    PastKeys.report(totals.gaps(), new FailureLog(messages()));
     if (totals.restored() == 0) {
       throw new CommandFailure(
           withReplaced
@@ -164,7 +181,7 @@ public final class Undo extends ClientCommand {
     }
   }
 
-  private Totals atOnce(RemoteKeys keys, String folder) throws IOException {
+  private Call request(String folder) {
     Call call = Call.of("POST", "/kv:undo").with("prefix", folder);
     if (since != null) {
       call = call.with("since", since.text());
@@ -172,20 +189,46 @@ public final class Undo extends ClientCommand {
     if (withReplaced) {
       call = call.with("replaced", "true");
     }
-    FolderTotals totals = keys.changeMany(call);
-    return new Totals(totals.restored(), totals.notOlder(), totals.lost());
+    return call;
+  }
+
+  private Totals atOnce(RemoteKeys keys, String folder) throws IOException {
+    FolderTotals totals = keys.changeMany(request(folder));
+    return new Totals(
+        totals.restored(), totals.notOlder(), totals.lost(), totals.olderHeld(), totals.gaps());
   }
 
   private Totals byName(RemoteKeys keys, String folder) throws IOException {
     FolderUndo undo =
         new FolderUndo(
             Optional.ofNullable(since).map(it -> it.time(context().clock())), withReplaced);
-    KeyVersions versions = new KeyVersions(keys);
-    if (withReplaced && undo.since().isPresent()) {
-      Since justBefore = new Since(undo.since().get().minusMillis(1).toString());
-      FolderTotals totals = new UndoToTime(this, keys, selection, justBefore).byName(folder, false);
-      return new Totals(totals.restored(), 0, totals.lost());
+    if (!withReplaced || undo.since().isEmpty()) {
+      long olderHeld =
+          selection.isDryRun()
+              ? 0
+              : keys.read(request(folder).with("dry_run", true), FolderTotals.class).olderHeld();
+      Totals last = undoLast(keys, folder, undo, any -> true);
+      return new Totals(last.restored(), last.notOlder(), 0, olderHeld, List.of());
     }
+    Instant justBefore = undo.since().get().minusMillis(1);
+    UndoToTime.Totals ofThatTime =
+        new UndoToTime(this, keys, selection, new Since(justBefore.toString()))
+            .byName(folder, false, new FailureLog(messages()));
+    // A value from a backup was stored later than it is dated.
+    Totals dated =
+        undoLast(keys, folder, undo, new PastKeys(keys, justBefore).isMissingBelow(folder));
+    return new Totals(
+        ofThatTime.restored() + dated.restored(),
+        dated.notOlder(),
+        ofThatTime.lost(),
+        0,
+        ofThatTime.gaps());
+  }
+
+  private Totals undoLast(
+      RemoteKeys keys, String folder, FolderUndo undo, KeyVersions.Question isWanted)
+      throws IOException {
+    KeyVersions versions = new KeyVersions(keys);
     KeyLookup present = versions.lookUpPresent(folder);
     KeyChanges changes = new KeyChanges(keys);
     LongAdder previewed = new LongAdder();
@@ -194,6 +237,9 @@ public final class Undo extends ClientCommand {
         .filter(value -> undo.covers(value) && !selection.excludes(value.key(), folder))
         .forEach(
             value -> {
+              if (!isWanted.holdsFor(value.key())) {
+                return;
+              }
               Optional<ListingEntry> now =
                   withReplaced ? present.find(value.key()) : Optional.empty();
               if (now.isPresent() && !FolderUndo.isOlder(value, now.get())) {
@@ -205,6 +251,6 @@ public final class Undo extends ClientCommand {
                 changes.undo(value.key(), now.map(ListingEntry::etag), Optional.empty());
               }
             });
-    return new Totals(previewed.sum() + changes.finish(), notOlder.sum(), 0);
+    return new Totals(previewed.sum() + changes.finish(), notOlder.sum(), 0, 0, List.of());
   }
 }

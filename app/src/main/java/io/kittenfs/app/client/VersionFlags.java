@@ -27,9 +27,9 @@ final class VersionFlags {
   @Option(
       names = "--lock",
       paramLabel = "DAYS",
-      converter = Days.class,
+      converter = LockDays.class,
       description =
-          "Lock each value that is stored from now on, until so many days after it is deleted or replaced. Nobody can end that early, not even an admin.")
+          "Lock each value that is stored from now on, until so many days after it is deleted or replaced. Nobody can end that early, not even an admin. With none, new values get no lock.")
   private String lockDays;
 
   /** Turns a number of days into a parameter. */
@@ -42,6 +42,25 @@ final class VersionFlags {
       }
       return CharMatcher.is('d').trimTrailingFrom(Ascii.toLowerCase(text));
     }
+  }
+
+  /** As {@link Days}, but a lock can be turned off, and cannot last for ever. */
+  static final class LockDays implements ITypeConverter<String> {
+    @Override
+    public String convert(String text) {
+      if (text.matches("(?i)none|off|0d?")) {
+        return "none";
+      }
+      if (!text.matches("(?i)[1-9][0-9]{0,5}d?")) {
+        throw new TypeConversionException(
+            "'" + text + "' is neither a number of days, such as 30d, nor none");
+      }
+      return new Days().convert(text);
+    }
+  }
+
+  boolean changesLock() {
+    return lockDays != null;
   }
 
   boolean isEmpty() {

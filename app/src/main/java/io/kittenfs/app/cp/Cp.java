@@ -3,7 +3,7 @@ package io.kittenfs.app.cp;
 import io.kittenfs.app.client.ClientCommand;
 import io.kittenfs.app.client.CommandContext;
 import io.kittenfs.app.client.FailureLog;
-import io.kittenfs.app.client.KeyVersions;
+import io.kittenfs.app.client.PastKeys;
 import io.kittenfs.app.client.PatternCheck;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.Selection;
@@ -112,7 +112,9 @@ public final class Cp extends ClientCommand {
   }
 
   private RemoteKeys.Walker walker(RemoteKeys keys, FailureLog failures) {
-    return at == null ? keys::walk : new KeyVersions(keys).at(at.time(context().clock()), failures);
+    return at == null
+        ? keys::walk
+        : new PastKeys(keys, at.time(context().clock())).walker(failures);
   }
 
   /** The request for the one value that is printed. */
@@ -120,7 +122,7 @@ public final class Cp extends ClientCommand {
     return at == null
         ? Call.ofKey(method, source)
         : Call.ofVersion(
-            method, source, new KeyVersions(keys).idAt(source, at.time(context().clock())));
+            method, source, new PastKeys(keys, at.time(context().clock())).idOf(source));
   }
 
   private int download(RemoteKeys keys, String from, String to) throws IOException {

@@ -1,12 +1,7 @@
 package io.kittenfs.app.disks;
 
-import com.google.common.collect.Streams;
-import io.kittenfs.app.home.Home;
-import io.kittenfs.files.Directories;
-import io.kittenfs.files.SyncedFile;
 import io.kittenfs.worker.registration.CautiousClock;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -15,11 +10,9 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -56,19 +49,7 @@ public final class ConfirmTime implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    List<Path> workers =
-        Streams.concat(
-                Stream.of(directory),
-                new Home(directory).workers(0).stream().map(Home.Node::data),
-                ServerDisks.around(directory).stream().map(disk -> disk.resolve("worker")))
-            .filter(data -> Files.exists(data.resolve("identity.json")))
-            .toList();
-    if (workers.isEmpty()) {
-      throw new ParameterException(
-          command.commandLine(),
-          directory
-              + " has no worker, or this user may not read it. Name the directory of kittenfs serve.");
-    }
+    List<Path> workers = WorkerFiles.find(directory, command.commandLine());
     Instant now = clock.instant();
     // It is that day in some time zone.
     if (now.isBefore(today.atStartOfDay().toInstant(ZoneOffset.ofHours(14)))
@@ -82,11 +63,7 @@ public final class ConfirmTime implements Callable<Integer> {
       return ExitCode.SOFTWARE;
     }
     for (Path data : workers) {
-      Path next = data.resolve(CautiousClock.CONFIRMED + ".next");
-      SyncedFile.write(next, now + "\n");
-      // With sudo, the worker is another user, whom the umask may exclude.
-      next.toFile().setReadable(true, /* ownerOnly= */ false);
-      Directories.moveInto(next, data.resolve(CautiousClock.CONFIRMED));
+      WorkerFiles.write(data.resolve(CautiousClock.CONFIRMED), now + "\n");
     }
     command
         .commandLine()

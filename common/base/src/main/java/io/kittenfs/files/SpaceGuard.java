@@ -4,6 +4,7 @@ import com.google.common.base.Suppliers;
 import com.google.common.math.LongMath;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.error.Remedies;
 import io.kittenfs.tasks.Scheduler;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -146,14 +147,11 @@ public final class SpaceGuard {
   public void check(long more) {
     if (room() < more) {
       throw full(
-          "Delete something, "
-              + (reserves.stream().anyMatch(Reserve::holdsValues)
-                  ? "remove what safe_write has deleted with kittenfs rm --held kv:FOLDER/, "
-                  : "")
+          "Add disk space, lower --min-free, or delete something",
+          (reserves.stream().anyMatch(Reserve::holdsValues) ? Remedies.removeHeld("BUCKET") : "")
               + (reserves.stream().anyMatch(Reserve::hasVersions)
-                  ? "in a bucket with versions with kittenfs rm --forever, "
-                  : "")
-              + "add disk space, or lower --min-free");
+                  ? Remedies.removeOldVersions("BUCKET")
+                  : ""));
     }
   }
 
@@ -165,14 +163,33 @@ public final class SpaceGuard {
     check(-minFree / 2);
   }
 
-  private KittenException full(String remedy) {
+  /** As {@link #checkUrgent}, but waits for the rows that such writes have replaced to be freed. */
+  public void awaitUrgent(Scheduler scheduler) {
+    long end = scheduler.nanoTime() + MAKE_ROOM_TIMEOUT.toNanos();
+    while (room() < -minFree / 2 && scheduler.nanoTime() - end < 0 && reclaimNow()) {
+      scheduler.sleepUninterruptibly(POLL_INTERVAL);
+    }
+    checkUrgent();
+  }
+
+  /** Returns whether a compaction is about to free space. */
+  private boolean reclaimNow() {
+    boolean isReclaiming = backlogBytes() > 0;
+    for (Reserve reserve : reserves) {
+      isReclaiming |= reserve.reclaimNow();
+    }
+    return isReclaiming;
+  }
+
+  private KittenException full(String remedy, String destructive) {
     return new KittenException(
         ErrorCode.DISK_FULL,
         "The disk that would store this is nearly full (less than "
             + minFree / MEBIBYTE
             + " MiB would be left), so nothing was stored. "
             + remedy
-            + "; reads and deletes still work.");
+            + "; reads and deletes still work."
+            + destructive);
   }
 
   /**
@@ -219,7 +236,7 @@ public final class SpaceGuard {
         return;
       }
       if (scheduler.nanoTime() - end >= 0) {
-        throw full("The space of deleted values is being freed. Try again shortly");
+        throw full("The space of deleted values is being freed. Try again shortly", "");
       }
       scheduler.sleepUninterruptibly(POLL_INTERVAL);
     }
@@ -279,10 +296,7 @@ public final class SpaceGuard {
     if (missing <= 0 || missing > dead + kept) {
       return false;
     }
-    boolean isReclaiming = backlog > 0;
-    for (Reserve reserve : reserves) {
-      isReclaiming |= reserve.reclaimNow();
-    }
+    boolean isReclaiming = reclaimNow() || backlog > 0;
     return giveUp(missing - dead) || isReclaiming;
   }
 

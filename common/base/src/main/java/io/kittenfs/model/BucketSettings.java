@@ -3,11 +3,13 @@ package io.kittenfs.model;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonValue;
+import com.google.common.collect.Maps;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -17,6 +19,8 @@ import java.util.TreeMap;
  * @param open its public folders
  * @param expiries its lifecycle rules
  * @param cors without any, pages of all sites may send what is signed or public
+ * @param restoredGaps those of the history that a restore has brought, from before the cluster
+ *     began; empty without such a history
  */
 public record BucketSettings(
     PublicPrefixes open,
@@ -25,10 +29,11 @@ public record BucketSettings(
     List<CorsRule> cors,
     Map<String, String> tags,
     Versioning versioning,
-    LockRule lock) {
+    LockRule lock,
+    List<Gap> restoredGaps) {
   /** Those of a new bucket. */
   public static final BucketSettings NONE =
-      new BucketSettings(null, null, null, null, null, null, null);
+      new BucketSettings(null, null, null, null, null, null, null, null);
 
   private static final int DEFAULT_UPLOAD_DAYS = 7;
   private static final String VERSIONS_RULE = "kittenfs-keep-versions";
@@ -42,6 +47,10 @@ public record BucketSettings(
     tags = tags == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(tags));
     versioning = Objects.requireNonNullElse(versioning, Versioning.OFF);
     lock = Objects.requireNonNullElse(lock, LockRule.OFF);
+    restoredGaps =
+        restoredGaps == null || versioning == Versioning.OFF
+            ? List.of()
+            : List.copyOf(restoredGaps);
   }
 
   /** Has only what is set. */
@@ -53,7 +62,8 @@ public record BucketSettings(
       List<CorsRule> cors,
       Map<String, String> tags,
       Versioning versioning,
-      LockRule objectLock) {}
+      LockRule objectLock,
+      List<Gap> restoredGaps) {}
 
   @JsonValue
   Json json() {
@@ -64,7 +74,8 @@ public record BucketSettings(
         cors,
         tags,
         versioning == Versioning.OFF ? null : versioning,
-        lock.enabled() ? lock : null);
+        lock.enabled() ? lock : null,
+        restoredGaps);
   }
 
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
@@ -76,7 +87,8 @@ public record BucketSettings(
         json.cors(),
         json.tags(),
         json.versioning(),
-        json.objectLock());
+        json.objectLock(),
+        json.restoredGaps());
   }
 
   /**
@@ -98,27 +110,55 @@ public record BucketSettings(
 
   /** These with other public folders and lifecycle rules. */
   public BucketSettings with(PublicPrefixes folders, List<PrefixRules.Expiry> rules) {
-    return new BucketSettings(folders, rules, quota, cors, tags, versioning, lock);
+    return new BucketSettings(folders, rules, quota, cors, tags, versioning, lock, restoredGaps);
   }
 
   /** These with another quota. */
   public BucketSettings with(Quota other) {
-    return new BucketSettings(open, expiries, other, cors, tags, versioning, lock);
+    return new BucketSettings(open, expiries, other, cors, tags, versioning, lock, restoredGaps);
   }
 
   /** These with other rules for CORS and other tags. */
   public BucketSettings with(List<CorsRule> rules, Map<String, String> others) {
-    return new BucketSettings(open, expiries, quota, rules, others, versioning, lock);
+    return new BucketSettings(open, expiries, quota, rules, others, versioning, lock, restoredGaps);
   }
 
   /** These with another state of versioning. */
   public BucketSettings with(Versioning other) {
-    return new BucketSettings(open, expiries, quota, cors, tags, other, lock);
+    return new BucketSettings(open, expiries, quota, cors, tags, other, lock, restoredGaps);
   }
 
   /** These with another rule for locks. */
   public BucketSettings with(LockRule other) {
-    return new BucketSettings(open, expiries, quota, cors, tags, versioning, other);
+    return new BucketSettings(open, expiries, quota, cors, tags, versioning, other, restoredGaps);
+  }
+
+  /** These with the gaps of a restored history. */
+  public BucketSettings withRestoredGaps(List<Gap> gaps) {
+    return new BucketSettings(open, expiries, quota, cors, tags, versioning, lock, gaps);
+  }
+
+  /** The names, as in JSON, of the settings in which others differ. */
+  Set<String> differences(BucketSettings other) {
+    return Maps.difference(byName(), other.byName()).entriesDiffering().keySet();
+  }
+
+  private Map<String, Object> byName() {
+    return Map.of(
+        "public_folders",
+        open,
+        "lifecycle_rules",
+        expiries,
+        "quota",
+        quota,
+        "cors",
+        cors,
+        "tags",
+        tags,
+        "versioning",
+        versioning,
+        "object_lock",
+        lock);
   }
 
   /**

@@ -27,6 +27,11 @@ public record GivenTimes(
     return new GivenTimes(modified, expires, Optional.of(place));
   }
 
+  /** Leaves out what format 5 cannot store. */
+  public GivenTimes withoutOrigin() {
+    return new GivenTimes(modified, expires, version.map(place -> place.with(GivenOrigin.NONE)));
+  }
+
   /** The parameters of a PUT that give all this. */
   public Map<String, String> parameters() {
     Map<String, String> parameters =

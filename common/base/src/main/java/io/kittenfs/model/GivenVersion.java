@@ -1,5 +1,6 @@
 package io.kittenfs.model;
 
+import com.google.common.collect.ImmutableList;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -12,7 +13,25 @@ import java.util.TreeMap;
  * @param isNull whether it is S3's version {@code null}
  * @param ended when it was deleted or replaced; empty for the newest version
  */
-public record GivenVersion(VersionId id, Kind kind, boolean isNull, Optional<Instant> ended) {
+public record GivenVersion(
+    VersionId id, Kind kind, boolean isNull, Optional<Instant> ended, GivenOrigin origin) {
+  /** The names of its {@link #parameters}. */
+  public static final ImmutableList<String> PARAMETERS =
+      ImmutableList.<String>builder()
+          .add("version", "kind", "null_version", "ended_at")
+          .addAll(GivenOrigin.PARAMETERS)
+          .build();
+
+  /** A version of unknown origin. */
+  public GivenVersion(VersionId id, Kind kind, boolean isNull, Optional<Instant> ended) {
+    this(id, kind, isNull, ended, GivenOrigin.NONE);
+  }
+
+  /** Replaces its origin. */
+  public GivenVersion with(GivenOrigin other) {
+    return new GivenVersion(id, kind, isNull, ended, other);
+  }
+
   /** What the value is. */
   public enum Kind implements WireName {
     VERSION,
@@ -28,6 +47,7 @@ public record GivenVersion(VersionId id, Kind kind, boolean isNull, Optional<Ins
       parameters.put("null_version", "true");
     }
     ended.ifPresent(time -> parameters.put("ended_at", time.toString()));
+    parameters.putAll(origin.parameters());
     return parameters;
   }
 }

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
 
 /**
  * Whether the versions of a bucket can be locked, and the period that a new one gets by default.
@@ -38,6 +40,19 @@ public record LockRule(
   /** The length of the default, with the most leap days that its years can have. */
   public Duration length() {
     return Duration.ofDays(days + 365L * years + (years + 3L) / 4);
+  }
+
+  /** The lock that the default gives a version, with a period up to this time. */
+  public ObjectLock lockUntil(Instant end) {
+    return new ObjectLock(
+        Optional.of(new ObjectLock.Period(mode, end)), Optional.empty(), renews ? days : 0);
+  }
+
+  /** Whether a present value lacks the protection that a new one would get. */
+  public boolean findsUnprotected(ObjectLock lock, Instant now) {
+    return renews
+        ? lock.daysAfter() < days
+        : lock.daysAfter() == 0 && !lock.isHeld() && lock.periodAt(now).isEmpty();
   }
 
   /** The refusal of a period that is too long. */

@@ -137,6 +137,27 @@ public record ObjectLock(Optional<Period> period, Optional<Boolean> legalHold, i
     return period.filter(it -> it.until().isAfter(now));
   }
 
+  /**
+   * Whether it has a period of governance that outlasts another lock. No one lock can stand for
+   * both.
+   */
+  public boolean governsBeyond(ObjectLock other) {
+    return other
+        .period
+        .filter(it -> it.mode() == Mode.COMPLIANCE)
+        .flatMap(it -> periodAt(it.until()))
+        .filter(it -> it.mode() == Mode.GOVERNANCE)
+        .isPresent();
+  }
+
+  /** The weakest lock that protects as long as this one and another one do. */
+  public ObjectLock atLeast(ObjectLock other) {
+    Optional<Period> longer =
+        other.period.isEmpty() ? period : periodAt(other.period.get().until()).or(other::period);
+    return new ObjectLock(
+        longer, other.isHeld() ? other.legalHold : legalHold, Math.max(daysAfter, other.daysAfter));
+  }
+
   /** The same with another period. */
   public ObjectLock with(Optional<Period> other) {
     return new ObjectLock(other, legalHold, daysAfter);

@@ -9,8 +9,17 @@ import java.util.Set;
  * @param born the version at which it became the present value; 0 if that is its version now
  * @param storedBy names the token that stored it; empty if that is unknown
  * @param endedBy the same for the token that deleted or replaced it
+ * @param twin the id of the next in a ring of versions that share their bytes; 0 for none
+ * @param added who really sent a version that came with its id
  */
-public record Origin(long born, Set<Trait> traits, String storedBy, String endedBy) {
+public record Origin(
+    long born,
+    Set<Trait> traits,
+    String storedBy,
+    String endedBy,
+    Timeline timeline,
+    long twin,
+    Added added) {
   /** That of all values of earlier releases. */
   public static final Origin NONE = new Origin(0, Set.of(), "", "");
 
@@ -23,12 +32,37 @@ public record Origin(long born, Set<Trait> traits, String storedBy, String ended
     /** Undo has moved it here from the values that were kept or held. */
     RESTORED,
     /** A token with the right safe_write has deleted or replaced it. */
-    HELD
+    HELD,
+    /** Its record has no bytes, because one of its twins has them. */
+    LINK,
+    /** A delete marker whose key was restored. It does not count in its bucket. */
+    UNDONE
+  }
+
+  /**
+   * The request that has added a saved version.
+   *
+   * @param by names its token
+   * @param at in milliseconds since 1970
+   */
+  public record Added(String by, long at) {
+    /** For a value that an ordinary write has stored. */
+    public static final Added NONE = new Added("", 0);
+  }
+
+  /** The origin of a value that an ordinary write has stored. */
+  public Origin(long born, Set<Trait> traits, String storedBy, String endedBy) {
+    this(born, traits, storedBy, endedBy, Timeline.PLAIN, 0, Added.NONE);
   }
 
   /** Copies the set. */
   public Origin {
     traits = Sets.immutableEnumSet(traits);
+  }
+
+  /** Names the token that has sent it to this cluster; empty if that is unknown. */
+  public String sender() {
+    return added.equals(Added.NONE) ? storedBy : added.by();
   }
 
   /** Whether it has this trait. */
@@ -40,6 +74,27 @@ public record Origin(long born, Set<Trait> traits, String storedBy, String ended
   public Origin with(Trait trait, boolean hasIt) {
     Set<Trait> one = Set.of(trait);
     return new Origin(
-        born, hasIt ? Sets.union(traits, one) : Sets.difference(traits, one), storedBy, endedBy);
+        born,
+        hasIt ? Sets.union(traits, one) : Sets.difference(traits, one),
+        storedBy,
+        endedBy,
+        timeline,
+        twin,
+        added);
+  }
+
+  /** Replaces the timeline. */
+  public Origin with(Timeline other) {
+    return new Origin(born, traits, storedBy, endedBy, other, twin, added);
+  }
+
+  /** Replaces the next twin. */
+  public Origin withTwin(long id) {
+    return new Origin(born, traits, storedBy, endedBy, timeline, id, added);
+  }
+
+  /** Sets its id, and the token that has ended it. */
+  public Origin withEnd(long id, String by) {
+    return new Origin(id, traits, storedBy, by, timeline, twin, added);
   }
 }

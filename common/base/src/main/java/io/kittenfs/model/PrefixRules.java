@@ -30,9 +30,13 @@ import java.util.stream.Stream;
  * @param buckets those that have any, by the first segment of their keys
  */
 public record PrefixRules(
-    long version, long writeVersion, NavigableMap<String, BucketSettings> buckets) {
+    long version,
+    long writeVersion,
+    NavigableMap<String, BucketSettings> buckets,
+    SettingChanges changes) {
   /** Those of a new cluster. */
-  public static final PrefixRules NONE = new PrefixRules(0, 0, ImmutableSortedMap.of());
+  public static final PrefixRules NONE =
+      new PrefixRules(0, 0, ImmutableSortedMap.of(), SettingChanges.NONE);
 
   /** Copies the map. */
   public PrefixRules {
@@ -43,7 +47,7 @@ public record PrefixRules(
 
   /** Only public folders and lifecycle rules. */
   public PrefixRules(long version, PublicPrefixes open, List<Expiry> expiries) {
-    this(version, 0, byBucket(open, expiries, Map.of()));
+    this(version, 0, byBucket(open, expiries, Map.of()), SettingChanges.NONE);
   }
 
   /** Earlier releases read the first three members. */
@@ -54,11 +58,18 @@ public record PrefixRules(
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
           long writeVersion,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-          Map<String, BucketSettings> buckets) {}
+          Map<String, BucketSettings> buckets,
+      @JsonInclude(JsonInclude.Include.NON_NULL) SettingChanges changes) {}
 
   @JsonValue
   Json json() {
-    return new Json(version, open(), expiries(), writeVersion, further());
+    return new Json(
+        version,
+        open(),
+        expiries(),
+        writeVersion,
+        further(),
+        changes.equals(SettingChanges.NONE) ? null : changes);
   }
 
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
@@ -66,7 +77,8 @@ public record PrefixRules(
     return new PrefixRules(
         json.version(),
         json.writeVersion(),
-        byBucket(json.open(), allRules(json.expiries(), json.buckets()), json.buckets()));
+        byBucket(json.open(), allRules(json.expiries(), json.buckets()), json.buckets()),
+        Objects.requireNonNullElse(json.changes(), SettingChanges.NONE));
   }
 
   /** All lifecycle rules, from what {@link #expiries} and {@link #further} return. */
@@ -384,10 +396,14 @@ public record PrefixRules(
   /** The next version with these settings; this one if they are the same. */
   public PrefixRules with(NavigableMap<String, BucketSettings> others, Instant now) {
     long next = Math.max(version + 1, now.toEpochMilli());
-    PrefixRules after = new PrefixRules(next, writeVersion, others);
+    PrefixRules after = new PrefixRules(next, writeVersion, others, changes);
     if (after.buckets.equals(buckets)) {
       return this;
     }
-    return after.writeRules().equals(writeRules()) ? after : new PrefixRules(next, next, others);
+    return new PrefixRules(
+        next,
+        after.writeRules().equals(writeRules()) ? writeVersion : next,
+        others,
+        changes.with(this, after, now));
   }
 }

@@ -5,6 +5,7 @@ import com.google.common.math.LongMath;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.Refusal;
+import io.kittenfs.error.Remedies;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
@@ -65,24 +66,64 @@ public record Quota(Long bytes, Long objects) {
     if (!fits(used.objects(), growth.objects(), maxObjects())) {
       throw exceeded(
           bucket,
+          used,
           objectsText(used)
               + ", so it takes no further one."
               + (used.versions() > 0 ? " Old versions count, too." : ""),
-          "--quota-objects");
+          "--quota-objects COUNT");
     }
     if (!fits(used.bytes(), growth.bytes(), maxBytes())) {
       throw exceeded(
           bucket,
+          used,
           bytesText(used) + ", so " + number(growth.bytes()) + " more do not fit." + hidden(used),
-          "--quota");
+          "--quota SIZE");
     }
   }
 
-  private static Refusal exceeded(String bucket, String use, String flag) {
+  /**
+   * The limits for values that undo has kept: twice these. What a bucket had at some time and what
+   * was stored since each fit into its quota, so going back needs no more. Without a limit,
+   * deleting and undoing would store any amount.
+   */
+  public Quota forUndo() {
+    return new Quota(
+        LongMath.saturatedMultiply(2, maxBytes()), LongMath.saturatedMultiply(2, maxObjects()));
+  }
+
+  /** As {@link #require}, for a value that undo brings back. It advises no deletion. */
+  public void requireForUndo(String bucket, Usage used, Usage growth) {
+    if (!forUndo().allows(used, growth)) {
+      throw new Refusal(
+          ErrorCode.QUOTA_EXCEEDED,
+          "Undo would take the bucket %1$s beyond twice its quota, so this was not restored. Raise the quota with `kittenfs bucket set %1$s %2$s`."
+              .formatted(
+                  bucket,
+                  fits(used.bytes(), growth.bytes(), forUndo().maxBytes())
+                      ? "--quota-objects COUNT"
+                      : "--quota SIZE"));
+    }
+  }
+
+  private static Refusal exceeded(String bucket, Usage used, String use, String flag) {
     return new Refusal(
         ErrorCode.QUOTA_EXCEEDED,
-        "The bucket %s has %s Nothing was stored. Delete files, or raise the quota: kittenfs bucket set %s %s"
-            .formatted(bucket, use, bucket, flag));
+        "The bucket %s has %s Nothing was stored. %s"
+            .formatted(bucket, use, remedies(bucket, used, flag)));
+  }
+
+  /** What makes room in a bucket that is {@link #nearlyUsedUp}. */
+  public String remedies(String bucket, Usage used) {
+    return remedies(
+        bucket, used, isNearly(used.bytes(), bytes) ? "--quota SIZE" : "--quota-objects COUNT");
+  }
+
+  /** Those that destroy something come last, and say what. */
+  private static String remedies(String bucket, Usage used, String flag) {
+    return "Raise the quota with `kittenfs bucket set %s %s`".formatted(bucket, flag)
+        + (used.versions() > 0 ? "." : ", or delete objects.")
+        + (used.heldBytes() > 0 ? Remedies.removeHeld(bucket) : "")
+        + (used.versions() > 0 ? Remedies.removeOldVersions(bucket) : "");
   }
 
   /** Names the bytes that no list of the bucket shows. */
@@ -92,9 +133,7 @@ public record Quota(Long bytes, Long objects) {
             : "")
         + (used.heldBytes() > 0 ? " Held values take " + number(used.heldBytes()) + "." : "")
         + (used.versionBytes() > 0
-            ? " Old versions take "
-                + number(used.versionBytes())
-                + "; kittenfs rm --forever and bucket set --keep-versions remove them."
+            ? " Old versions take " + number(used.versionBytes()) + "."
             : "");
   }
 

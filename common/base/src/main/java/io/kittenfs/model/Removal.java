@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * What a deletion removes of a key. Immutable.
  *
- * @param version for the two kinds that remove one
+ * @param version for the kinds that remove one
  * @param since for {@link Kind#FOREVER} and {@link Kind#HELD}: values that were stored before this
  *     stay
  * @param bypassesGovernance whether a lock in that mode does not hold
@@ -43,7 +43,9 @@ public record Removal(Kind kind, VersionId version, Instant since, boolean bypas
     /** One version, for good. If it is the newest, the next one takes its place. */
     VERSION,
     /** The same, unless that would change which value the key has. */
-    OLD_VERSION
+    OLD_VERSION,
+    /** One entry that a token has stored, whatever its lock. Only a worker may ask for this. */
+    PURGE
   }
 
   private static Removal of(Kind kind) {
@@ -58,6 +60,11 @@ public record Removal(Kind kind, VersionId version, Instant since, boolean bypas
   /** Of a version that is not needed for the present value. */
   public static Removal ofOldVersion(VersionId id) {
     return new Removal(Kind.OLD_VERSION, id, Instant.EPOCH, false);
+  }
+
+  /** Of an entry that the operator wants gone, locked or not. */
+  public static Removal purging(VersionId id) {
+    return new Removal(Kind.PURGE, id, Instant.EPOCH, false);
   }
 
   /** The same, but only of values that were stored from this time on. */

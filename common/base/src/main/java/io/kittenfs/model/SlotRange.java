@@ -3,6 +3,7 @@ package io.kittenfs.model;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -42,5 +43,12 @@ public record SlotRange(int from, int to, long epoch) {
   /** Each slot as a separate range. */
   public Stream<SlotRange> each() {
     return IntStream.rangeClosed(from, to).mapToObj(slot -> new SlotRange(slot, slot, epoch));
+  }
+
+  /** How many slots of a cluster are in none of these ranges. */
+  public static int missingFrom(List<SlotRange> ranges) {
+    BitSet owned = new BitSet(SlotTable.SLOTS);
+    ranges.forEach(range -> owned.set(range.from(), range.to() + 1));
+    return SlotTable.SLOTS - owned.cardinality();
   }
 }

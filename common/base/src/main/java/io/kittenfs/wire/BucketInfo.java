@@ -5,6 +5,7 @@ import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.Usage;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A bucket, as {@code /kv:buckets} describes it. A null is not written.
@@ -13,10 +14,30 @@ import java.util.List;
  * @param usage null while it is counted, and for a token that may not read all of the bucket
  * @param counting whether the store is still counting what it had before an upgrade
  * @param settings null for such a token
+ * @param historyCompleteFrom the end of the last gap in its history; null in a list, and during an
+ *     upgrade
+ * @param settingsChangedAt by the name of each setting; null in a list
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record BucketInfo(
-    String name, Instant createdAt, Usage usage, boolean counting, BucketSettings settings) {
+    String name,
+    Instant createdAt,
+    Usage usage,
+    boolean counting,
+    BucketSettings settings,
+    Instant historyCompleteFrom,
+    Map<String, Instant> settingsChangedAt) {
+  /** An entry of a list. */
+  public BucketInfo(
+      String name, Instant createdAt, Usage usage, boolean counting, BucketSettings settings) {
+    this(name, createdAt, usage, counting, settings, null, null);
+  }
+
+  /** Adds what is known of its past. */
+  public BucketInfo withPast(Instant completeFrom, Map<String, Instant> changes) {
+    return new BucketInfo(name, createdAt, usage, counting, settings, completeFrom, changes);
+  }
+
   /**
    * Some buckets, by name.
    *

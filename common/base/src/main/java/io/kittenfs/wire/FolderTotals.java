@@ -3,15 +3,22 @@ package io.kittenfs.wire;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.kittenfs.model.Gap;
+import java.util.List;
 
 /**
  * What a request about all keys below a prefix has found and done so far.
  *
  * @param notOlder how many stay, because their kept value is not the older one
- * @param lost how many stay, because the value that is wanted is no longer kept
+ * @param lost how many stay, because the history no longer has their state of that time
  * @param overtaken how many stay, because they have changed since they were listed
+ * @param locked how many stay because of a lock
+ * @param notKept how many of the deleted keys hold an earlier value
+ * @param olderHeld how many of the restored keys hold an older value than the one that came back
+ * @param gaps those at the time that was asked for, in which further keys may have existed
  * @param deleted null unless keys are deleted
  * @param restored null unless keys are restored
+ * @param newlyLocked null unless keys are locked
  */
 public record FolderTotals(
     long keys,
@@ -20,5 +27,11 @@ public record FolderTotals(
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY) long lost,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
         long overtaken,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY) long locked,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY) long notKept,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        long olderHeld,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) List<Gap> gaps,
     @JsonInclude(JsonInclude.Include.NON_NULL) Long deleted,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Long restored) {}
+    @JsonInclude(JsonInclude.Include.NON_NULL) Long restored,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Long newlyLocked) {}

@@ -17,6 +17,15 @@ public final class KvProtocol {
   /** The route of a leader for a {@link UsagePage}. */
   public static final String USAGE = "/local/usage";
 
+  /** The route of a leader for a {@link GapsPage}. */
+  public static final String GAPS = "/local/gaps";
+
+  /** The route that locks the objects which a bucket had before its lock. */
+  public static final String PROTECT = "/kv:protect";
+
+  /** Header field of the response to an undo: the key still holds an older value. */
+  public static final String OLDER_HELD = "Kitten-Older-Held";
+
   /** Route on which owners report to other nodes what they know of a key. */
   public static final String EXPLAIN = "/local/explain";
 

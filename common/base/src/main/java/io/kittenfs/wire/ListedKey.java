@@ -6,7 +6,9 @@ import com.google.common.base.Ascii;
 import io.kittenfs.api.Change;
 import io.kittenfs.api.ListingEntry;
 import io.kittenfs.api.VersionEntry;
+import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.LockRule;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.RepresentationFields;
@@ -14,6 +16,7 @@ import io.kittenfs.model.ValueDigests;
 import io.kittenfs.model.VersionId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
@@ -74,6 +77,14 @@ public record ListedKey(Key key, boolean isPrefix, @JsonValue @JsonRawValue Stri
             lock.period().map(ObjectLock.Period::until).orElse(null),
             lock.isHeld(),
             lock.daysAfter());
+  }
+
+  /** Whether an entry is a present value without the lock that its bucket gives to new ones. */
+  public static boolean isUnprotected(VersionEntry entry, LockRule rule, Instant now) {
+    return entry.latest()
+        && entry.value() != null
+        && !InternalKeys.isMirrorState(Key.of(entry.key()))
+        && rule.findsUnprotected(lockOf(entry), now);
   }
 
   /** The inverse of {@link #lockOf(Metadata)}. */

@@ -2,6 +2,7 @@ package io.kittenfs.wire;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.error.Refusal;
 import java.util.regex.Pattern;
 
 /**
@@ -10,7 +11,7 @@ import java.util.regex.Pattern;
  */
 public final class Releases {
   /** The format of data directories and commands that this release writes. */
-  public static final int FORMAT = 5;
+  public static final int FORMAT = 6;
 
   /** The format of the previous release. */
   public static final int PREVIOUS_FORMAT = 5;
@@ -41,5 +42,12 @@ public final class Releases {
                 + " Stop all machines and upgrade them together, or first upgrade one at a time to"
                 + " %2$s. Nothing was changed.")
             .formatted(node, PREVIOUS));
+  }
+
+  /** The refusal of something that needs the format of this release. */
+  public static Refusal notUpgraded() {
+    return new Refusal(
+        ErrorCode.CONFLICT,
+        "This needs the same release on all machines. Upgrade those that kittenfs status names. Nothing was changed.");
   }
 }

@@ -3,9 +3,7 @@ package io.kittenfs.wire;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.SlotRange;
-import io.kittenfs.model.SlotTable;
 import io.kittenfs.model.Usage;
-import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -78,9 +76,7 @@ public record UsagePage(
 
   /** How many slots none of the groups owns, so that their keys are not included. */
   public int missingSlots() {
-    BitSet owned = new BitSet(SlotTable.SLOTS);
-    slots.forEach(range -> owned.set(range.from(), range.to() + 1));
-    return SlotTable.SLOTS - owned.cardinality();
+    return SlotRange.missingFrom(slots);
   }
 
   /** This page, unless groups are missing from its figures: that is refused with UNAVAILABLE. */

@@ -1,5 +1,6 @@
 package io.kittenfs.wire;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kittenfs.api.VersionEntry;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -7,14 +8,20 @@ import io.kittenfs.model.Key;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A key in a worker's page of histories.
  *
  * @param versions the newest first; never empty
  * @param more whether older ones did not fit into the page
+ * @param details by the id of each entry that has any; null from 1.1.0, and in lists without undo
  */
-public record VersionsOfKey(String key, List<VersionEntry> versions, boolean more) {
+public record VersionsOfKey(
+    String key,
+    List<VersionEntry> versions,
+    boolean more,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Map<String, VersionDetails> details) {
   /** Reads that of a listed key. */
   public static VersionsOfKey of(ListedKey listed) {
     try {

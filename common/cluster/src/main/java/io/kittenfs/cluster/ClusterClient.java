@@ -6,6 +6,7 @@ import io.kittenfs.keys.KeyOperations;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.NodeAddress;
+import io.kittenfs.model.StoreGaps;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.ThreadShare;
 import io.kittenfs.transport.NodeClient;
@@ -234,7 +235,12 @@ public final class ClusterClient {
 
   /** As {@link io.kittenfs.keys.ClusterKeys#usage}. */
   public UsagePage usage(String from, int limit) {
-    return new ClusterUsage(client.http(), known, retries).page(from, limit);
+    return new AllGroups(client.http(), known, retries).usage(from, limit);
+  }
+
+  /** As {@link io.kittenfs.keys.ClusterKeys#gaps}. */
+  public StoreGaps gaps(String prefix) {
+    return new AllGroups(client.http(), known, retries).gaps(prefix);
   }
 
   /** The check whether this node can serve keys. */

@@ -12,6 +12,7 @@ import io.kittenfs.keys.KeyOutcome;
 import io.kittenfs.keys.ValueHeaders;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
@@ -45,7 +46,8 @@ public final class KeyCallsJson {
     UNDO,
     FORGET_HELD,
     REMOVE,
-    RESTORE
+    RESTORE,
+    LOCK
   }
 
   enum Condition {
@@ -58,7 +60,7 @@ public final class KeyCallsJson {
   /**
    * A call. What its kind does not have is null.
    *
-   * @param what the text of a {@link Removal}, or of the id that is restored
+   * @param what the text of a {@link Removal}, of a lock, or of the id that is restored
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record Call(
@@ -127,6 +129,9 @@ public final class KeyCallsJson {
           json(delete.change()),
           null,
           delete.removal().text());
+    }
+    if (call instanceof KeyCall.Lock lock) {
+      return new Call(Kind.LOCK, key, null, null, null, lock.change().text());
     }
     KeyCall.Undo undo = (KeyCall.Undo) call;
     return new Call(
@@ -199,6 +204,7 @@ public final class KeyCallsJson {
       case UNDO -> new KeyCall.Undo(key, options(json.change()));
       case RESTORE ->
           new KeyCall.Undo(key, options(json.change()), Optional.of(VersionId.of(json.what())));
+      case LOCK -> new KeyCall.Lock(key, ObjectLock.parse(json.what()));
       case FORGET_HELD -> new KeyCall.Delete(key, ChangeOptions.NONE, Removal.HELD);
     };
   }

@@ -12,6 +12,7 @@ import io.kittenfs.model.ValueSource;
 import io.kittenfs.wire.ChangeHints;
 import io.kittenfs.wire.FeedPage;
 import io.kittenfs.wire.FeedRequest;
+import io.kittenfs.wire.GapsPage;
 import io.kittenfs.wire.KeyReplica;
 import io.kittenfs.wire.ListingPage;
 import io.kittenfs.wire.UsagePage;
@@ -54,6 +55,9 @@ public interface LocalWorker {
 
   /** What buckets hold in a group, from a name on. Throws as {@link #page} does. */
   UsagePage usage(int group, String from, int limit) throws IOException;
+
+  /** What the histories of a group lack below a prefix. Throws as {@link #page} does. */
+  GapsPage gaps(int group, String prefix) throws IOException;
 
   /** The next changes of a group. Throws as {@link #page} does. */
   FeedPage changes(int group, FeedRequest request) throws IOException;

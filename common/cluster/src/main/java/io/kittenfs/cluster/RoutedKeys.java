@@ -26,6 +26,7 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.Removal;
+import io.kittenfs.model.StoreGaps;
 import io.kittenfs.model.ValueSource;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.VersionTag;
@@ -217,6 +218,11 @@ public final class RoutedKeys implements ClusterKeys {
   @Override
   public UsagePage usage(String from, int limit) {
     return client.usage(from, limit);
+  }
+
+  @Override
+  public StoreGaps gaps(String prefix) {
+    return client.gaps(prefix);
   }
 
   private <T> T write(

@@ -3,6 +3,7 @@ package io.kittenfs.keys;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
+import io.kittenfs.error.Remedies;
 import io.kittenfs.http.request.MediaTypes;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.BucketSettings;
@@ -41,7 +42,7 @@ public record BucketDirectory(
   public enum Obstacle {
     NOT_EMPTY("The bucket has objects. Delete them first."),
     HAS_VERSIONS(
-        "The bucket has old versions or delete markers. kittenfs rm --forever removes them."),
+        "The bucket has old versions or delete markers." + Remedies.removeOldVersions("BUCKET")),
     FLAGGED(
         "The bucket exists as long as --buckets, or an empty directory with --minio, names it.");
 

@@ -3,6 +3,7 @@ package io.kittenfs.keys;
 import com.google.common.collect.Streams;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
+import io.kittenfs.model.StoreGaps;
 import io.kittenfs.wire.UsagePage;
 import java.util.HashMap;
 import java.util.List;
@@ -42,6 +43,14 @@ public interface ClusterKeys extends KeyOperations {
    * @param limit how many buckets each group names at most
    */
   UsagePage usage(String from, int limit);
+
+  /**
+   * What the histories of the keys with a prefix lack, in all groups. Gaps only grow, so the answer
+   * covers every list that was read before.
+   *
+   * @throws io.kittenfs.error.KittenException UNAVAILABLE if a group does not answer
+   */
+  StoreGaps gaps(String prefix);
 
   /** Whether the operator has stated for each worker that its disk is encrypted. */
   boolean areDisksEncrypted();

@@ -1,6 +1,7 @@
 package io.kittenfs.keys;
 
 import io.kittenfs.model.Key;
+import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.VersionId;
@@ -89,6 +90,22 @@ public sealed interface KeyCall {
     @Override
     public KeyOutcome runOn(KeyOperations keys) {
       return KeyOutcome.of(keys.restore(key, change, id));
+    }
+  }
+
+  /** As {@link KeyOperations#lock}, for the present value. */
+  record Lock(Key key, ObjectLock change) implements KeyCall {
+    @Override
+    public KeyOutcome runOn(KeyOperations keys) {
+      return outcomeOf(
+          keys.lock(key, Optional.empty(), change, false)
+              .filter(version -> !version.isMarker())
+              .isPresent());
+    }
+
+    /** The outcome has no ETag, which a lock does not change. */
+    public static KeyOutcome outcomeOf(boolean hasValue) {
+      return hasValue ? new KeyOutcome.Written(false, "") : new KeyOutcome.Missing();
     }
   }
 }

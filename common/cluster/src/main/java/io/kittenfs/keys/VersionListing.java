@@ -1,11 +1,13 @@
 package io.kittenfs.keys;
 
 import com.google.common.base.Suppliers;
+import com.google.common.collect.Iterables;
 import io.kittenfs.api.VersionEntry;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.wire.ListedKey;
+import io.kittenfs.wire.VersionDetails;
 import io.kittenfs.wire.VersionsOfKey;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -22,7 +24,7 @@ public final class VersionListing {
   private final ListScope scope;
   private final int atMost;
   private final Supplier<KeyListing> listing;
-  private final Deque<VersionEntry> entries = new ArrayDeque<>();
+  private final Deque<Item> entries = new ArrayDeque<>();
 
   /** The key whose older entries are still to be fetched, and the id below which they are. */
   private Optional<ListScope> rest = Optional.empty();
@@ -31,8 +33,9 @@ public final class VersionListing {
    * An entry, or a prefix that stands for several keys.
    *
    * @param entry empty for a prefix
+   * @param details empty unless the list has them
    */
-  public record Item(String name, Optional<VersionEntry> entry) {}
+  public record Item(String name, Optional<VersionEntry> entry, Optional<VersionDetails> details) {}
 
   /**
    * @param scope one that {@linkplain ListScope#isOfHistory is of histories}
@@ -79,12 +82,12 @@ public final class VersionListing {
     if (entries.isEmpty()) {
       Optional<ListedKey> listed = listing.get().next();
       if (listed.isEmpty() || listed.get().isPrefix()) {
-        return listed.map(prefix -> new Item(prefix.key().text(), Optional.empty()));
+        return listed.map(
+            prefix -> new Item(prefix.key().text(), Optional.empty(), Optional.empty()));
       }
       take(listed.get());
     }
-    VersionEntry entry = entries.remove();
-    return Optional.of(new Item(entry.key(), Optional.of(entry)));
+    return Optional.of(entries.remove());
   }
 
   /** All that are left. Each is fetched when it is needed. */
@@ -99,10 +102,20 @@ public final class VersionListing {
 
   private void take(ListedKey listed) {
     VersionsOfKey history = VersionsOfKey.of(listed);
-    entries.addAll(history.versions());
+    for (VersionEntry entry : history.versions()) {
+      entries.add(
+          new Item(
+              entry.key(),
+              Optional.of(entry),
+              Optional.ofNullable(history.details())
+                  .map(all -> all.getOrDefault(entry.version(), VersionDetails.NONE))));
+    }
     if (history.more()) {
       rest =
-          Optional.of(scope.below(listed.key(), VersionId.of(entries.getLast().version()).value()));
+          Optional.of(
+              scope.below(
+                  listed.key(),
+                  VersionId.of(Iterables.getLast(history.versions()).version()).value()));
     }
   }
 }

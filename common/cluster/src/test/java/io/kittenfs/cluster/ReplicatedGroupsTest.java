@@ -25,6 +25,7 @@ import io.kittenfs.transport.NodeStream;
 import io.kittenfs.wire.ChangeHints;
 import io.kittenfs.wire.FeedPage;
 import io.kittenfs.wire.FeedRequest;
+import io.kittenfs.wire.GapsPage;
 import io.kittenfs.wire.KeyReplica;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.ListingPage;
@@ -53,6 +54,11 @@ class ReplicatedGroupsTest extends ClusterClientFixture {
       new LocalWorker() {
         @Override
         public KeyReplica explain(Key key, OptionalInt group) {
+          throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public GapsPage gaps(int group, String prefix) {
           throw new UnsupportedOperationException();
         }
 

@@ -20,6 +20,7 @@ import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
+import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
@@ -308,6 +309,7 @@ public abstract class ClusterKeysContract {
             key -> new KeyCall.Delete(key, change, false),
             key -> new KeyCall.Delete(key, ChangeOptions.NONE.when(condition), true),
             key -> new KeyCall.Undo(key, plain),
+            key -> new KeyCall.Lock(key, ObjectLock.parse("legal-hold=on")),
             each -> new KeyCall.Delete(each, ChangeOptions.NONE, Removal.HELD));
     assertThat(kinds.stream().map(kind -> kind.apply(Key.of(name)).getClass()).distinct())
         .hasSameSizeAs(KeyCall.class.getPermittedSubclasses());

@@ -18,6 +18,7 @@ import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.SlotRange;
 import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.StoreGaps;
 import io.kittenfs.model.UploadName;
 import io.kittenfs.model.Usage;
 import io.kittenfs.model.VersionId;
@@ -75,6 +76,11 @@ public final class InMemoryKeys implements ClusterKeys {
   @Override
   public ClusterKeys beforeWaiting(Runnable action) {
     return this;
+  }
+
+  @Override
+  public StoreGaps gaps(String prefix) {
+    return StoreGaps.UNKNOWN;
   }
 
   @Override

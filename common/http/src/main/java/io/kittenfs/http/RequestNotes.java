@@ -34,6 +34,13 @@ public final class RequestNotes {
     public String author() {
       return name == null ? id : name + " (" + id + ")";
     }
+
+    /** Whether an {@link #author} is a token with this name or this id. */
+    public static boolean isNamed(String author, String nameOrId) {
+      int end = author.lastIndexOf(" (");
+      return end >= 0
+          && (author.substring(0, end).equals(nameOrId) || author.endsWith(" (" + nameOrId + ")"));
+    }
   }
 
   /** One of the keys that the body of a request lists. */

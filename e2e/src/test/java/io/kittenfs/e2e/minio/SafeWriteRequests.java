@@ -82,6 +82,8 @@ final class SafeWriteRequests {
     all.put(
         "DELETE /kv:buckets/{name}",
         () -> send("DELETE", "/kv:buckets/" + choices.of("vault", "empty")));
+    all.put("DELETE /kv:versions", () -> send("DELETE", "/kv:versions?prefix=vault/"));
+    all.put("DELETE /kv:versions/{key}", () -> send("DELETE", "/kv:versions/" + key));
     all.put("DELETE /local/kv/{key}", () -> send("DELETE", "/local/kv/" + key));
   }
 

@@ -1,6 +1,7 @@
 package io.kittenfs.master.health;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.google.common.collect.Maps;
 import io.kittenfs.api.ClusterProblem;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.model.PrefixRules;
@@ -25,6 +26,9 @@ import java.util.function.Supplier;
  * Thread-safe.
  */
 public final class BucketWatch implements Closeable {
+  /** The type of the {@link #warnings}, which are risks and no faults. */
+  public static final String LOCK_WITHOUT_QUOTA = "lock-without-quota";
+
   private static final Duration RECENT = Duration.ofSeconds(30);
   private static final Duration WAIT_WITH_RECENT = Duration.ofMillis(500);
   private static final Duration MAX_WAIT = Duration.ofSeconds(3);
@@ -113,22 +117,37 @@ public final class BucketWatch implements Closeable {
       return List.of();
     }
     return figures().bucket().stream()
-        .flatMap(
-            it ->
-                it.quota().nearlyUsedUp(it.usage()).map(use -> problem(it.bucket(), use)).stream())
+        .flatMap(it -> it.quota().nearlyUsedUp(it.usage()).map(use -> problem(it, use)).stream())
         .limit(MAX_PROBLEMS)
         .toList();
   }
 
-  private static ClusterProblem problem(String bucket, String use) {
+  private static ClusterProblem problem(Bucket full, String use) {
     return new ClusterProblem(
         "bucket-nearly-full",
-        "The bucket " + bucket + " has " + use + ".",
-        "Delete files, or raise the quota with `kittenfs bucket set "
-            + bucket
-            + "`. `kittenfs bucket info "
-            + bucket
-            + "` shows what takes the room.");
+        "The bucket " + full.bucket() + " has " + use + ".",
+        "`kittenfs bucket info "
+            + full.bucket()
+            + "` shows what takes the room. "
+            + full.quota().remedies(full.bucket(), full.usage()));
+  }
+
+  /** One for each bucket in which a stolen token could fill the disks with locked objects. */
+  public List<ClusterProblem> warnings() {
+    return Maps.filterValues(
+            rules.get().buckets(), it -> it.lock().enabled() && it.quota().bytes() == null)
+        .keySet()
+        .stream()
+        .limit(MAX_PROBLEMS)
+        .map(
+            bucket ->
+                new ClusterProblem(
+                    LOCK_WITHOUT_QUOTA,
+                    "The bucket "
+                        + bucket
+                        + " has a lock but no quota, so a stolen token can fill the disks with locked objects.",
+                    "Set one with `kittenfs bucket set " + bucket + " --quota SIZE`."))
+        .toList();
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.kittenfs.master.health;
 import com.google.common.base.Joiner;
 import io.kittenfs.api.ClusterProblem;
 import io.kittenfs.cli.NodeVersion;
+import io.kittenfs.error.Remedies;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.master.rebalance.MissingReplicas;
@@ -345,10 +346,10 @@ public final class ClusterProblems {
                   : "Wait: about "
                       + disk.use().reclaiming() / MEBIBYTE
                       + " MiB of deleted values are being freed. If that is not enough: ")
-              + "Delete keys or other files until three times --min-free is free, or add a disk: data"
-              + " moves to disks with room. To give this disk up, run `kittenfs cluster drain "
+              + "Add a disk: data moves to disks with room. To give this disk up, run `kittenfs cluster drain "
               + index
-              + "`.");
+              + "`. Or delete keys or other files until three times --min-free is free. In a bucket with versions, that frees nothing."
+              + Remedies.removeOldVersions("BUCKET"));
     }
     if (Math.abs(disk.cautiousLagMs()) > MAX_LAG.toMillis() && needsCautiousClock()) {
       add(

@@ -107,9 +107,16 @@ final class HeartbeatHandler {
     return withoutIndex(registry.snapshot().view(), session);
   }
 
-  private static void requireSupportedRelease(Heartbeat heartbeat) {
-    if (Objects.requireNonNullElse(heartbeat.format(), 1) < Releases.PREVIOUS_FORMAT) {
+  private void requireSupportedRelease(Heartbeat heartbeat) {
+    int format = Objects.requireNonNullElse(heartbeat.format(), 1);
+    if (format < Releases.PREVIOUS_FORMAT) {
       throw Releases.tooOld("The worker at " + heartbeat.url());
+    }
+    if (format < Math.min(Releases.FORMAT, directory.commonFormat().orElse(0))) {
+      throw new KittenException(
+          ErrorCode.CONFLICT,
+          "The worker at %s reads only format %d, but this cluster writes a newer one. Upgrade it. Nothing was changed."
+              .formatted(heartbeat.url(), format));
     }
   }
 

@@ -30,7 +30,7 @@ public record ChangeRules(PrefixRules.Change change, Instant time)
         .anyMatch(it -> WireJson.write(it).length > MAX_BYTES_OF_ONE)) {
       throw tooMany("The settings of a bucket take at most 64 kB.");
     }
-    if (WireJson.write(rules).length > MAX_BYTES) {
+    if (WireJson.write(rules).length - WireJson.write(rules.changes()).length > MAX_BYTES) {
       throw tooMany("The settings of all buckets take at most 1 MB together.");
     }
     if (rules.buckets().values().stream()

@@ -185,6 +185,7 @@ public record RestoreSettings(
     return own.with(merge.of("quota", BucketSettings::quota))
         .with(lock.enabled() ? Versioning.ENABLED : versioning)
         .with(lock)
+        .withRestoredGaps(own.restoredGaps().isEmpty() ? saved.restoredGaps() : own.restoredGaps())
         .with(merge.of("CORS rules", BucketSettings::cors), merge.of("tags", BucketSettings::tags));
   }
 

@@ -32,6 +32,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -95,9 +96,7 @@ public final class AdminRoutes {
     forwarded.openTo(Access.EVERYBODY).getReady(this::ready);
     forwarded
         .openTo(Access.READERS)
-        .get(
-            "/problems",
-            exchange -> Json.write(exchange, 200, withBuckets(node.use(MasterStore::problems))))
+        .get("/problems", this::problems)
         .get("/history", exchange -> Json.write(exchange, 200, history.steps()))
         .get(
             "/stats",
@@ -140,6 +139,14 @@ public final class AdminRoutes {
 
   private void status(Exchange exchange) throws IOException {
     proxy.toActing(here -> Json.write(here, 200, statusNow())).handle(exchange);
+  }
+
+  private void problems(Exchange exchange) throws IOException {
+    List<ClusterProblem> all = new ArrayList<>(withBuckets(node.use(MasterStore::problems)));
+    if (exchange.query().flag("warnings")) {
+      all.addAll(buckets.warnings());
+    }
+    Json.write(exchange, 200, all);
   }
 
   private ClusterStatus statusNow() {

@@ -1,5 +1,6 @@
 package io.kittenfs.master.routes;
 
+import com.google.common.collect.Maps;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
@@ -67,7 +68,9 @@ public record SettingsRoutes(
             secret.map(it -> it.seal(tokens, random)).orElse(null),
             view.prefixRules().open(),
             view.prefixRules().expiries(),
-            view.prefixRules().further()));
+            // A backup has the gaps with its history.
+            Maps.transformValues(
+                view.prefixRules().further(), bucket -> bucket.withRestoredGaps(List.of()))));
   }
 
   private void restore(Exchange exchange) throws IOException {

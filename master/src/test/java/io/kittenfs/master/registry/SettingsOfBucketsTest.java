@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.CorsRule;
+import io.kittenfs.model.Gap;
 import io.kittenfs.model.LockRule;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.model.Quota;
+import io.kittenfs.model.Span;
 import io.kittenfs.model.Versioning;
 import io.kittenfs.wire.SavedSettings;
 import io.kittenfs.wire.WireJson;
@@ -58,7 +60,16 @@ class SettingsOfBucketsTest {
     return new ChangeRules(change, NOW).applyTo(now).state();
   }
 
-  private final RegistrySnapshot two = with(with(EMPTY, everything("box")), everything("box.2"));
+  private final RegistrySnapshot two =
+      restored(with(with(EMPTY, everything("box")), everything("box.2")));
+
+  /** Adds the setting that only a restore makes. */
+  private static RegistrySnapshot restored(RegistrySnapshot now) {
+    NavigableMap<String, BucketSettings> all = new TreeMap<>(now.rules().buckets());
+    all.replaceAll(
+        (name, bucket) -> bucket.withRestoredGaps(List.of(Gap.of(name + "/", new Span(0, 1000)))));
+    return now.with(now.rules().with(all, NOW));
+  }
 
   @Test
   void theExampleHasEachOfThem() throws ReflectiveOperationException {

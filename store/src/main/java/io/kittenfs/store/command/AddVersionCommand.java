@@ -5,12 +5,16 @@ import com.google.common.math.LongMath;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.error.Refusal;
+import io.kittenfs.model.GivenOrigin;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.GivenVersion;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.Origin;
 import io.kittenfs.model.Origin.Trait;
 import io.kittenfs.model.Precondition;
+import io.kittenfs.model.Span;
+import io.kittenfs.model.Timeline;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.Versioning;
 import io.kittenfs.store.record.BlobValue;
@@ -21,13 +25,15 @@ import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.record.Stored;
 import io.kittenfs.store.record.StoredRecord;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Adds a saved value to the history of its key, with the id that it had. It displaces no value. The
- * result counts as created if the entry is the newest one now.
+ * Adds a saved value to the history of its key, with the id that it had. It displaces no value, and
+ * counts for a past time only before the cluster began: what readers found here since then cannot
+ * change. The result counts as created if the entry is the newest one now.
  *
  * @param put a {@link PutCommand}
  */
@@ -52,10 +58,18 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
     History history = History.of(transaction, value.slot(), value.key(), value.nowMillis());
     value.condition().require(history.present().map(StoredRecord::metadata));
     requirePossible(transaction.view(), value);
-    StoredRecord saved = history.newLocks().ofSaved(saved(value, transaction.retention().author()));
+    StoredRecord saved = history.newLocks().ofSaved(saved(value, origin(transaction, value)));
+    boolean hasFormat6 = transaction.view().hasFormat6();
     Optional<HistoryEntry> known = known(history.entries(), saved.metadata());
     if (known.isPresent()) {
-      return new Stored(known.get().readable().metadata(), false, true);
+      Metadata there = history.entries().withBytes(known.get()).readable().metadata();
+      if (hasFormat6) {
+        raiseLock(history, known.get(), ObjectLock.of(saved.metadata()));
+      }
+      return new Stored(there, false, true);
+    }
+    if (hasFormat6 && transaction.view().lockRule(value.key()).enabled()) {
+      requireNoLockBelow(history, transaction.locks());
     }
 
     long id = place().id().value();
@@ -73,14 +87,51 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
     } else if (isNewest) {
       insertNewest(history, saved);
     } else {
+      StoredRecord old =
+          asOld(saved, place().ended().orElse(Instant.ofEpochMilli(value.nowMillis())));
+      Optional<HistoryEntry> twin = twin(history.entries(), saved.metadata());
       history.add(
-          Layer.VERSIONS,
-          asOld(saved, place().ended().orElse(Instant.ofEpochMilli(value.nowMillis()))));
+          Layer.VERSIONS, twin.map(member -> history.twins().join(member, old)).orElse(old));
+      if (twin.isPresent()) {
+        // As for a repeated request, no record names the bytes that were sent.
+        return new Stored(saved.metadata(), false, true);
+      }
     }
     assert history.isConsistent() : value.key();
     Optional<StoredRecord> present =
         history.present().filter(record -> record.metadata().id() == id);
     return new Stored(present.orElse(saved).metadata(), isNewest && place().ended().isEmpty());
+  }
+
+  /** A later backup may have a longer lock, or a legal hold. */
+  private static void raiseLock(History history, HistoryEntry known, ObjectLock saved) {
+    ObjectLock own = ObjectLock.of(known.metadata());
+    if (!known.isForUndo() && !own.governsBeyond(saved) && !own.atLeast(saved).equals(own)) {
+      history.rewrite(known, known.record().with(own.atLeast(saved)));
+    }
+  }
+
+  /** Undo, and clients of S3, would take the entry for the successor of the locked version. */
+  private void requireNoLockBelow(History history, LockGuard locks) {
+    if (history
+        .entries()
+        .below(place().id().value(), KeyHistory.VERSIONS)
+        .anyMatch(older -> locks.protects(older.layer(), older.metadata()))) {
+      throw new Refusal(
+          ErrorCode.FORBIDDEN,
+          "An older version of this key is locked, so no entry can be placed above it. Nothing was stored.");
+    }
+  }
+
+  private Optional<HistoryEntry> twin(KeyHistory entries, Metadata saved) {
+    return VersionId.parse(place().origin().sameAs())
+        .flatMap(id -> entries.find(id, KeyHistory.VERSIONS))
+        .filter(
+            other ->
+                !saved.isMarker()
+                    && !other.isMarker()
+                    && other.metadata().hasId()
+                    && entries.holder(other).metadata().digest().equals(saved.digest()));
   }
 
   private void insertNewest(History history, StoredRecord saved) {
@@ -105,13 +156,46 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
     return saved.withVersion(Math.max(version, saved.metadata().id())).withExpiry(Optional.empty());
   }
 
-  private StoredRecord saved(PutCommand value, String author) {
+  private Origin origin(StoreTransaction transaction, PutCommand value) {
     long id = place().id().value();
     boolean isHeld = place().kind() == GivenVersion.Kind.HELD;
-    Origin origin =
-        new Origin(id, Set.of(), author, "")
-            .with(Trait.HAS_ID, !isHeld && !place().isNull())
-            .with(Trait.HELD, isHeld);
+    String author = transaction.retention().author();
+    GivenOrigin given = place().origin();
+    return transaction
+        .view()
+        .gapState()
+        .map(
+            state ->
+                new Origin(
+                    id,
+                    Set.of(),
+                    given.storedBy(),
+                    given.endedBy(),
+                    Timeline.PLAIN.closed(spansBefore(state.founded())),
+                    0,
+                    new Origin.Added(author, value.nowMillis())))
+        .orElseGet(() -> new Origin(id, Set.of(), author, ""))
+        .with(Trait.HAS_ID, !isHeld && !place().isNull())
+        .with(Trait.HELD, isHeld)
+        .with(Trait.UNDONE, given.undone() && place().kind() == GivenVersion.Kind.MARKER);
+  }
+
+  private List<Span> spansBefore(long founded) {
+    List<Span> spans =
+        place().origin().spans().isEmpty()
+            ? List.of(
+                new Span(
+                    place().id().value() / Metadata.PER_MILLI,
+                    place().ended().map(Instant::toEpochMilli).orElse(Span.OPEN)))
+            : place().origin().spans();
+    return spans.stream()
+        .map(span -> span.before(founded))
+        .filter(span -> !span.isEmpty())
+        .toList();
+  }
+
+  private StoredRecord saved(PutCommand value, Origin origin) {
+    long id = place().id().value();
     Instant modified = times.modified().orElse(Metadata.timeOf(id));
     return place().kind() == GivenVersion.Kind.MARKER
         ? StoredRecord.marker(value.key(), id, origin)
@@ -154,7 +238,7 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
         .filter(
             entry ->
                 entry.isMarker() != saved.isMarker()
-                    || !entry.metadata().digest().equals(saved.digest()))
+                    || !entries.holder(entry).metadata().digest().equals(saved.digest()))
         .isPresent()) {
       throw new PreconditionFailedException(
           Optional.of(known.get().readable().metadata().etag()),

@@ -1,5 +1,6 @@
 package io.kittenfs.store.command;
 
+import io.kittenfs.model.EpochSteps;
 import io.kittenfs.store.record.GenerationState;
 import io.kittenfs.store.record.SlotRole;
 import io.kittenfs.store.record.SlotState;
@@ -32,6 +33,9 @@ public record AssignCommand(int slot, long epoch) implements StoreCommand<Void> 
     }
     if (state.role() != SlotRole.NONE) {
       transaction.drop(slot, state.generation());
+    }
+    if (epoch >= EpochSteps.GOING_ON) {
+      transaction.gaps().loseAll();
     }
     transaction.arrived(slot);
     transaction.putSlot(

@@ -5,6 +5,7 @@ import com.google.common.collect.Maps;
 import com.google.common.primitives.Primitives;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.model.GivenOrigin;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.GivenVersion;
 import io.kittenfs.model.Key;
@@ -13,6 +14,7 @@ import io.kittenfs.model.Precondition;
 import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.SlotRange;
+import io.kittenfs.model.Span;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.record.Layer;
@@ -50,12 +52,14 @@ final class CommandParts {
           Removal.Kind.FOREVER,
           Removal.Kind.HELD,
           Removal.Kind.VERSION,
-          Removal.Kind.OLD_VERSION);
+          Removal.Kind.OLD_VERSION,
+          Removal.Kind.PURGE);
 
   private static final ImmutableList<GivenVersion.Kind> SAVED_VERSIONS =
       ImmutableList.of(GivenVersion.Kind.VERSION, GivenVersion.Kind.MARKER, GivenVersion.Kind.HELD);
 
   private static final int BYPASS = 0x40;
+  private static final int WITH_ORIGIN = 0x40;
   private static final long FOREVER = 0;
   private static final long NO_TIME = -1;
 
@@ -93,7 +97,7 @@ final class CommandParts {
                   GivenTimes.class,
                   CommandParts::putSaved,
                   CommandParts::saved,
-                  any -> 2 + 4 * Long.BYTES),
+                  CommandParts::weightOfSaved),
               new Part<>(
                   Key.class,
                   (out, key) -> putBytes(out, key.utf8()),
@@ -248,17 +252,51 @@ final class CommandParts {
     for (Optional<Instant> time : List.of(times.modified(), times.expires(), place.ended())) {
       out.putLong(time.map(Instant::toEpochMilli).orElse(NO_TIME));
     }
+    GivenOrigin origin = place.origin();
+    boolean hasOrigin = !origin.equals(GivenOrigin.NONE);
     out.putLong(place.id().value())
-        .put((byte) SAVED_VERSIONS.indexOf(place.kind()))
+        .put((byte) (SAVED_VERSIONS.indexOf(place.kind()) | (hasOrigin ? WITH_ORIGIN : 0)))
         .put((byte) (place.isNull() ? 1 : 0));
+    if (hasOrigin) {
+      putText(out, origin.storedBy());
+      putText(out, origin.endedBy());
+      putList(out, origin.spans(), (same, span) -> out.putLong(span.from()).putLong(span.to()));
+      putText(out, origin.sameAs());
+      out.put((byte) (origin.undone() ? 1 : 0));
+    }
+  }
+
+  private static int weightOfSaved(GivenTimes times) {
+    GivenOrigin origin = times.version().orElseThrow().origin();
+    return 3
+        + (4 + 2 * origin.spans().size()) * Long.BYTES
+        + 4 * Integer.BYTES
+        + origin.storedBy().length()
+        + origin.endedBy().length()
+        + origin.sameAs().length();
+  }
+
+  private static GivenOrigin origin(ByteBuffer in) {
+    return new GivenOrigin(
+        text(in),
+        text(in),
+        list(in, same -> new Span(in.getLong(), in.getLong())),
+        text(in),
+        flag(in));
   }
 
   private static GivenTimes saved(ByteBuffer in) {
     GivenTimes times = new GivenTimes(time(in), time(in));
     Optional<Instant> ended = time(in);
+    VersionId id = new VersionId(in.getLong());
+    int kind = in.get();
     return times.with(
         new GivenVersion(
-            new VersionId(in.getLong()), SAVED_VERSIONS.get(in.get()), flag(in), ended));
+            id,
+            SAVED_VERSIONS.get(kind & ~WITH_ORIGIN),
+            flag(in),
+            ended,
+            (kind & WITH_ORIGIN) == 0 ? GivenOrigin.NONE : origin(in)));
   }
 
   private static Optional<Instant> time(ByteBuffer in) {

@@ -1,11 +1,16 @@
 package io.kittenfs.store.command;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.Refusal;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
+import io.kittenfs.model.Metadata;
 import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.Origin;
 import io.kittenfs.model.Origin.Trait;
+import io.kittenfs.model.Span;
+import io.kittenfs.model.Timeline;
 import io.kittenfs.model.Versioning;
 import io.kittenfs.store.record.ExpiryTime;
 import io.kittenfs.store.record.HistoryEntry;
@@ -62,8 +67,12 @@ final class History {
             || row.filter(record -> record.metadata().hasId()).isPresent()
             || has(Layer.VERSIONS);
     boolean isLocked = row.filter(record -> !ObjectLock.of(record.metadata()).isNone()).isPresent();
+    // Only versions can be twins.
+    boolean isNullTwin =
+        row.filter(record -> !record.metadata().hasId() && record.metadata().origin().twin() != 0)
+            .isPresent();
     this.versioning =
-        isLocked
+        isLocked || isNullTwin
             ? Versioning.ENABLED
             : hasVersions && setting == Versioning.OFF ? Versioning.SUSPENDED : setting;
   }
@@ -112,12 +121,18 @@ final class History {
 
   /** Makes a value the present one, as a new version. Its version is that of the change. */
   StoredRecord store(StoredRecord value, boolean isRestored) {
+    return store(value, isRestored, Timeline.PLAIN);
+  }
+
+  private StoredRecord store(StoredRecord value, boolean isRestored, Timeline timeline) {
     long version = value.metadata().version();
     StoredRecord stored =
         newLocks()
             .ofNew(isRestored ? value.with(ObjectLock.NONE) : value)
             .withOrigin(
-                newOrigin(version).with(Trait.RESTORED, isRestored && !retention.isOfFormat4()));
+                newOrigin(version)
+                    .with(timeline)
+                    .with(Trait.RESTORED, isRestored && !retention.isOfFormat4()));
     displaceNullVersion(version);
     show(stored);
     if (isRestored) {
@@ -126,8 +141,55 @@ final class History {
     return stored;
   }
 
+  /** Moves a value that is kept or held into the place of the present one. */
+  StoredRecord restoreFromUndo(HistoryEntry former, long version) {
+    remove(former);
+    return store(former.record().withVersion(version), true, resumed(former, version));
+  }
+
+  private Timeline resumed(HistoryEntry former, long version) {
+    return view.hasFormat6()
+        ? former.timeline().resumed(former.spans(), version / Metadata.PER_MILLI)
+        : Timeline.PLAIN;
+  }
+
+  /** Makes a twin of an old version the present value. */
+  StoredRecord restoreVersion(HistoryEntry old, long version) {
+    if (row.isEmpty()) {
+      HistoryEntry marker = entries().newest(Set.of(Layer.VERSIONS)).orElseThrow();
+      replace(
+          marker, marker.record().withOrigin(marker.metadata().origin().with(Trait.UNDONE, true)));
+    }
+    StoredRecord copy =
+        newLocks()
+            .ofRestored(old.record())
+            .withVersion(version)
+            .withOrigin(new Origin(version, Set.of(Trait.HAS_ID), retention.author(), ""));
+    HistoryEntry holder = entries().holder(old);
+    StoredRecord restored = twins().moveBytes(holder, twins().join(old, copy));
+    show(restored);
+    restored.blob().ifPresent(transaction::forgetDeadBlob);
+    return restored;
+  }
+
+  Twins twins() {
+    return new Twins(this);
+  }
+
   NewLocks newLocks() {
-    return new NewLocks(view.lockRule(key), transaction.locks().times(), time.millis());
+    return new NewLocks(
+        view.lockRule(key), transaction.locks().times(), time.millis(), view.hasFormat6());
+  }
+
+  /** Replaces the record of an entry, in a way that readers do not notice. */
+  void replace(HistoryEntry entry, StoredRecord changed) {
+    transaction.write(
+        slot, entry.layer().in(generation), entry.address(), Optional.of(entry.record()), changed);
+    changed.blob().ifPresent(transaction::forgetDeadBlob);
+    transaction.logChange(slot, state, entry.address());
+    if (entry.layer() == Layer.VALUES) {
+      row = Optional.of(changed);
+    }
   }
 
   /** Gives a version other fields. Its value and its id stay. */
@@ -161,13 +223,17 @@ final class History {
   Optional<StoredRecord> delete(long version) {
     displaceNullVersion(version);
     Optional<StoredRecord> deleted = hasVersions() ? row : present();
-    drop();
+    hide();
     deleted.ifPresent(value -> retire(value, version));
     return hasVersions() ? Optional.of(mark(version)) : Optional.empty();
   }
 
   /** Removes the record among the values, if there is one, and keeps nothing of it. */
   void drop() {
+    row.ifPresent(record -> twins().leave(new HistoryEntry(Layer.VALUES, record), same -> hide()));
+  }
+
+  private void hide() {
     if (row.isPresent()) {
       Mark mark = present().isPresent() ? Mark.DELETED : Mark.EXPIRED;
       transaction.remove(slot, generation, key.hash(), row.get());
@@ -199,8 +265,8 @@ final class History {
           .ifPresent(
               old -> {
                 remove(new HistoryEntry(Layer.VERSIONS, old));
-                if (!old.metadata().isMarker()) {
-                  retire(old, version);
+                if (!old.metadata().isMarker() && old.metadata().origin().twin() == 0) {
+                  retire(closed(new HistoryEntry(Layer.VERSIONS, old)), version);
                 }
               });
     }
@@ -213,7 +279,9 @@ final class History {
    */
   private void retire(StoredRecord value, long version) {
     if (value.metadata().hasId() || versioning == Versioning.ENABLED) {
-      add(Layer.VERSIONS, ended(newLocks().ofRetired(value), version).withExpiry(Optional.empty()));
+      StoredRecord dated =
+          time.isOver(value) ? closed(new HistoryEntry(Layer.VALUES, value)) : value;
+      add(Layer.VERSIONS, ended(newLocks().ofRetired(dated), version).withExpiry(Optional.empty()));
     } else if (retention.keeps() && retention.isOfFormat4()) {
       Format4Commands.keep(
           transaction, this, slot, value.withOrigin(Origin.NONE).withVersion(version));
@@ -222,25 +290,51 @@ final class History {
     }
   }
 
+  /** Fixes the spans of a value that has ended before the change that retires it. */
+  private StoredRecord closed(HistoryEntry entry) {
+    return view.hasFormat6()
+        ? entry.record().with(entry.timeline().closed(entry.spans()))
+        : entry.record();
+  }
+
   private StoredRecord ended(StoredRecord value, long version) {
-    Origin was = value.metadata().origin();
-    Origin origin =
-        new Origin(value.metadata().id(), was.traits(), was.storedBy(), retention.author());
+    Origin origin = value.metadata().origin().withEnd(value.metadata().id(), retention.author());
     return value.withOrigin(origin.with(Trait.HELD, retention.holds())).withVersion(version);
   }
 
   /** Adds a former value. In {@link Layer#KEPT} it replaces the one that is there. */
   void add(Layer layer, StoredRecord record) {
     KeyHash address = layer.addressOf(record.metadata());
-    assert layer == Layer.KEPT || view.record(layer, slot, generation, address).isEmpty()
-        : "an entry of a history is overwritten";
-    transaction.put(layer, slot, generation, address, record);
+    Optional<StoredRecord> displaced = view.record(layer, slot, generation, address);
+    assert layer == Layer.KEPT || displaced.isEmpty() : "an entry of a history is overwritten";
+    transaction.write(
+        slot,
+        layer.in(generation),
+        address,
+        displaced,
+        displaced.isPresent() && view.hasFormat6()
+            ? displacing(new HistoryEntry(layer, displaced.get()), record)
+            : record);
     record.blob().ifPresent(transaction::forgetDeadBlob);
     transaction.logChange(slot, state, address);
   }
 
+  /** Notes the loss in the record itself: a gap would concern its whole folder, and cost a row. */
+  private static StoredRecord displacing(HistoryEntry old, StoredRecord record) {
+    return record.with(
+        record
+            .metadata()
+            .origin()
+            .timeline()
+            .losing(old.spans().stream().reduce(old.timeline().lost(), Span::hull)));
+  }
+
   /** Removes a former value. The caller sees to it that the newest version stays right. */
   void remove(HistoryEntry former) {
+    twins().leave(former, this::removeRow);
+  }
+
+  private void removeRow(HistoryEntry former) {
     transaction.remove(slot, former.layer().in(generation), former.address(), former.record());
     transaction.logChange(slot, state, former.address());
   }
@@ -280,12 +374,25 @@ final class History {
 
   /** It keeps its id, and gets a new version, so that the feed reports it. */
   private void promote(HistoryEntry old) {
-    remove(old);
-    Origin was = old.metadata().origin();
-    Origin origin =
-        new Origin(was.born(), was.traits(), was.storedBy(), "").with(Trait.HELD, false);
-    show(old.record().withOrigin(origin).withVersion(transaction.nextVersion(time.millis())));
-    old.record().blob().ifPresent(transaction::forgetDeadBlob);
+    if (old.spans().size() > Timeline.MAX_SPANS
+        && transaction.locks().protects(old.layer(), old.metadata())) {
+      throw new Refusal(
+          ErrorCode.FORBIDDEN,
+          "The locked version below this one has come back too often to record when it was present. Nothing was changed; kittenfs undo restores it.");
+    }
+    StoredRecord value =
+        old.isLink() ? twins().moveBytes(entries().holder(old), old.record()) : old.record();
+    removeRow(old);
+    long version = transaction.nextVersion(time.millis());
+    Origin was = value.metadata().origin();
+    show(
+        value
+            .withOrigin(
+                was.withEnd(was.born(), "")
+                    .with(Trait.HELD, false)
+                    .with(resumed(old, version).expiringFrom(0)))
+            .withVersion(version));
+    value.blob().ifPresent(transaction::forgetDeadBlob);
   }
 
   /** Makes a saved version the newest one of a key without a value, with its id. */
@@ -294,7 +401,11 @@ final class History {
     if (saved.metadata().isMarker()) {
       add(Layer.VERSIONS, saved.withVersion(saved.metadata().id()));
     } else {
-      show(saved.withVersion(transaction.nextVersion(time.millis())));
+      long version = transaction.nextVersion(time.millis());
+      show(
+          saved
+              .with(resumed(new HistoryEntry(Layer.VERSIONS, saved), version))
+              .withVersion(version));
     }
   }
 

@@ -14,7 +14,8 @@ import java.util.Optional;
  * such version. A delete marker stays as it is.
  *
  * @param id the value of its {@link VersionId}; negative for the newest one
- * @param change the text of what {@link ObjectLock#changedBy} takes
+ * @param change the text of what {@link ObjectLock#changedBy} takes; or a minimum, if it has days
+ *     after
  * @param nowMillis the leader's clock, in milliseconds since 1970
  */
 public record LockCommand(
@@ -36,11 +37,15 @@ public record LockCommand(
     } else {
       history.newLocks().requirePossible(wanted);
     }
-    if (bypassesGovernance) {
+    boolean isMinimum = wanted.daysAfter() > 0 && transaction.view().hasFormat6();
+    // A minimum may turn governance into compliance.
+    if (bypassesGovernance || isMinimum) {
       transaction.locks().bypassGovernance();
     }
     StoredRecord locked =
-        found.get().record().with(ObjectLock.of(found.get().metadata()).changedBy(wanted));
+        isMinimum
+            ? NewLocks.withAtLeast(found.get().record(), wanted)
+            : found.get().record().with(ObjectLock.of(found.get().metadata()).changedBy(wanted));
     history.rewrite(found.get(), locked);
     return Optional.of(locked.metadata());
   }

@@ -5,6 +5,7 @@ import io.kittenfs.error.Refusal;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.ObjectLock;
+import io.kittenfs.model.Origin;
 import io.kittenfs.store.record.KeyHistory;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.SlotState;
@@ -35,6 +36,7 @@ final class LockGuard {
   private LockTimes times = LockTimes.UNKNOWN;
   private boolean bypassesGovernance;
   private boolean releasesHolds;
+  private boolean isOverruled;
 
   private record Version(Key key, long id) {
     Version(Metadata value) {
@@ -70,6 +72,11 @@ final class LockGuard {
     releasesHolds = true;
   }
 
+  /** Lets this command remove any version, because the operator has ordered it. */
+  void overrule() {
+    isOverruled = true;
+  }
+
   /** Follows the change of a record. */
   void changed(
       int slot, int generation, Optional<StoredRecord> removed, Optional<StoredRecord> written) {
@@ -94,7 +101,7 @@ final class LockGuard {
     }
     SlotState state = view.slot(slot);
     return Optional.of(new Place(Layer.of(generation), record.metadata(), lock))
-        .filter(any -> state.role().isOwner() && state.generation() == Layer.valuesOf(generation));
+        .filter(any -> state.showsAsOwner(generation));
   }
 
   /** Whether this command could not remove an entry. */
@@ -103,6 +110,9 @@ final class LockGuard {
   }
 
   private boolean protects(Place place) {
+    if (isOverruled) {
+      return false;
+    }
     return place.lock().isHeld()
         || period(place).isPresent()
         || (place.isPresent() && place.lock().daysAfter() > 0);
@@ -131,7 +141,10 @@ final class LockGuard {
       return false;
     }
     Optional<ObjectLock.Period> next = is.lock().period();
-    return is.value().digest().equals(was.value().digest())
+    // Twins pass their bytes on to each other.
+    boolean isLink =
+        is.value().origin().is(Origin.Trait.LINK) || was.value().origin().is(Origin.Trait.LINK);
+    return (isLink || is.value().digest().equals(was.value().digest()))
         && (is.lock().isHeld() || !was.lock().isHeld() || releasesHolds)
         && is.lock().daysAfter() >= was.lock().daysAfter()
         && (was.lock().daysAfter() == 0

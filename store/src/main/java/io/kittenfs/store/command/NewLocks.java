@@ -14,12 +14,16 @@ import java.util.Optional;
  *
  * @param rule that of its bucket
  * @param nowMillis the leader's clock, in milliseconds since 1970
+ * @param hasMinimum whether a rule that renews is a minimum, as from format 6 on
  */
-record NewLocks(LockRule rule, LockTimes times, long nowMillis) {
+record NewLocks(LockRule rule, LockTimes times, long nowMillis, boolean hasMinimum) {
   /** A new value has the period that it asks for, or else the default of its bucket. */
   StoredRecord ofNew(StoredRecord value) {
     StoredRecord asked = ofSaved(value);
     ObjectLock lock = ObjectLock.of(asked.metadata());
+    if (hasMinimum && rule.renews()) {
+      return withAtLeast(asked, lockOf(rule));
+    }
     if (rule.mode() == null || lock.periodAt(Instant.ofEpochMilli(nowMillis)).isPresent()) {
       return asked;
     }
@@ -28,6 +32,32 @@ record NewLocks(LockRule rule, LockTimes times, long nowMillis) {
             Optional.of(new ObjectLock.Period(rule.mode(), times.after(rule.length(), nowMillis))),
             lock.legalHold(),
             rule.renews() ? rule.days() : 0));
+  }
+
+  private ObjectLock lockOf(LockRule wanted) {
+    return wanted.lockUntil(times.after(wanted.length(), nowMillis));
+  }
+
+  /** Raises the lock of a value to a minimum. */
+  static StoredRecord withAtLeast(StoredRecord value, ObjectLock minimum) {
+    ObjectLock own = ObjectLock.of(value.metadata());
+    if (own.governsBeyond(minimum)) {
+      throw new Refusal(
+          ErrorCode.INVALID_REQUEST,
+          "This bucket locks each object in the mode compliance, so a longer lock needs that mode, too. Nothing was changed.");
+    }
+    return value.with(own.atLeast(minimum));
+  }
+
+  /**
+   * A restored version is a new value. But it keeps a lock that renews, which a thief may have
+   * turned off for its bucket.
+   */
+  StoredRecord ofRestored(StoredRecord old) {
+    int days = ObjectLock.of(old.metadata()).daysAfter();
+    return days > (rule.renews() ? rule.days() : 0)
+        ? old.with(lockOf(LockRule.renewing(days)))
+        : ofNew(old.with(ObjectLock.NONE));
   }
 
   /** A version from a backup keeps its lock. One that has ended needs no bucket with locks. */

@@ -28,6 +28,9 @@ public record RemoveCommand(
   @Override
   public Optional<Metadata> apply(StoreTransaction transaction) {
     History history = History.of(transaction, slot, key, nowMillis);
+    if (removal.kind() == Removal.Kind.VERSION) {
+      transaction.gaps().nameKeys();
+    }
     if (removal.bypassesGovernance()) {
       transaction.locks().bypassGovernance();
     }
@@ -47,6 +50,7 @@ public record RemoveCommand(
                 new PurgeCommand(slot, key, removal, Long.MAX_VALUE, nowMillis)
                     .purge(history)
                     .first();
+            case PURGE -> purge(transaction.locks(), history);
             default -> removeVersion(transaction.locks(), history);
           };
     }
@@ -108,6 +112,18 @@ public record RemoveCommand(
                     removal.kind() == Removal.Kind.VERSION || isUnneeded(locks, history, found));
     condition.require(
         entry.filter(found -> !found.isMarker()).map(found -> found.readable().metadata()));
+    entry.ifPresent(history::removeVersion);
+    return entry.map(HistoryEntry::readable);
+  }
+
+  /** Without a secret, anybody can pose as a worker. But then no entry is from a token. */
+  private Optional<StoredRecord> purge(LockGuard locks, History history) {
+    Optional<HistoryEntry> entry =
+        history
+            .entries()
+            .find(removal.version(), KeyHistory.ALL)
+            .filter(found -> !found.metadata().origin().sender().isEmpty());
+    locks.overrule();
     entry.ifPresent(history::removeVersion);
     return entry.map(HistoryEntry::readable);
   }

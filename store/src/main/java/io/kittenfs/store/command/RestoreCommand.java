@@ -5,6 +5,7 @@ import io.kittenfs.error.Refusal;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
+import io.kittenfs.model.Timeline;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.store.record.HistoryEntry;
 import io.kittenfs.store.record.KeyHistory;
@@ -13,8 +14,8 @@ import io.kittenfs.store.record.StoredRecord;
 import java.util.Optional;
 
 /**
- * Moves a value that is kept or held back into the place of the present one. Returns the new
- * metadata; empty if there is no such value. An old version is restored by a put of its copy
+ * Makes a former value the present one. Returns the new metadata; empty if there is no such value.
+ * An old version that cannot get {@linkplain Twins a twin} is restored by a put of its copy
  * instead.
  *
  * @param id of the value; 0 for the newest former one, so that a second command reverts the first
@@ -35,19 +36,40 @@ public record RestoreCommand(int slot, Key key, long id, Precondition condition,
                 .entries()
                 .find(new VersionId(id), KeyHistory.ALL)
                 .filter(entry -> !history.time().isOver(entry.record()));
-    if (wanted.isEmpty() || wanted.get().layer() == Layer.VALUES) {
-      return wanted.map(HistoryEntry::metadata);
+    if (wanted.isEmpty()) {
+      return Optional.empty();
     }
-    if (!wanted.get().isForUndo()) {
-      throw changedMeanwhile();
+    StoredRecord restored = restore(transaction, history, wanted.get());
+    Timeline timeline = restored.metadata().origin().timeline();
+    if (id != 0 && timeline.expiringSince() != 0) {
+      // A time to live that was added later would delete it again.
+      HistoryEntry expiring = new HistoryEntry(Layer.VALUES, restored);
+      restored = restored.withExpiry(Optional.empty()).with(timeline.expiringFrom(0));
+      history.rewrite(expiring, restored);
     }
-
-    transaction.usage().obeyQuotas();
-    history.remove(wanted.get());
-    StoredRecord restored =
-        history.store(wanted.get().record().withVersion(transaction.nextVersion(nowMillis)), true);
     assert history.isConsistent() : key;
     return Optional.of(restored.metadata());
+  }
+
+  private StoredRecord restore(StoreTransaction transaction, History history, HistoryEntry wanted) {
+    if (wanted.layer() == Layer.VALUES) {
+      return wanted.record();
+    }
+    boolean hasFormat6 = transaction.view().hasFormat6();
+    if (wanted.isForUndo()) {
+      if (hasFormat6) {
+        transaction.usage().obeyQuotasOfUndo();
+      } else {
+        transaction.usage().obeyQuotas();
+      }
+      return history.restoreFromUndo(wanted, transaction.nextVersion(nowMillis));
+    }
+    if (!hasFormat6
+        || wanted.isMarker()
+        || !Twins.isFree(history.entries(), wanted, transaction.retention().author())) {
+      throw changedMeanwhile();
+    }
+    return history.restoreVersion(wanted, transaction.nextVersion(nowMillis));
   }
 
   /** The refusal of a restore that was prepared for another state of its key. */

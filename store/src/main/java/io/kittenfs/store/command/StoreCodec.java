@@ -52,7 +52,10 @@ public final class StoreCodec implements CommandCodec {
   /** The last version in directories of format 4. */
   private static final byte WITHOUT_INDEXES = 7;
 
-  private static final byte NEWEST_VERSION = 8;
+  /** The last version in directories of format 5. */
+  private static final byte WITHOUT_GAPS = 8;
+
+  private static final byte NEWEST_VERSION = 9;
   private static final int HEADER_BYTES = 2;
 
   private record Format(byte version, int tag, Class<?> type, Part<?> fields) {}
@@ -109,21 +112,23 @@ public final class StoreCodec implements CommandCodec {
           format(WITHOUT_FEED, 53, TagCommand.class),
           format(WITHOUT_INDEXES, 54, HorizonCommand.class),
           format(WITHOUT_INDEXES, 55, MoveInCommand.OwnWatched.class),
-          format(NEWEST_VERSION, 56, IndexCommand.Begin.class),
-          format(NEWEST_VERSION, 57, IndexCommand.Add.class),
-          format(NEWEST_VERSION, 58, IndexCommand.End.class),
-          format(NEWEST_VERSION, 59, CountCommand.Begin.class),
-          format(NEWEST_VERSION, 60, CountCommand.Step.class),
-          format(NEWEST_VERSION, 61, WriteRulesCommand.class),
-          format(NEWEST_VERSION, 62, JoinCommand.class),
-          format(NEWEST_VERSION, 63, RetiringCommand.class),
-          format(NEWEST_VERSION, 64, RemoveCommand.class),
-          format(NEWEST_VERSION, 65, PurgeCommand.class),
-          format(NEWEST_VERSION, 66, RestoreCommand.class),
-          format(NEWEST_VERSION, 67, AddVersionCommand.class),
-          format(NEWEST_VERSION, 68, TagVersionCommand.class),
-          format(NEWEST_VERSION, 69, LockCommand.class),
-          format(NEWEST_VERSION, 70, TimedCommand.class));
+          format(WITHOUT_GAPS, 56, IndexCommand.Begin.class),
+          format(WITHOUT_GAPS, 57, IndexCommand.Add.class),
+          format(WITHOUT_GAPS, 58, IndexCommand.End.class),
+          format(WITHOUT_GAPS, 59, CountCommand.Begin.class),
+          format(WITHOUT_GAPS, 60, CountCommand.Step.class),
+          format(WITHOUT_GAPS, 61, WriteRulesCommand.class),
+          format(WITHOUT_GAPS, 62, JoinCommand.class),
+          format(WITHOUT_GAPS, 63, RetiringCommand.class),
+          format(WITHOUT_GAPS, 64, RemoveCommand.class),
+          format(WITHOUT_GAPS, 65, PurgeCommand.class),
+          format(WITHOUT_GAPS, 66, RestoreCommand.class),
+          format(WITHOUT_GAPS, 67, AddVersionCommand.class),
+          format(WITHOUT_GAPS, 68, TagVersionCommand.class),
+          format(WITHOUT_GAPS, 69, LockCommand.class),
+          format(WITHOUT_GAPS, 70, TimedCommand.class),
+          format(NEWEST_VERSION, 71, GapsCommand.Begin.class),
+          format(NEWEST_VERSION, 72, GapsCommand.Merge.class));
 
   private static final Map<Integer, Format> BY_TAG = Maps.uniqueIndex(FORMATS, Format::tag);
   private static final Map<Class<?>, Format> BY_TYPE = Maps.uniqueIndex(FORMATS, Format::type);

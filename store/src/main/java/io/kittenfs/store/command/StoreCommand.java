@@ -66,6 +66,8 @@ public sealed interface StoreCommand<R> extends Command<R>
         CountCommand.Step,
         WriteRulesCommand,
         JoinCommand,
+        GapsCommand.Begin,
+        GapsCommand.Merge,
         CheckpointCommand {
 
   /** Changes the store and returns the result, or throws a {@link io.kittenfs.error.Refusal}. */

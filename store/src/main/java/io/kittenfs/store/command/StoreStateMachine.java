@@ -61,6 +61,7 @@ public final class StoreStateMachine implements StateMachine {
       R result = change.apply(transaction);
       transaction.locks().check();
       transaction.usage().write();
+      transaction.gaps().write();
       return result;
     }
     throw new IllegalArgumentException("not a store's command: " + command.getClass());

@@ -46,6 +46,7 @@ final class StoreTransaction {
   private final UsageChanges usage;
 
   private final LockGuard locks;
+  private final GapRecorder gaps;
   private final Retention retention;
 
   StoreTransaction(Transaction txn, ChangeListener listener) {
@@ -54,6 +55,7 @@ final class StoreTransaction {
         listener,
         new UsageChanges(txn),
         new LockGuard(new StoreView(txn::get)),
+        new GapRecorder(txn),
         Retention.NONE);
   }
 
@@ -62,7 +64,9 @@ final class StoreTransaction {
       ChangeListener listener,
       UsageChanges usage,
       LockGuard locks,
+      GapRecorder gaps,
       Retention retention) {
+    this.gaps = gaps;
     this.locks = locks;
     this.usage = usage;
     this.listener = listener;
@@ -73,7 +77,7 @@ final class StoreTransaction {
 
   /** This transaction for a command that treats the value that it displaces in this way. */
   StoreTransaction with(Retention other) {
-    return new StoreTransaction(txn, listener, usage, locks, other);
+    return new StoreTransaction(txn, listener, usage, locks, gaps, other);
   }
 
   Retention retention() {
@@ -114,6 +118,10 @@ final class StoreTransaction {
     return locks;
   }
 
+  GapRecorder gaps() {
+    return gaps;
+  }
+
   void putCounted(CountProgress progress) {
     txn.put(RowKeys.countProgress(), progress.next());
   }
@@ -124,7 +132,11 @@ final class StoreTransaction {
     for (String bucket : rules.buckets()) {
       byte[] row = BucketRows.encode(rules, bucket);
       if (!Arrays.equals(row, txn.get(RowKeys.quota(bucket)))) {
+        boolean hadVersions = view.hasVersionsBelow(bucket + "/");
         txn.put(RowKeys.quota(bucket), row);
+        if (!hadVersions && rules.versioning().containsKey(bucket)) {
+          gaps.beginVersions(bucket);
+        }
       }
     }
     txn.put(RowKeys.writeVersion(), Longs.toByteArray(rules.version()));
@@ -246,6 +258,7 @@ final class StoreTransaction {
         : "a blob has two owners";
     own(after);
     locks.changed(slot, generation, before, Optional.of(after));
+    gaps.changed(slot, generation, before, Optional.of(after));
     noteTime(slot, generation, hash, after);
     txn.put(RowKeys.record(slot, generation, hash), after.encode());
     putGeneration(slot, generation, state.with(counters.plus(after)));
@@ -261,6 +274,7 @@ final class StoreTransaction {
       own(after);
     }
     locks.changed(slot, generation, Optional.of(before), Optional.of(after));
+    gaps.changed(slot, generation, Optional.of(before), Optional.of(after));
     forgetTime(slot, generation, hash, before);
     noteTime(slot, generation, hash, after);
     txn.put(RowKeys.record(slot, generation, hash), after.encode());
@@ -272,6 +286,7 @@ final class StoreTransaction {
   void remove(int slot, int generation, KeyHash hash, StoredRecord record) {
     GenerationState state = view.generation(slot, generation);
     locks.changed(slot, generation, Optional.of(record), Optional.empty());
+    gaps.changed(slot, generation, Optional.of(record), Optional.empty());
     txn.delete(RowKeys.record(slot, generation, hash));
     removeName(record.metadata().key(), generation);
     forget(slot, generation, hash, record);
@@ -305,6 +320,7 @@ final class StoreTransaction {
 
   /** Drops the visible generation of an owned slot, which removes all its versions. */
   void dropOwned(int slot, int generation) {
+    gaps.loseAll();
     // A store that never had rules has no locks.
     for (Layer layer : view.writeVersion() == 0 ? Set.<Layer>of() : KeyHistory.VERSIONS) {
       byte[] rows = RowKeys.records(slot, layer.in(generation));

@@ -39,6 +39,16 @@ public record TouchCommand(
       return Optional.empty();
     }
     StoredRecord touched = present.get().withExpiry(ttl.map(time::after));
+    if (transaction.view().hasFormat6()
+        && ttl.isPresent() != present.get().metadata().expires().isPresent()) {
+      touched =
+          touched.with(
+              touched
+                  .metadata()
+                  .origin()
+                  .timeline()
+                  .expiringFrom(ttl.isPresent() ? time.millis() : 0));
+    }
     if (time.isOver(touched)) {
       // A clock that was ahead has already reached this expiry time. With a new version that does
       // not matter.

@@ -30,6 +30,7 @@ final class UsageChanges {
   private final Map<String, Usage> changes = new TreeMap<>();
 
   private boolean obeysQuotas;
+  private boolean isUndo;
 
   UsageChanges(Transaction txn) {
     this.txn = txn;
@@ -39,6 +40,11 @@ final class UsageChanges {
   /** Has the command refused if it takes a bucket beyond its quota. Moves are never refused. */
   void obeyQuotas() {
     obeysQuotas = true;
+  }
+
+  /** As {@link #obeyQuotas}, with the limits of {@link io.kittenfs.model.Quota#forUndo}. */
+  void obeyQuotasOfUndo() {
+    isUndo = true;
   }
 
   /** Follows a change of a record. */
@@ -105,7 +111,9 @@ final class UsageChanges {
     changes.forEach(
         (bucket, change) -> {
           Usage before = view.usage(bucket);
-          if (obeysQuotas) {
+          if (isUndo) {
+            view.quota(bucket).requireForUndo(bucket, before, change);
+          } else if (obeysQuotas) {
             view.quota(bucket).require(bucket, before, change);
           }
           Usage after = before.plus(change);

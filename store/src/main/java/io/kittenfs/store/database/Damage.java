@@ -137,7 +137,7 @@ public final class Damage {
                       ? "Store it again, or delete the key"
                       : "Remove its version "
                           + damaged.versionId()
-                          + " with S3, or all with kittenfs rm --forever");
+                          + " with S3, or destroy all old ones with `kittenfs rm --old-versions kv:KEY`");
     }
   }
 

@@ -47,7 +47,7 @@ record StoreCalls(Store store, BodyRules bodies) {
     }
     return call instanceof KeyCall.Undo undo
         ? store
-            .demandOfUndo(undo.key(), undo.id())
+            .demandOfUndo(undo.key(), undo.id(), undo.change().author())
             .filter(any -> !StoreKeys.isRepeat(store, undo.key(), undo.change()))
         : Optional.empty();
   }
@@ -96,6 +96,14 @@ record StoreCalls(Store store, BodyRules bodies) {
       return batch
           .remove(delete.key(), delete.change(), delete.removal())
           .then(result -> KeyOutcome.ofRemoval(result.get().map(KeyOutcome.Removed::of)));
+    }
+    if (call instanceof KeyCall.Lock lock) {
+      return batch
+          .lock(lock.key(), lock.change())
+          .then(
+              result ->
+                  KeyCall.Lock.outcomeOf(
+                      result.get().filter(value -> !value.isMarker()).isPresent()));
     }
     KeyCall.Undo undo = (KeyCall.Undo) call;
     return batch

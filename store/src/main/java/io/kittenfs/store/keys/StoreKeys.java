@@ -351,7 +351,9 @@ public final class StoreKeys implements KeyOperations {
                 admitted(
                     store,
                     key,
-                    store.demandOfUndo(key, id).filter(any -> !isRepeat(store, key, options)),
+                    store
+                        .demandOfUndo(key, id, options.author())
+                        .filter(any -> !isRepeat(store, key, options)),
                     () -> store.undo(key, options, id)))
         .map(restored -> WriteResult.of(restored, false));
   }

@@ -71,6 +71,7 @@ public final class Janitor implements Leadership, AutoCloseable {
   private final IndexBuilder indexes;
   private final UsageCount usage;
   private final RuleUpdates rules;
+  private final GapUpdates gaps;
 
   /** Values that were deleted up to this time must go early, in milliseconds. */
   private final AtomicLong unwantedUpTo = new AtomicLong(NEVER);
@@ -125,6 +126,7 @@ public final class Janitor implements Leadership, AutoCloseable {
     this.indexes = indexes;
     this.usage = usage;
     this.rules = new RuleUpdates(database, log, options.buckets());
+    this.gaps = new GapUpdates(database, log, options, clock);
     this.reportedAt = clock.steady().getAsLong() - REPORT_PAUSE.toNanos();
     this.changing = new Mutex(clock.scheduler());
   }
@@ -236,6 +238,7 @@ public final class Janitor implements Leadership, AutoCloseable {
   /** Always returns false, because commands do not report that they left work behind. */
   private boolean run() {
     rules.catchUp();
+    gaps.catchUp();
     options.keepDeleted().get().ifPresent(this::purgeUndoValues);
     long now = log.commandIndex();
     if (now != quietAt) {

@@ -3,6 +3,7 @@ package io.kittenfs.store.record;
 import io.kittenfs.model.BucketName;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.Origin;
 import io.kittenfs.model.PartKey;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.Usage;
@@ -32,6 +33,10 @@ public record BucketShare(String bucket, Usage usage, Optional<String> upload) {
 
   /** That of a record in a layer that {@link #counts}. */
   public static BucketShare of(Layer layer, Metadata value) {
+    if (value.origin().is(Origin.Trait.LINK) || value.origin().is(Origin.Trait.UNDONE)) {
+      // Going back takes no room in the bucket.
+      return new BucketShare(OUTSIDE, Usage.of(1, 0), Optional.empty());
+    }
     if (layer == Layer.VALUES) {
       return of(value.key(), value.fields(), value.size());
     }

@@ -14,7 +14,7 @@ import java.util.TreeMap;
  *
  * @param number the number of the command that created it
  * @param rest the digest of everything outside the slots: the last version, the format, the
- *     registry, the quotas, and the number of commands that changed something
+ *     registry, the quotas, the gaps, and the number of commands that changed something
  * @param slots for each slot number, the digest of the slot's state and of its generations,
  *     including their counters
  */
@@ -43,7 +43,8 @@ public record Checkpoint(long number, long rest, SortedMap<Integer, Long> slots)
           } else if (Arrays.equals(key, RowKeys.version())
               || Arrays.equals(key, RowKeys.format())
               || Arrays.equals(key, RowKeys.registry())
-              || RowKeys.isOfQuotas(key)) {
+              || RowKeys.isOfQuotas(key)
+              || RowKeys.isOfGaps(key)) {
             add(rest, key, value);
           }
         });

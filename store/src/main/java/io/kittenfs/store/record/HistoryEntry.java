@@ -1,7 +1,13 @@
 package io.kittenfs.store.record;
 
+import com.google.common.collect.ImmutableList;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.Origin;
+import io.kittenfs.model.Span;
+import io.kittenfs.model.Timeline;
+import java.time.Instant;
+import java.util.List;
 
 /** The present value of a key, or a former one, with the layer in which it lies. Immutable. */
 public record HistoryEntry(Layer layer, StoredRecord record) {
@@ -35,5 +41,45 @@ public record HistoryEntry(Layer layer, StoredRecord record) {
   /** The record as readers get it: a former value has the ETag that it was stored with. */
   public StoredRecord readable() {
     return layer == Layer.VALUES ? record : record.withVersion(id());
+  }
+
+  /** Whether it shares its bytes with other versions. */
+  public boolean hasTwins() {
+    return metadata().origin().twin() != 0;
+  }
+
+  /** Whether a twin has its bytes; see {@link KeyHistory#withBytes}. */
+  public boolean isLink() {
+    return metadata().origin().is(Origin.Trait.LINK);
+  }
+
+  public Timeline timeline() {
+    return metadata().origin().timeline();
+  }
+
+  /** When readers found this value under its key, the oldest span first. None for a marker. */
+  public List<Span> spans() {
+    if (isMarker()) {
+      return List.of();
+    }
+    Span last =
+        new Span(start(), layer == Layer.VALUES ? Span.OPEN : metadata().written().toEpochMilli())
+            .before(metadata().expires().map(Instant::toEpochMilli).orElse(Span.OPEN));
+    return last.isEmpty()
+        ? timeline().earlier()
+        : ImmutableList.<Span>builder().addAll(timeline().earlier()).add(last).build();
+  }
+
+  private long start() {
+    if (timeline().since() != 0) {
+      return timeline().since();
+    }
+    boolean isOfFormat4 = layer != Layer.VALUES && metadata().origin().born() == 0;
+    return isOfFormat4 ? metadata().modified().toEpochMilli() : id() / Metadata.PER_MILLI;
+  }
+
+  /** Whether it was the present value at a time, in milliseconds since 1970. */
+  public boolean wasPresentAt(long millis) {
+    return spans().stream().anyMatch(span -> span.contains(millis));
   }
 }

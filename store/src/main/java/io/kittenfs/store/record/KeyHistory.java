@@ -2,6 +2,8 @@ package io.kittenfs.store.record;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
 import io.kittenfs.leveldb.Cursor;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
@@ -125,6 +127,44 @@ public final class KeyHistory {
     return below(Long.MAX_VALUE, Layer.FORMER)
         .filter(entry -> !entry.isMarker() && !time.isOver(entry.record()))
         .findFirst();
+  }
+
+  /**
+   * The other versions with the same bytes, in the order of their ring: the last names this one.
+   */
+  public List<HistoryEntry> twins(HistoryEntry entry) {
+    List<HistoryEntry> twins = new ArrayList<>();
+    for (long id = entry.metadata().origin().twin(); id != 0 && id != entry.id(); ) {
+      HistoryEntry next =
+          find(new VersionId(id), VERSIONS)
+              .filter(any -> twins.size() <= count(Layer.VERSIONS))
+              .orElseThrow(KeyHistory::brokenRing);
+      twins.add(next);
+      id = next.metadata().origin().twin();
+    }
+    return twins;
+  }
+
+  /** The entry whose record has the bytes of this one: itself, or a twin. */
+  public HistoryEntry holder(HistoryEntry entry) {
+    return entry.isLink()
+        ? twins(entry).stream()
+            .filter(twin -> !twin.isLink())
+            .findAny()
+            .orElseThrow(KeyHistory::brokenRing)
+        : entry;
+  }
+
+  /** An entry for readers, with its bytes, size and digest. It must not be written. */
+  public HistoryEntry withBytes(HistoryEntry entry) {
+    return entry.isLink()
+        ? new HistoryEntry(entry.layer(), entry.record().withBytesOf(holder(entry).record()))
+        : entry;
+  }
+
+  private static KittenException brokenRing() {
+    return new KittenException(
+        ErrorCode.INTERNAL, "The history of a key on this node's disk is damaged.");
   }
 
   /** The one entry of a layer whose address does not have its id. */

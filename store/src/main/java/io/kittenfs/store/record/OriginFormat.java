@@ -2,39 +2,79 @@ package io.kittenfs.store.record;
 
 import com.google.common.collect.ImmutableList;
 import io.kittenfs.model.Origin;
+import io.kittenfs.model.Span;
+import io.kittenfs.model.Timeline;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
 /**
  * Encodes an {@link Origin}, on the disk and between nodes: born(8) traits(1) stored by(1+n) ended
- * by(1+n).
+ * by(1+n). With the highest bit of the traits, format 6 adds: earlier spans(1+16n) since(8)
+ * lost(16) expiring since(8) twin(8) added by(1+n) added at(8).
  */
 final class OriginFormat {
   /** By their bits, from the lowest. */
   private static final ImmutableList<Origin.Trait> TRAITS =
       ImmutableList.of(
-          Origin.Trait.HAS_ID, Origin.Trait.MARKER, Origin.Trait.RESTORED, Origin.Trait.HELD);
+          Origin.Trait.HAS_ID,
+          Origin.Trait.MARKER,
+          Origin.Trait.RESTORED,
+          Origin.Trait.HELD,
+          Origin.Trait.LINK,
+          Origin.Trait.UNDONE);
+
+  private static final int EXTENDED = 0x80;
 
   private OriginFormat() {}
 
   static int size(Origin origin) {
-    return Long.BYTES + 3 + origin.storedBy().length() + origin.endedBy().length();
+    return Long.BYTES
+        + 3
+        + origin.storedBy().length()
+        + origin.endedBy().length()
+        + (isExtended(origin)
+            ? 2
+                + (6 + 2 * origin.timeline().earlier().size()) * Long.BYTES
+                + origin.added().by().length()
+            : 0);
+  }
+
+  private static boolean isExtended(Origin origin) {
+    return origin.twin() != 0
+        || !origin.timeline().equals(Timeline.PLAIN)
+        || !origin.added().equals(Origin.Added.NONE);
   }
 
   static byte[] encode(Origin origin) {
     ByteBuffer out = ByteBuffer.allocate(size(origin)).putLong(origin.born());
-    int bits = 0;
+    int bits = isExtended(origin) ? EXTENDED : 0;
     for (Origin.Trait trait : origin.traits()) {
       bits |= 1 << TRAITS.indexOf(trait);
     }
     out.put((byte) bits);
-    for (String name : List.of(origin.storedBy(), origin.endedBy())) {
-      out.put((byte) name.length()).put(name.getBytes(StandardCharsets.US_ASCII));
+    put(out, origin.storedBy());
+    put(out, origin.endedBy());
+    if ((bits & EXTENDED) != 0) {
+      Timeline timeline = origin.timeline();
+      out.put((byte) timeline.earlier().size());
+      timeline.earlier().forEach(span -> put(out, span));
+      put(out.putLong(timeline.since()), timeline.lost());
+      put(out.putLong(timeline.expiringSince()).putLong(origin.twin()), origin.added().by());
+      out.putLong(origin.added().at());
     }
     return out.array();
+  }
+
+  private static void put(ByteBuffer out, String name) {
+    out.put((byte) name.length()).put(name.getBytes(StandardCharsets.US_ASCII));
+  }
+
+  private static void put(ByteBuffer out, Span span) {
+    out.putLong(span.from()).putLong(span.to());
   }
 
   /** Throws any RuntimeException when it is damaged. */
@@ -43,7 +83,28 @@ final class OriginFormat {
     int bits = in.get();
     Set<Origin.Trait> traits = EnumSet.allOf(Origin.Trait.class);
     traits.removeIf(trait -> (bits & (1 << TRAITS.indexOf(trait))) == 0);
-    return new Origin(born, traits, text(in), text(in));
+    return (bits & EXTENDED) == 0
+        ? new Origin(born, traits, text(in), text(in))
+        : new Origin(
+            born,
+            traits,
+            text(in),
+            text(in),
+            timeline(in),
+            in.getLong(),
+            new Origin.Added(text(in), in.getLong()));
+  }
+
+  private static Timeline timeline(ByteBuffer in) {
+    List<Span> earlier = new ArrayList<>();
+    for (int left = Byte.toUnsignedInt(in.get()); left > 0; left--) {
+      earlier.add(span(in));
+    }
+    return new Timeline(earlier, in.getLong(), span(in), in.getLong());
+  }
+
+  private static Span span(ByteBuffer in) {
+    return new Span(in.getLong(), in.getLong());
   }
 
   private static String text(ByteBuffer in) {

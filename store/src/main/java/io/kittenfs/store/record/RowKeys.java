@@ -29,7 +29,7 @@ import java.util.Arrays;
  * b id                               a blob that a record names
  * d id                               a dropped blob: index of the command that dropped it
  * m…                                 last version, format version, whether it is dissolved, the
- *                                    registry of the masters, quotas, and what the log keeps
+ *                                    registry of the masters, quotas, gaps, and what the log keeps
  * </pre>
  *
  * A generation here is that of a {@link Layer}.
@@ -299,6 +299,21 @@ public final class RowKeys {
   /** Whether this is the key of a quota, or of their version. */
   public static boolean isOfQuotas(byte[] databaseKey) {
     return Bytes.indexOf(databaseKey, ascii("mquota")) == 0;
+  }
+
+  /** The key of the {@link GapState}. */
+  public static byte[] gapState() {
+    return ascii("mgaps");
+  }
+
+  /** The key of the gaps of a folder at the top, or the prefix of such keys. */
+  public static byte[] gaps(String folder) {
+    return ("mgaps/" + folder).getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** Whether this is the key of gaps, or of their state. */
+  public static boolean isOfGaps(byte[] databaseKey) {
+    return Bytes.indexOf(databaseKey, gapState()) == 0;
   }
 
   /** The key of the {@link CountProgress}. */

@@ -97,6 +97,11 @@ public record SlotState(
     return epoch == other.epoch && generation == other.generation;
   }
 
+  /** Whether the slot is owned, and this generation is a layer of its visible one. */
+  public boolean showsAsOwner(int ofLayer) {
+    return role.isOwner() && generation == Layer.valuesOf(ofLayer);
+  }
+
   /** The exception for a request that needs the slot. */
   public NotOwnerException notOwner(int slot) {
     boolean gave = role == SlotRole.RELEASED || role == SlotRole.NONE;

@@ -4,6 +4,7 @@ import com.google.common.primitives.Longs;
 import io.kittenfs.error.NotOwnerException;
 import io.kittenfs.error.SlotFrozenException;
 import io.kittenfs.model.BucketName;
+import io.kittenfs.model.Gap;
 import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
@@ -14,6 +15,7 @@ import io.kittenfs.model.Usage;
 import io.kittenfs.model.Versioning;
 import io.kittenfs.wire.SavedRegistry;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -179,6 +181,27 @@ public final class StoreView {
   /** Whether it has rows of format 5. Commands in older logs must not act as if it had. */
   public boolean needsFormat5() {
     return indexes() != IndexState.NONE || counted().hasBegun() || writeVersion() > 0;
+  }
+
+  /** Whether its commands act as format 6 says. A command turns that on, so all copies agree. */
+  public boolean hasFormat6() {
+    return source.apply(RowKeys.gapState()) != null;
+  }
+
+  /** Empty before format 6. */
+  public Optional<GapState> gapState() {
+    return read(RowKeys.gapState(), GapState::decode);
+  }
+
+  /** The gaps in the row that a prefix belongs to. */
+  public List<Gap> gaps(String prefix) {
+    return read(RowKeys.gaps(GapRows.folderOf(prefix)), GapRows::decode);
+  }
+
+  /** Whether all keys with a prefix are in a bucket with versions. */
+  public boolean hasVersionsBelow(String prefix) {
+    String folder = GapRows.folderOf(prefix);
+    return !folder.isEmpty() && versioning(Key.of(folder)) != Versioning.OFF;
   }
 
   /** Whether this store refuses all slots. */

@@ -10,6 +10,7 @@ import io.kittenfs.model.Metadata;
 import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.Origin;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.Timeline;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -65,6 +66,43 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
   /** This record with another lock. */
   public StoredRecord with(ObjectLock lock) {
     return new StoredRecord(metadata.withFields(lock.addTo(metadata.fields())), value);
+  }
+
+  /** This record with another timeline. */
+  public StoredRecord with(Timeline timeline) {
+    return withOrigin(metadata.origin().with(timeline));
+  }
+
+  /** This record with another {@link Origin#twin}. */
+  public StoredRecord withTwin(long id) {
+    return withOrigin(metadata.origin().withTwin(id));
+  }
+
+  /** This record after a twin has taken its bytes. */
+  public StoredRecord asLink() {
+    return withValue(
+        new InlineValue(new byte[0], 0, 0, Hashing.sha256().hashBytes(new byte[0]).asBytes()),
+        true);
+  }
+
+  /** This record with the bytes that a twin has. */
+  public StoredRecord withBytesOf(StoredRecord twin) {
+    return withValue(twin.value, false);
+  }
+
+  private StoredRecord withValue(StagedValue other, boolean isLink) {
+    return new StoredRecord(
+        new Metadata(
+            metadata.key(),
+            metadata.version(),
+            metadata.created(),
+            metadata.modified(),
+            metadata.fields(),
+            other.size(),
+            HashCode.fromBytes(other.digest()),
+            metadata.expires(),
+            metadata.origin().with(Origin.Trait.LINK, isLink)),
+        other);
   }
 
   /** A delete marker. */

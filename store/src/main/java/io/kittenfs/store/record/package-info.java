@@ -26,7 +26,8 @@
  * slots. Only the previous release may run beside this one ({@code Releases}), but rows and logs of
  * all formats are read. Format 2 added given times; 3 the registry, held values and tags; 4
  * trailers, joined blobs and the feed; 5 histories, the counters and quotas of buckets, and the two
- * indexes below.
+ * indexes below; 6 timelines, gaps and twins. Format 6 also changes what older commands do, so each
+ * store turns it on by a command in its log ({@code GapsCommand}).
  *
  * <h2>Histories</h2>
  *
@@ -40,6 +41,17 @@
  *
  * <p>{@code History} makes all changes. Whether a bucket has versions is a row of each store, which
  * a command sets, so even a leader that is cut off from the master obeys it.
+ *
+ * <h2>The past</h2>
+ *
+ * <p>Each value knows when it was present ({@code HistoryEntry.spans}), and only that answers a
+ * question about a time. The order of entries does not, since some may be removed or added later,
+ * nor do the dates that clients give.
+ *
+ * <p>A command that forgets a span leaves a gap. There is no tombstone for each key: it would keep
+ * the name, and take room when a full disk needs it. Instead each folder at the top has one
+ * resident row with a few gaps, which grow and are joined. They belong to the store, not to a slot,
+ * so each move sends all of them, and a reader asks all groups.
  *
  * <h2>Indexes</h2>
  *

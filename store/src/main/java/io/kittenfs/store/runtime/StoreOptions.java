@@ -3,6 +3,7 @@ package io.kittenfs.store.runtime;
 import io.kittenfs.model.SlotTable;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -17,6 +18,7 @@ import java.util.function.Supplier;
  * @param pause the time after which the store looks for background work again
  * @param keepDeleted how long deleted and replaced values are kept, asked for each; zero if they
  *     are not; empty while it is unknown: then new ones are not kept, and the others stay
+ * @param commonFormat the newest format that all workers of its cluster read; 0 while unknown
  */
 public record StoreOptions(
     int slots,
@@ -25,7 +27,8 @@ public record StoreOptions(
     long verifyRate,
     Duration pause,
     Supplier<Optional<Duration>> keepDeleted,
-    ClusterBuckets buckets) {
+    ClusterBuckets buckets,
+    IntSupplier commonFormat) {
   /** See the measurements in the package io.kittenfs.store.blob. */
   public static final int DEFAULT_INLINE_MAX = 64 << 10;
 
@@ -38,27 +41,38 @@ public record StoreOptions(
         0,
         Duration.ofSeconds(1),
         () -> Optional.of(Duration.ZERO),
-        ClusterBuckets.NONE);
+        ClusterBuckets.NONE,
+        () -> 0);
   }
 
   /** These options with verification of the disk. */
   public StoreOptions verifying(long bytesPerSecond) {
-    return new StoreOptions(slots, owned, inlineMax, bytesPerSecond, pause, keepDeleted, buckets);
+    return new StoreOptions(
+        slots, owned, inlineMax, bytesPerSecond, pause, keepDeleted, buckets, commonFormat);
   }
 
   /** These options with another pause. */
   public StoreOptions withPause(Duration other) {
-    return new StoreOptions(slots, owned, inlineMax, verifyRate, other, keepDeleted, buckets);
+    return new StoreOptions(
+        slots, owned, inlineMax, verifyRate, other, keepDeleted, buckets, commonFormat);
   }
 
   /** These options with deleted and replaced values that are kept. */
   public StoreOptions keepingDeleted(Supplier<Optional<Duration>> time) {
-    return new StoreOptions(slots, owned, inlineMax, verifyRate, pause, time, buckets);
+    return new StoreOptions(
+        slots, owned, inlineMax, verifyRate, pause, time, buckets, commonFormat);
   }
 
   /** These options for a store whose buckets may have quotas. */
   public StoreOptions withBuckets(ClusterBuckets others) {
-    return new StoreOptions(slots, owned, inlineMax, verifyRate, pause, keepDeleted, others);
+    return new StoreOptions(
+        slots, owned, inlineMax, verifyRate, pause, keepDeleted, others, commonFormat);
+  }
+
+  /** These options for a store whose cluster reads a format. */
+  public StoreOptions withFormat(IntSupplier format) {
+    return new StoreOptions(
+        slots, owned, inlineMax, verifyRate, pause, keepDeleted, buckets, format);
   }
 
   /** The options of a worker's store of node-local keys. */

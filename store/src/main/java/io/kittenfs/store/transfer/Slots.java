@@ -14,6 +14,7 @@ import io.kittenfs.store.command.RevokeCommand;
 import io.kittenfs.store.database.SlotOverview;
 import io.kittenfs.store.database.SlotReader;
 import io.kittenfs.store.database.SlotStatus;
+import io.kittenfs.store.maintenance.GapUpdates;
 import io.kittenfs.store.maintenance.RuleUpdates;
 import io.kittenfs.store.record.SlotRole;
 import io.kittenfs.store.record.StoreView;
@@ -36,6 +37,7 @@ import java.util.function.Supplier;
  * export(arrival).writeChangesTo      →    openImport(arrival).readFrom   until there are none
  * digest(slot)                        =    sealImport(arrival)
  * last = release(arrivals)                 rules().obey(those of the source)
+ *                                          gaps().merge(those of the source)
  *                                          own(arrivals, last)
  * confirm(arrivals)
  * </pre>
@@ -59,6 +61,7 @@ public final class Slots {
   private final OutgoingMoves outgoing;
   private final IncomingMoves incoming;
   private final RuleUpdates rules;
+  private final GapUpdates gaps;
   private final Scheduler scheduler;
 
   public Slots(
@@ -68,7 +71,9 @@ public final class Slots {
       Submitter submitter,
       OutgoingMoves outgoing,
       IncomingMoves incoming,
-      RuleUpdates rules) {
+      RuleUpdates rules,
+      GapUpdates gaps) {
+    this.gaps = gaps;
     this.rules = rules;
     this.scheduler = submitter.scheduler();
     this.database = database;
@@ -92,6 +97,11 @@ public final class Slots {
   /** The rules of writes. A store gets them before a slot, so that each owner obeys them. */
   public RuleUpdates rules() {
     return rules;
+  }
+
+  /** What its histories lack. A store gets the gaps of another one before a slot of it. */
+  public GapUpdates gaps() {
+    return gaps;
   }
 
   /** The state of this slot in the store. */
@@ -166,6 +176,7 @@ public final class Slots {
    */
   public void assign(int slot, long epoch) {
     rules.catchUp();
+    gaps.catchUp();
     submitter.submit(new AssignCommand(slot, epoch));
     submitter.wakeJanitor();
   }
@@ -176,6 +187,7 @@ public final class Slots {
    */
   public void assignAll(List<SlotRange> ranges) {
     rules.catchUp();
+    gaps.catchUp();
     submitter.submitAll(
         ranges.stream().flatMap(SlotRange::each).toList(),
         range -> new AssignCommand(range.from(), range.epoch()));

@@ -185,7 +185,7 @@ public final class StoreExport implements Closeable {
           "The file of a large value cannot be read, so its slot cannot be copied. Restore the"
               + " file, or store or delete the key with the hash "
               + record.metadata().key().hash()
-              + ", which this worker's log names. An old version goes only with rm --forever, or by its id.",
+              + ", which this worker's log names. Delete an old version by its id, or destroy all old ones with `kittenfs rm --old-versions kv:KEY`.",
           e);
     }
     return new OpenBlob(record.metadata(), reader, () -> blobs.damaged(record));

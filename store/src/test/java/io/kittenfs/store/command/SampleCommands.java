@@ -3,6 +3,8 @@ package io.kittenfs.store.command;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
+import io.kittenfs.model.Gap;
+import io.kittenfs.model.GivenOrigin;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.GivenVersion;
 import io.kittenfs.model.Key;
@@ -14,6 +16,8 @@ import io.kittenfs.model.Precondition;
 import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.SlotRange;
+import io.kittenfs.model.Span;
+import io.kittenfs.model.Timeline;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.Versioning;
 import io.kittenfs.model.WriteRules;
@@ -23,6 +27,7 @@ import io.kittenfs.store.command.Format4Commands.KeepingCommand;
 import io.kittenfs.store.command.Format4Commands.UndoCommand;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.record.BlobValue;
+import io.kittenfs.store.record.GapRows;
 import io.kittenfs.store.record.InlineValue;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.RowKeys;
@@ -251,6 +256,45 @@ final class SampleCommands {
                 ImmutableSortedMap.of(),
                 ImmutableSortedMap.of("box", Versioning.ENABLED),
                 ImmutableSortedMap.of("box", LockRule.renewing(30)))));
+    Span span = new Span(now, now + 1);
+    all.put("GapsCommand.Begin", new GapsCommand.Begin(2, now));
+    all.put(
+        "GapsCommand.Merge",
+        new GapsCommand.Merge(
+            now, now + 1, now + 2, GapRows.encode(List.of(Gap.of(key.text(), span)))));
+    all.put(
+        "RemoveCommand.purge",
+        new RemoveCommand(
+            513, key, Removal.purging(new VersionId(move)), new Precondition.None(), now));
+    all.put(
+        "AddVersionCommand.origin",
+        new AddVersionCommand(
+            GivenTimes.NONE.with(
+                new GivenVersion(
+                    new VersionId(move),
+                    GivenVersion.Kind.MARKER,
+                    false,
+                    Optional.empty(),
+                    new GivenOrigin("one", "other", List.of(span), new VersionId(7).text(), true))),
+            put));
+    Origin origin =
+        new Origin(
+            70,
+            Set.of(Origin.Trait.HAS_ID),
+            "one",
+            "other",
+            new Timeline(List.of(span), now + 2, span, now + 3),
+            71,
+            new Origin.Added("third", now));
+    all.put(
+        "MoveInCommand.Write.twin",
+        new MoveInCommand.Write(
+            513,
+            epoch,
+            move,
+            List.of(
+                IncomingRecord.of(
+                    Layer.VERSIONS, record(key, type, inline).withOrigin(origin).asLink()))));
     return all;
   }
 

@@ -2,6 +2,7 @@ package io.kittenfs.worker.moves;
 
 import io.kittenfs.model.SlotArrival;
 import io.kittenfs.model.SlotDigest;
+import io.kittenfs.model.StoreGaps;
 import io.kittenfs.model.WriteRules;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -53,6 +54,9 @@ public interface Destination {
 
   /** Makes the destination obey these rules, unless it has later ones. May be repeated. */
   void obey(WriteRules rules);
+
+  /** Adds the gaps in the histories of the source to those of the destination. May be repeated. */
+  void merge(StoreGaps gaps);
 
   /**
    * Makes the destination the owner of slots. May be repeated.

@@ -5,6 +5,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.SlotArrival;
 import io.kittenfs.model.SlotDigest;
+import io.kittenfs.model.StoreGaps;
 import io.kittenfs.model.WriteRules;
 import io.kittenfs.transport.CancellableCalls;
 import io.kittenfs.transport.NodeHttp;
@@ -31,6 +32,7 @@ public final class HttpDestination implements Destination {
   private static final Timeouts STEP = Timeouts.within(Duration.ofSeconds(5));
 
   private static final int BUFFER_BYTES = 16 << 10;
+  private static final int GAPS_PER_REQUEST = 200;
 
   private final NodeHttp http;
   private final NodeAddress address;
@@ -90,6 +92,21 @@ public final class HttpDestination implements Destination {
     if (http.read(question, call(question, STEP), Long.class) < rules.version()) {
       byte[] unused =
           call(http.command(address, target("rules", Map.of())).body(http.body(rules)), STEP);
+    }
+  }
+
+  @Override
+  public void merge(StoreGaps gaps) {
+    try {
+      for (StoreGaps part : gaps.parts(GAPS_PER_REQUEST)) {
+        byte[] unused =
+            call(http.command(address, target("gaps", Map.of())).body(http.body(part)), STEP);
+      }
+    } catch (NodeRefusedException e) {
+      // A worker of 1.1.0 lacks the route, and knows as little as a source beside it.
+      if (e.code() != ErrorCode.NOT_FOUND || !gaps.equals(StoreGaps.UNKNOWN)) {
+        throw e;
+      }
     }
   }
 

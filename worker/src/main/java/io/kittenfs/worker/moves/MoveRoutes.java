@@ -10,6 +10,7 @@ import io.kittenfs.kv.NamedIds;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.SlotArrival;
 import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.StoreGaps;
 import io.kittenfs.model.WriteRules;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.keys.StoreAccess;
@@ -55,6 +56,7 @@ public final class MoveRoutes {
         .post("/local/slots/import-empty", this::importEmpty, "from", GROUP)
         .command("/local/slots/rules-version", this::rulesVersion, GROUP)
         .post("/local/slots/rules", this::obey, GROUP)
+        .post("/local/slots/gaps", this::merge, GROUP)
         .post("/local/slots/own", this::own, "horizon", "version", GROUP);
   }
 
@@ -119,6 +121,14 @@ public final class MoveRoutes {
             RULES_BYTES,
             "The body must be the rules for writes to buckets.");
     store(exchange).with(store -> store.slots().rules().obey(rules));
+    exchange.status(204);
+  }
+
+  private void merge(Exchange exchange) throws IOException {
+    StoreGaps gaps =
+        JsonBodies.read(
+            exchange, StoreGaps.class, RULES_BYTES, "The body must be the gaps of a store.");
+    store(exchange).with(store -> store.slots().gaps().merge(gaps));
     exchange.status(204);
   }
 

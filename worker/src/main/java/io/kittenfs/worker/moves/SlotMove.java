@@ -208,6 +208,7 @@ final class SlotMove {
     if (rules.version() > 0) {
       destination.obey(rules);
     }
+    slots.gaps().ofLeavingSlot().ifPresent(destination::merge);
     List<SlotArrival> owned = new ArrayList<>();
     Multimaps.index(frozen, arrival -> slots.horizon(arrival.slot()))
         .asMap()

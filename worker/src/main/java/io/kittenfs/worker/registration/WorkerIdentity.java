@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -171,6 +172,11 @@ public final class WorkerIdentity {
   /** How long the cluster keeps deleted and replaced values; empty until a master has sent it. */
   public Optional<Duration> keepDeleted() {
     return Optional.ofNullable(identity.keepDeletedMs()).map(Duration::ofMillis);
+  }
+
+  /** The newest format that all workers read; 0 until a master has sent it. */
+  public int commonFormat() {
+    return Objects.requireNonNullElse(identity.commonFormat(), 0);
   }
 
   /** As {@link Identity#hasOnlySupportedPeers}. */

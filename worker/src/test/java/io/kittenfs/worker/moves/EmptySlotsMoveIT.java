@@ -14,6 +14,7 @@ import io.kittenfs.fixture.Samples;
 import io.kittenfs.model.SlotArrival;
 import io.kittenfs.model.SlotDigest;
 import io.kittenfs.model.SlotRange;
+import io.kittenfs.model.StoreGaps;
 import io.kittenfs.model.WriteRules;
 import io.kittenfs.store.database.SlotStatus;
 import io.kittenfs.store.record.SlotRole;
@@ -326,6 +327,11 @@ class EmptySlotsMoveIT {
     @Override
     public void obey(WriteRules rules) {
       to.obey(rules);
+    }
+
+    @Override
+    public void merge(StoreGaps gaps) {
+      to.merge(gaps);
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.Maps;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.SlotArrival;
+import io.kittenfs.model.StoreGaps;
 import io.kittenfs.model.WriteRules;
 import io.kittenfs.transport.CancellableCalls;
 import io.kittenfs.transport.NamedRecipients;
@@ -58,6 +59,7 @@ class MovesNameWhomTheyAskTest {
     calls.put("importEmpty", to -> to.importEmpty(List.of(ARRIVAL), 0));
     calls.put("own", to -> to.own(List.of(ARRIVAL), 1, 0));
     calls.put("obey", to -> to.obey(new WriteRules(1, new TreeMap<>())));
+    calls.put("merge", to -> to.merge(StoreGaps.UNKNOWN));
     calls.put("abandon", to -> to.abandon(ARRIVAL));
     return calls;
   }

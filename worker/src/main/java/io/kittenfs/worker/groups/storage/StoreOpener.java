@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -43,6 +44,7 @@ public record StoreOpener(
     SpaceGuard space,
     Supplier<Optional<Duration>> keepDeleted,
     ClusterBuckets buckets,
+    IntSupplier commonFormat,
     LogMetrics commits,
     Scheduler scheduler,
     RandomGenerator random) {
@@ -80,7 +82,10 @@ public record StoreOpener(
   }
 
   private StoreOptions ofCluster() {
-    return StoreOptions.clusterStore().keepingDeleted(keepDeleted).withBuckets(buckets);
+    return StoreOptions.clusterStore()
+        .keepingDeleted(keepDeleted)
+        .withBuckets(buckets)
+        .withFormat(commonFormat);
   }
 
   /** Replaces the database of a copy that is not open. */

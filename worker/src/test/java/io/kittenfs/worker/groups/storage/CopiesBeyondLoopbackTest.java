@@ -42,6 +42,7 @@ class CopiesBeyondLoopbackTest {
             null,
             null,
             null,
+            null,
             new SystemScheduler(),
             new Random()),
         group -> BlobPeers.NONE,

@@ -1,0 +1,160 @@
+package io.kittenfs.app.disks;
+
+import io.kittenfs.app.client.ClientCommand;
+import io.kittenfs.app.client.CommandContext;
+import io.kittenfs.app.client.CommandFailure;
+import io.kittenfs.app.client.Since;
+import io.kittenfs.files.SyncedFile;
+import io.kittenfs.wire.WireJson;
+import io.kittenfs.worker.PurgeOrders;
+import io.kittenfs.worker.TokenPurge;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintWriter;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Orders a worker of this machine to remove what a token has stored; see {@link PurgeOrders}. */
+@Command(
+    name = "purge-token",
+    description = {
+      "Destroys what a stolen token has stored in the whole cluster, locked or not.",
+      "Run it on one of the machines while that serves, as a user who may write its data directory."
+    },
+    mixinStandardHelpOptions = true)
+public final class PurgeToken implements Callable<Integer> {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(20);
+
+  @Parameters(
+      index = "0",
+      paramLabel = "TOKEN",
+      description = "Its name or its id, as ls --versions shows them. It may be deleted.")
+  private String token;
+
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "DIR",
+      defaultValue = "kittenfs-data",
+      description = "A directory of serve, or that of a worker; kittenfs-data by default.")
+  private Path directory;
+
+  @Option(
+      names = "--since",
+      required = true,
+      paramLabel = "TIME",
+      converter = Since.Converter.class,
+      description =
+          "When it was stolen, such as 2026-03-01T12:00:00Z or 2d. What it stored earlier stays.")
+  private Since since;
+
+  @Option(names = "--dry-run", description = "Only count.")
+  private boolean isDryRun;
+
+  @Option(
+      names = {"-y", "--yes"},
+      description = "Do not ask for confirmation.")
+  private boolean isSure;
+
+  @Spec private CommandSpec command;
+
+  private final CommandContext context;
+
+  public PurgeToken(CommandContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() {
+    PrintWriter messages = command.commandLine().getErr();
+    try {
+      purge(WorkerFiles.find(directory, command.commandLine()).get(0), messages);
+      return ExitCode.OK;
+    } catch (IOException e) {
+      CommandFailure failure = CommandFailure.of(e);
+      messages.println(ClientCommand.printable(failure.getMessage()));
+      return failure.exitCode();
+    }
+  }
+
+  private void purge(Path worker, PrintWriter messages) throws IOException {
+    Instant start = since.time(context.clock());
+    TokenPurge.Result found = order(worker, new TokenPurge.Order(token, start, true));
+    if (found.entries() == 0) {
+      throw new CommandFailure(
+          "The store has nothing that a token " + token + " has stored since " + start + ".",
+          CommandFailure.NOT_FOUND);
+    }
+    if (isDryRun) {
+      messages.println("Would destroy " + describe(found) + ".");
+      return;
+    }
+    if (!isSure
+        && !ClientCommand.isConfirmed(
+            "Destroy " + describe(found) + "? This cannot be undone.",
+            messages,
+            new BufferedReader(new InputStreamReader(context.in(), Charset.defaultCharset())))) {
+      throw new CommandFailure("Nothing was deleted.");
+    }
+    messages.println(
+        "Destroyed " + describe(order(worker, new TokenPurge.Order(token, start, false))) + ".");
+  }
+
+  private static String describe(TokenPurge.Result result) {
+    return "%,d versions and delete markers of %s with %,d bytes, among them %,d present objects"
+        .formatted(
+            result.entries(),
+            String.join(" and ", result.tokens()),
+            result.bytes(),
+            result.present());
+  }
+
+  private TokenPurge.Result order(Path worker, TokenPurge.Order order) throws IOException {
+    Path waiting = worker.resolve(PurgeOrders.ORDER);
+    Path running = worker.resolve(PurgeOrders.RUNNING);
+    Path answer = worker.resolve(PurgeOrders.RESULT);
+    if (Files.exists(running)) {
+      throw CommandFailure.unavailable(
+          "Another purge is running, or its worker has crashed. Wait, or start the worker.");
+    }
+    Files.deleteIfExists(answer);
+    WorkerFiles.write(waiting, WireJson.text(order));
+    for (long polls = 0; Files.exists(waiting) || Files.exists(running); polls++) {
+      if (polls == START_TIMEOUT.dividedBy(POLL_INTERVAL) && Files.deleteIfExists(waiting)) {
+        throw CommandFailure.unavailable(
+            "No worker runs in " + worker + ". Start it, and repeat this. Nothing was deleted.");
+      }
+      context.pause().accept(POLL_INTERVAL);
+    }
+    Optional<byte[]> json = SyncedFile.read(answer);
+    Files.deleteIfExists(answer);
+    TokenPurge.Result result =
+        WireJson.read(
+            json.orElseThrow(() -> brokenOff("The worker has stopped.", order)),
+            TokenPurge.Result.class);
+    if (result.failure() != null) {
+      throw brokenOff(result.failure(), order);
+    }
+    return result;
+  }
+
+  private static CommandFailure brokenOff(String why, TokenPurge.Order order) {
+    return order.dryRun()
+        ? CommandFailure.unavailable(why + " Nothing was deleted.")
+        : new CommandFailure(
+            why + " A part may be destroyed already; repeat this.", CommandFailure.UNKNOWN);
+  }
+}

@@ -1,0 +1,45 @@
+package io.kittenfs.app.disks;
+
+import com.google.common.collect.Streams;
+import io.kittenfs.app.home.Home;
+import io.kittenfs.files.Directories;
+import io.kittenfs.files.SyncedFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+
+/** Reaches the workers of this machine through their data directories, which no request can do. */
+final class WorkerFiles {
+  private WorkerFiles() {}
+
+  /** The data directories of the workers that belong to a directory. Refuses one without any. */
+  static List<Path> find(Path directory, CommandLine command) throws IOException {
+    List<Path> workers =
+        Streams.concat(
+                Stream.of(directory),
+                new Home(directory).workers(0).stream().map(Home.Node::data),
+                ServerDisks.around(directory).stream().map(disk -> disk.resolve("worker")))
+            .filter(data -> Files.exists(data.resolve("identity.json")))
+            .distinct()
+            .toList();
+    if (workers.isEmpty()) {
+      throw new CommandLine.ParameterException(
+          command,
+          directory
+              + " has no worker, or this user may not read it. Name the directory of kittenfs serve.");
+    }
+    return workers;
+  }
+
+  /** Writes a file for a worker, in one step. */
+  static void write(Path file, String content) throws IOException {
+    Path next = file.resolveSibling(file.getFileName() + ".next");
+    SyncedFile.write(next, content);
+    // With sudo, the worker is another user, whom the umask may exclude.
+    next.toFile().setReadable(true, /* ownerOnly= */ false);
+    Directories.moveInto(next, file);
+  }
+}

@@ -1,0 +1,50 @@
+package io.kittenfs.model;
+
+import java.util.List;
+
+/**
+ * When a value was the present one, as far as its id and its end do not show that. Times are in
+ * milliseconds since 1970. Immutable.
+ *
+ * @param earlier the spans before its last one, the oldest first
+ * @param since the start of its last span; 0 for the time in its id, {@link Span#OPEN} if it has
+ *     only earlier ones
+ * @param lost encloses the spans of the kept values that it has displaced
+ * @param expiringSince when it got a time to live that it was stored without; else 0
+ */
+public record Timeline(List<Span> earlier, long since, Span lost, long expiringSince) {
+  /** The timeline of a value that was present once. */
+  public static final Timeline PLAIN = new Timeline(List.of(), 0, Span.NONE, 0);
+
+  /** A value that comes back more often forgets its oldest spans. */
+  public static final int MAX_SPANS = 32;
+
+  /** Copies the list. */
+  public Timeline {
+    earlier = List.copyOf(earlier);
+  }
+
+  /** The timeline of a value that was present in these spans, and is again from a time on. */
+  public Timeline resumed(List<Span> spans, long millis) {
+    return new Timeline(
+        spans.subList(Math.max(0, spans.size() - MAX_SPANS), spans.size()),
+        millis,
+        lost,
+        expiringSince);
+  }
+
+  /** The timeline of a value that was present only in these spans. */
+  public Timeline closed(List<Span> spans) {
+    return new Timeline(spans, Span.OPEN, lost, expiringSince);
+  }
+
+  /** Adds a span for which the value of the key is no longer kept. */
+  public Timeline losing(Span span) {
+    return new Timeline(earlier, since, lost.hull(span), expiringSince);
+  }
+
+  /** Replaces {@link #expiringSince}. */
+  public Timeline expiringFrom(long millis) {
+    return new Timeline(earlier, since, lost, millis);
+  }
+}

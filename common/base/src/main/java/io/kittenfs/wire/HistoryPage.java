@@ -1,0 +1,41 @@
+package io.kittenfs.wire;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kittenfs.api.VersionEntry;
+import io.kittenfs.api.internal.VersionPage;
+import io.kittenfs.model.BucketSettings;
+import io.kittenfs.model.Gap;
+import io.kittenfs.model.StoreGaps;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A page of {@code /kv:versions}: a {@link VersionPage}, and what only some requests get.
+ *
+ * @param gaps those at the time that was asked for, or all beside the details; otherwise null
+ * @param details one for each of the versions; null unless they were asked for
+ */
+public record HistoryPage(
+    List<VersionEntry> versions,
+    List<String> prefixes,
+    String next,
+    String nextVersion,
+    @JsonInclude(JsonInclude.Include.NON_NULL) List<Gap> gaps,
+    @JsonInclude(JsonInclude.Include.NON_NULL) List<VersionDetails> details) {
+  /** Refuses a document that is no such page. */
+  public HistoryPage {
+    versions = List.copyOf(versions);
+    prefixes = List.copyOf(prefixes);
+  }
+
+  /** As {@link VersionPage#following}. */
+  public Optional<Map<String, String>> following() {
+    return new VersionPage(versions, prefixes, next, nextVersion).following();
+  }
+
+  /** The gaps. A node of 1.1.0 sends none, and then all of the past may have some. */
+  public List<Gap> gapsBelow(String prefix) {
+    return gaps != null ? gaps : StoreGaps.UNKNOWN.below(prefix, BucketSettings.NONE);
+  }
+}

@@ -1,0 +1,39 @@
+package io.kittenfs.wire;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableSortedMap;
+import io.kittenfs.model.GivenOrigin;
+import io.kittenfs.model.Origin;
+import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.Span;
+import java.util.Map;
+
+/**
+ * What a backup needs of an entry of a history, beside its {@link io.kittenfs.api.VersionEntry}. A
+ * null is not written, and stands for nothing.
+ *
+ * @param origin without the names of tokens
+ * @param fields those of {@link #CHANGING} that it has
+ * @param lost as {@link io.kittenfs.model.Timeline#lost}
+ */
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+public record VersionDetails(
+    GivenOrigin origin, Map<String, String> fields, Span lost, Origin.Added added) {
+  /** The fields that can change while a version keeps its id and its ETag. */
+  public static final ImmutableSet<String> CHANGING =
+      ImmutableSet.of(RepresentationFields.LOCK, RepresentationFields.TAGS);
+
+  /** For most entries. */
+  public static final VersionDetails NONE = new VersionDetails(null, null, null, null);
+
+  /** Copies the map. */
+  public VersionDetails {
+    fields = fields == null ? Map.of() : ImmutableSortedMap.copyOf(fields);
+  }
+
+  /** Leaves out the name of a token. */
+  public VersionDetails withoutTokens() {
+    return new VersionDetails(origin, fields, lost, null);
+  }
+}

@@ -1,0 +1,126 @@
+package io.kittenfs.cluster;
+
+import com.google.common.collect.Maps;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.model.NodeAddress;
+import io.kittenfs.model.SlotRange;
+import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.StoreGaps;
+import io.kittenfs.transport.NodeHttp;
+import io.kittenfs.transport.NodeRefusedException;
+import io.kittenfs.transport.RequestTarget;
+import io.kittenfs.wire.GapsPage;
+import io.kittenfs.wire.KvProtocol;
+import io.kittenfs.wire.UsagePage;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/** Asks the leaders of all groups the same question, and adds up their answers. Thread-safe. */
+record AllGroups(NodeHttp http, KnownCluster known, RetryPolicy retries) {
+  /** As {@link io.kittenfs.keys.ClusterKeys#usage}. */
+  UsagePage usage(String from, int limit) {
+    return UsagePage.sum(ask(new UsageQuestion(http, from, limit), UsagePage::slots));
+  }
+
+  /** As {@link io.kittenfs.keys.ClusterKeys#gaps}. */
+  StoreGaps gaps(String prefix) {
+    List<GapsPage> pages = ask(new GapsQuestion(http, prefix), GapsPage::slots);
+    if (missingSlots(pages, GapsPage::slots) > 0) {
+      throw new KittenException(
+          ErrorCode.UNAVAILABLE,
+          "Some workers do not answer, so it is unknown how far the history reaches. kittenfs status names them.");
+    }
+    return pages.stream()
+        .filter(page -> !page.slots().isEmpty())
+        .map(GapsPage::gaps)
+        .reduce(StoreGaps::plus)
+        .orElseThrow();
+  }
+
+  private static <T> int missingSlots(List<T> pages, Function<T, List<SlotRange>> slots) {
+    return SlotRange.missingFrom(pages.stream().map(slots).flatMap(List::stream).toList());
+  }
+
+  private <T> List<T> ask(GroupLeaders.Question<T> question, Function<T, List<SlotRange>> slots) {
+    GroupsToAsk groups = new GroupsToAsk(known);
+    GroupLeaders leaders = new GroupLeaders(known);
+    Backoff deadline = new Backoff(retries);
+    while (true) {
+      Map<Integer, CompletableFuture<T>> asked =
+          Maps.toMap(groups.now(), group -> leaders.ask(group, question));
+      List<T> pages = new ArrayList<>();
+      int slotsDown = 0;
+      for (Map.Entry<Integer, CompletableFuture<T>> each : asked.entrySet()) {
+        try {
+          pages.add(retries.scheduler().join(each.getValue()));
+        } catch (CompletionException e) {
+          slotsDown += e.getCause() instanceof WorkerDownException ? slotsOf(each.getKey()) : 0;
+        }
+      }
+      // A slot that is missing otherwise is moving, or its group elects a leader.
+      if (missingSlots(pages, slots) <= slotsDown || deadline.isOver()) {
+        return pages;
+      }
+      groups.refresh();
+      deadline.pause();
+    }
+  }
+
+  private int slotsOf(int group) {
+    return (int)
+        IntStream.range(0, SlotTable.SLOTS)
+            .filter(slot -> known.maps().group(slot) == group)
+            .count();
+  }
+
+  private record UsageQuestion(NodeHttp http, String from, int limit)
+      implements GroupLeaders.Question<UsagePage> {
+    @Override
+    public CompletableFuture<UsagePage> locally(LocalWorker worker, int group) throws IOException {
+      return CompletableFuture.completedFuture(worker.usage(group, from, limit));
+    }
+
+    @Override
+    public CompletableFuture<UsagePage> remotely(
+        NodeAddress worker, OptionalInt group, Duration deadline) {
+      RequestTarget target =
+          RequestTarget.of(KvProtocol.USAGE).with("from", from).with("limit", limit);
+      group.ifPresent(id -> target.with(KvProtocol.GROUP, id));
+      return http.ask(http.request(worker, "GET", target), deadline, UsagePage.class);
+    }
+  }
+
+  private record GapsQuestion(NodeHttp http, String prefix)
+      implements GroupLeaders.Question<GapsPage> {
+    @Override
+    public CompletableFuture<GapsPage> locally(LocalWorker worker, int group) throws IOException {
+      return CompletableFuture.completedFuture(worker.gaps(group, prefix));
+    }
+
+    /** A worker of 1.1.0 lacks the route, and then nothing is known of any slot. */
+    @Override
+    public CompletableFuture<GapsPage> remotely(
+        NodeAddress worker, OptionalInt group, Duration deadline) {
+      RequestTarget target = RequestTarget.of(KvProtocol.GAPS).with("prefix", prefix);
+      group.ifPresent(id -> target.with(KvProtocol.GROUP, id));
+      return http.ask(http.request(worker, "GET", target), deadline, GapsPage.class)
+          .exceptionallyCompose(
+              failure ->
+                  failure instanceof NodeRefusedException refusal
+                          && refusal.code() == ErrorCode.NOT_FOUND
+                      ? CompletableFuture.completedFuture(
+                          new GapsPage(
+                              StoreGaps.UNKNOWN, List.of(new SlotRange(0, SlotTable.SLOTS - 1, 1))))
+                      : CompletableFuture.failedFuture(failure));
+    }
+  }
+}

@@ -1,0 +1,172 @@
+package io.kittenfs.kv;
+
+import com.google.common.collect.EnumMultiset;
+import com.google.common.collect.Multiset;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.Problem;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.KeyCall;
+import io.kittenfs.keys.KeyOutcome;
+import io.kittenfs.kv.FolderPlans.Note;
+import io.kittenfs.kv.FolderPlans.Planned;
+import io.kittenfs.model.Gap;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.WireName;
+import io.kittenfs.wire.FolderTotals;
+import io.kittenfs.wire.WireJson;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Follows one of the {@link FolderPlans} in steps, and reports its totals. Used once, by one
+ * thread.
+ */
+final class FolderRun {
+  /** What a request does to its keys. */
+  enum Kind {
+    DELETED,
+    RESTORED,
+    LOCKED
+  }
+
+  private final Kind kind;
+  private final Iterator<Planned> plan;
+  private final Supplier<List<Gap>> gaps;
+  private final Multiset<Note> notes = EnumMultiset.create(Note.class);
+  private final Multiset<Kind> changes = EnumMultiset.create(Kind.class);
+  private long found;
+  private long bytes;
+
+  /**
+   * @param gaps is asked again for each line, since entries may be removed meanwhile
+   */
+  FolderRun(Kind kind, Iterator<Planned> plan, Supplier<List<Gap>> gaps) {
+    this.kind = kind;
+    this.plan = plan;
+    this.gaps = gaps;
+  }
+
+  FolderRun(Kind kind, Iterator<Planned> plan) {
+    this(kind, plan, List::of);
+  }
+
+  private List<Planned> nextStep() {
+    List<Planned> step = new ArrayList<>();
+    while (step.size() < ClusterKeys.KEYS_PER_STEP && plan.hasNext()) {
+      Planned next = plan.next();
+      next.call().ifPresent(any -> step.add(next));
+      bytes += next.bytes();
+      notes.add(next.note());
+    }
+    found += step.size();
+    return step;
+  }
+
+  /** The totals of a dry run. */
+  FolderTotals count() {
+    while (!nextStep().isEmpty()) {
+      // Only counted.
+    }
+    return totals(any -> null);
+  }
+
+  private FolderTotals totals(Function<Kind, Long> done) {
+    return new FolderTotals(
+        found,
+        bytes,
+        notes.count(Note.NOT_OLDER),
+        notes.count(Note.LOST),
+        notes.count(Note.OVERTAKEN),
+        notes.count(Note.LOCKED),
+        notes.count(Note.NOT_KEPT),
+        notes.count(Note.OLDER_HELD),
+        gaps.get(),
+        done.apply(Kind.DELETED),
+        done.apply(Kind.RESTORED),
+        done.apply(Kind.LOCKED));
+  }
+
+  /** Changes the keys, and writes a line after each step. */
+  void change(ClusterKeys keys, Exchange exchange) throws IOException {
+    try {
+      do {
+        change(keys, nextStep());
+        writeProgress(exchange);
+      } while (plan.hasNext());
+    } catch (KittenException e) {
+      KittenException told =
+          new KittenException(
+              e.code(),
+              e.getMessage()
+                  + " Before that, "
+                  + changes.size()
+                  + " keys were "
+                  + WireName.of(kind)
+                  + ".",
+              e);
+      if (exchange.committed()) {
+        line(exchange, Problem.of(told).document(exchange.requestId()));
+      }
+      throw told;
+    }
+  }
+
+  private void change(ClusterKeys keys, List<Planned> step) {
+    List<KeyCall> calls = step.stream().map(it -> it.call().orElseThrow()).toList();
+    List<KeyOutcome> outcomes = keys.runAll(calls);
+    List<KittenException> failures = new ArrayList<>();
+    for (int i = 0; i < calls.size(); i++) {
+      try {
+        // Only an undo has conditions that may fail.
+        if ((kind == Kind.RESTORED ? outcomes.get(i).ignoringUnmet() : outcomes.get(i))
+            .hasChanged()) {
+          changes.add(calls.get(i) instanceof KeyCall.Delete ? Kind.DELETED : kind);
+        } else {
+          notes.add(step.get(i).ifUnchanged());
+        }
+      } catch (KittenException e) {
+        failures.add(naming(calls.get(i).key(), e));
+      }
+    }
+    if (!failures.isEmpty()) {
+      // "Nothing was stored" about one key must not hide that another may have changed.
+      throw Collections.max(failures, Comparator.comparing(it -> it.code().mayHaveWritten()));
+    }
+  }
+
+  private static KittenException naming(Key key, KittenException failure) {
+    return new KittenException(
+        failure.code(),
+        "The key "
+            + key
+            + " failed with status "
+            + failure.code().status()
+            + ". "
+            + failure.getMessage(),
+        failure);
+  }
+
+  private void writeProgress(Exchange exchange) throws IOException {
+    FolderTotals totals =
+        totals(
+            each ->
+                each == kind || changes.contains(each) ? Long.valueOf(changes.count(each)) : null);
+    if (!exchange.committed()) {
+      exchange.begin(200, KvList.LINES);
+    }
+    line(exchange, totals);
+  }
+
+  private static void line(Exchange exchange, Object document) throws IOException {
+    exchange.output().write(WireJson.write(document));
+    exchange.output().write('\n');
+    exchange.output().flush();
+  }
+}

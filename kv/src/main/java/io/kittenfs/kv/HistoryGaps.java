@@ -1,0 +1,29 @@
+package io.kittenfs.kv;
+
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.model.Gap;
+import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.Span;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Finds where the history of a folder is incomplete. Safe for use by many threads. */
+record HistoryGaps(ClusterKeys keys, Supplier<PrefixRules> rules) {
+  List<Gap> below(String prefix) {
+    return keys.gaps(prefix).below(prefix, rules.get().of(prefix));
+  }
+
+  List<Gap> at(String prefix, Instant time) {
+    return below(prefix).stream().filter(gap -> gap.contains(time)).toList();
+  }
+
+  /** The end of the last gap; empty while the cluster records none. */
+  Optional<Instant> completeFrom(String prefix) {
+    return below(prefix).stream()
+        .map(Gap::to)
+        .max(Instant::compareTo)
+        .filter(end -> end.toEpochMilli() < Span.OPEN);
+  }
+}

@@ -1,0 +1,146 @@
+package io.kittenfs.store.command;
+
+import io.kittenfs.log.Transaction;
+import io.kittenfs.model.Gap;
+import io.kittenfs.model.InternalKeys;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.model.PartKey;
+import io.kittenfs.model.Span;
+import io.kittenfs.store.record.GapRows;
+import io.kittenfs.store.record.GapState;
+import io.kittenfs.store.record.HistoryEntry;
+import io.kittenfs.store.record.KeyHistory;
+import io.kittenfs.store.record.Layer;
+import io.kittenfs.store.record.RowKeys;
+import io.kittenfs.store.record.StoreView;
+import io.kittenfs.store.record.StoredRecord;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Records a {@link Gap} wherever a command makes a history forget when a value was present. Like
+ * {@link LockGuard}, it sees every record that a command writes or removes, and compares at the
+ * end.
+ */
+final class GapRecorder {
+  /** So many folders without versions keep gaps of their own, and at times twice as many. */
+  static final int MAX_FOLDERS = 256;
+
+  private final Transaction txn;
+  private final StoreView view;
+  private final List<KeySpan> removed = new ArrayList<>();
+  private final List<KeySpan> written = new ArrayList<>();
+  private boolean namesKeys;
+
+  private record KeySpan(Key key, Span span) {}
+
+  GapRecorder(Transaction txn) {
+    this.txn = txn;
+    this.view = new StoreView(txn::get);
+  }
+
+  /**
+   * Lets the gaps name their keys. By default they name folders, so that no name outlives its key.
+   */
+  void nameKeys() {
+    namesKeys = true;
+  }
+
+  /** Follows the change of a record. */
+  void changed(
+      int slot, int generation, Optional<StoredRecord> before, Optional<StoredRecord> after) {
+    Layer layer = Layer.of(generation);
+    if (!KeyHistory.ALL.contains(layer)) {
+      return;
+    }
+    if (before.isPresent() && view.slot(slot).showsAsOwner(generation)) {
+      visit(
+          new HistoryEntry(layer, before.get()),
+          span -> {
+            if (!written.remove(span)) {
+              removed.add(span);
+            }
+          });
+    }
+    after.ifPresent(record -> visit(new HistoryEntry(layer, record), written::add));
+  }
+
+  private static void visit(HistoryEntry entry, Consumer<KeySpan> visitor) {
+    Key key = entry.metadata().key();
+    if (!key.text().startsWith(PartKey.PREFIX) && !InternalKeys.isMirrorState(key)) {
+      entry.spans().forEach(span -> visitor.accept(new KeySpan(key, span)));
+      if (!entry.timeline().lost().isEmpty()) {
+        visitor.accept(new KeySpan(key, entry.timeline().lost()));
+      }
+    }
+  }
+
+  /** Adds the gaps that the command has left. */
+  void write() {
+    if (removed.isEmpty() || !view.hasFormat6()) {
+      return;
+    }
+    long now = view.lastVersion().version() / Metadata.PER_MILLI;
+    for (KeySpan gone : removed) {
+      Span past = gone.span().before(now);
+      if (written.stream()
+          .noneMatch(kept -> kept.span().encloses(past) && kept.key().equals(gone.key()))) {
+        String key = gone.key().text();
+        add(Gap.of(namesKeys ? key : key.substring(0, key.lastIndexOf('/') + 1), past));
+      }
+    }
+  }
+
+  void add(Gap gap) {
+    List<Gap> before = view.gaps(gap.prefix());
+    List<Gap> after = Gap.add(before, gap);
+    if (!after.equals(before)) {
+      if (before.isEmpty()) {
+        makeRoom();
+      }
+      txn.put(rowOf(gap), GapRows.encode(after));
+    }
+  }
+
+  private static byte[] rowOf(Gap gap) {
+    return RowKeys.gaps(GapRows.folderOf(gap.prefix()));
+  }
+
+  /** Any first segment of a key may be a folder. The oldest without versions share one time. */
+  private void makeRoom() {
+    GapState state = view.gapState().orElseThrow();
+    if (state.newRows() < MAX_FOLDERS) {
+      put(state.withNewRows(state.newRows() + 1, 0));
+      return;
+    }
+    Comparator<Gap> byEnd = Comparator.comparing(Gap::to);
+    List<Gap> oldest =
+        GapRows.all(txn.residentRows())
+            .map(gaps -> Collections.max(gaps, byEnd))
+            .filter(last -> !view.hasVersionsBelow(last.prefix()))
+            .sorted(byEnd.reversed())
+            .skip(MAX_FOLDERS)
+            .toList();
+    oldest.forEach(last -> txn.delete(rowOf(last)));
+    put(state.withNewRows(1, oldest.isEmpty() ? 0 : oldest.get(0).span().to()));
+  }
+
+  /** Gives a bucket that has just got versions the gap that it has shared until now. */
+  void beginVersions(String bucket) {
+    view.gapState().ifPresent(state -> add(Gap.of(bucket + "/", new Span(0, state.undoFrom()))));
+  }
+
+  /** Notes that keys are gone whose names are unknown. */
+  void loseAll() {
+    view.gapState().ifPresent(state -> put(state.withLoss(Span.OPEN, 0)));
+  }
+
+  void put(GapState state) {
+    txn.put(RowKeys.gapState(), state.encode());
+  }
+}

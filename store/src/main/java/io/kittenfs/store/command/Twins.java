@@ -1,0 +1,75 @@
+package io.kittenfs.store.command;
+
+import com.google.common.collect.Iterables;
+import io.kittenfs.model.VersionId;
+import io.kittenfs.store.record.HistoryEntry;
+import io.kittenfs.store.record.KeyHistory;
+import io.kittenfs.store.record.StoredRecord;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Lets a restored version share its bytes with the one that it came from, so that going back takes
+ * no room. Such versions form a ring. Exactly one has the bytes: the present value, if it is among
+ * them.
+ */
+public final class Twins {
+  /**
+   * Each restore leaves two small rows that no quota counts, so further ones are ordinary copies.
+   * The limit is for each token: a thief cannot use up the restores of the owner.
+   */
+  public static final int MAX_FREE_RESTORES = 8;
+
+  private final History history;
+
+  Twins(History history) {
+    this.history = history;
+  }
+
+  /** Whether a token may restore a version without a copy of its bytes. */
+  public static boolean isFree(KeyHistory entries, HistoryEntry old, String author) {
+    return Stream.concat(Stream.of(old), entries.twins(old).stream())
+            .sorted(Comparator.comparingLong(HistoryEntry::id))
+            .skip(1)
+            .filter(copy -> copy.metadata().origin().storedBy().equals(author))
+            .count()
+        < MAX_FREE_RESTORES;
+  }
+
+  /** Returns a new version as a twin of an entry. The caller adds it to the history. */
+  StoredRecord join(HistoryEntry member, StoredRecord added) {
+    history.replace(member, member.record().withTwin(added.metadata().id()));
+    return added
+        .asLink()
+        .withTwin(member.hasTwins() ? member.metadata().origin().twin() : member.id());
+  }
+
+  /**
+   * Takes the bytes out of the entry that has them, and returns a twin with them. The caller writes
+   * it.
+   */
+  StoredRecord moveBytes(HistoryEntry holder, StoredRecord link) {
+    HistoryEntry current = current(holder);
+    history.replace(current, current.record().asLink());
+    return link.withBytesOf(current.record());
+  }
+
+  /** Removes an entry by an action, and leaves its bytes to a twin. */
+  void leave(HistoryEntry listed, Consumer<HistoryEntry> removal) {
+    // The removal of another twin may have changed it.
+    HistoryEntry entry = listed.hasTwins() ? current(listed) : listed;
+    List<HistoryEntry> others = entry.hasTwins() ? history.entries().twins(entry) : List.of();
+    removal.accept(entry);
+    if (!others.isEmpty()) {
+      HistoryEntry previous = Iterables.getLast(others);
+      StoredRecord closed = previous.record().withTwin(others.size() == 1 ? 0 : others.get(0).id());
+      history.replace(previous, entry.isLink() ? closed : closed.withBytesOf(entry.record()));
+    }
+  }
+
+  private HistoryEntry current(HistoryEntry entry) {
+    return history.entries().find(new VersionId(entry.id()), KeyHistory.VERSIONS).orElseThrow();
+  }
+}

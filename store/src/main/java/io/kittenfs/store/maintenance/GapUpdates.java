@@ -1,0 +1,86 @@
+package io.kittenfs.store.maintenance;
+
+import io.kittenfs.leveldb.Database;
+import io.kittenfs.log.CommandLog;
+import io.kittenfs.log.LogStatus;
+import io.kittenfs.model.Gap;
+import io.kittenfs.model.StoreGaps;
+import io.kittenfs.store.command.GapsCommand;
+import io.kittenfs.store.record.GapRows;
+import io.kittenfs.store.record.StoreView;
+import io.kittenfs.store.runtime.StoreClock;
+import io.kittenfs.store.runtime.StoreOptions;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads the {@link StoreGaps} of a store that leads, and keeps them true. Thread-safe. */
+public record GapUpdates(
+    Database database, CommandLog log, StoreOptions options, StoreClock clock) {
+  private static final int FORMAT = 6;
+
+  private StoreView view() {
+    return new StoreView(database::get);
+  }
+
+  private long recoveries() {
+    return log.status().term() / LogStatus.TERMS_PER_RECOVERY;
+  }
+
+  /** Turns format 6 on once all workers read it, and dates a loss of data. */
+  public void catchUp() {
+    catchUp(options.commonFormat().getAsInt() >= FORMAT);
+  }
+
+  private void catchUp(boolean mayBegin) {
+    if (view().gapState().map(state -> state.hasUndatedLoss(recoveries())).orElse(mayBegin)) {
+      log.submitAndWait(new GapsCommand.Begin(recoveries(), clock.millisForDating()));
+    }
+  }
+
+  /** The gaps that may concern keys with a prefix, in this copy. */
+  public StoreGaps below(String prefix) {
+    StoreView view = view();
+    // Before the state, into which the oldest gaps may move meanwhile.
+    List<Gap> gaps =
+        (GapRows.folderOf(prefix).isEmpty()
+                ? GapRows.all(database.residentRows()).flatMap(List::stream)
+                : view.gaps(prefix).stream())
+            .filter(gap -> gap.below(prefix).isPresent())
+            .toList();
+    return view.gapState()
+        .map(
+            state ->
+                new StoreGaps(
+                    state.founded(),
+                    state.completeFrom(),
+                    view.hasVersionsBelow(prefix) ? 0 : state.undoFrom(),
+                    gaps))
+        .orElse(StoreGaps.UNKNOWN);
+  }
+
+  /** What must go along with a slot; empty if this store has never had a key. */
+  public Optional<StoreGaps> ofLeavingSlot() {
+    catchUp();
+    return view().hasFormat6() || view().lastVersion().version() > 0
+        ? Optional.of(below(""))
+        : Optional.empty();
+  }
+
+  /** Takes the gaps of a store from which slots arrive. May be repeated. */
+  public void merge(StoreGaps other) {
+    // If the source records gaps, all workers read them.
+    catchUp(!other.equals(StoreGaps.UNKNOWN));
+    StoreView view = view();
+    List<Gap> news =
+        other.gaps().stream()
+            .filter(gap -> view.gaps(gap.prefix()).stream().noneMatch(own -> own.encloses(gap)))
+            .toList();
+    if (view.gapState()
+        .filter(own -> !news.isEmpty() || !own.plus(other).equals(own))
+        .isPresent()) {
+      log.submitAndWait(
+          new GapsCommand.Merge(
+              other.founded(), other.completeFrom(), other.undoFrom(), GapRows.encode(news)));
+    }
+  }
+}

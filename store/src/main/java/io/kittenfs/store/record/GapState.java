@@ -1,0 +1,67 @@
+package io.kittenfs.store.record;
+
+import io.kittenfs.model.Span;
+import io.kittenfs.model.StoreGaps;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+
+/**
+ * The row that a store has from format 6 on. Its first three numbers are those of {@link
+ * StoreGaps}. Immutable.
+ *
+ * @param completeFrom {@link Span#OPEN} after a loss, until the leader has dated it
+ * @param recoveries how many recoveries of its group this reflects
+ * @param newRows how many folders have got their first gap since the oldest were last given up
+ */
+public record GapState(
+    long founded, long completeFrom, long undoFrom, long recoveries, int newRows) {
+  private static final byte FORMAT = 1;
+
+  static Optional<GapState> decode(byte[] row) {
+    if (row == null) {
+      return Optional.empty();
+    }
+    ByteBuffer in = ByteBuffer.wrap(row);
+    Formats.check(in.get(), FORMAT);
+    return Optional.of(
+        new GapState(in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getInt()));
+  }
+
+  /** The row: format(1), and then the components. */
+  public byte[] encode() {
+    return ByteBuffer.allocate(1 + 4 * Long.BYTES + Integer.BYTES)
+        .put(FORMAT)
+        .putLong(founded)
+        .putLong(completeFrom)
+        .putLong(undoFrom)
+        .putLong(recoveries)
+        .putInt(newRows)
+        .array();
+  }
+
+  /** Whether data may have been lost at a time that is not recorded yet. */
+  public boolean hasUndatedLoss(long recoveriesOfGroup) {
+    return completeFrom == Span.OPEN || recoveriesOfGroup > recoveries;
+  }
+
+  /** Includes the times of another store. */
+  public GapState plus(StoreGaps other) {
+    return new GapState(
+        Math.min(founded, other.founded()),
+        Math.max(completeFrom, other.completeFrom()),
+        Math.max(undoFrom, other.undoFrom()),
+        recoveries,
+        newRows);
+  }
+
+  /** Replaces the time from which the history is complete. */
+  public GapState withLoss(long millis, long recoveriesOfGroup) {
+    return new GapState(
+        founded, millis, undoFrom, Math.max(recoveries, recoveriesOfGroup), newRows);
+  }
+
+  /** Replaces the count of new rows, after gaps up to a time were given up. */
+  public GapState withNewRows(int count, long givenUpTo) {
+    return new GapState(founded, completeFrom, Math.max(undoFrom, givenUpTo), recoveries, count);
+  }
+}

@@ -1,0 +1,77 @@
+package io.kittenfs.worker;
+
+import io.kittenfs.files.SyncedFile;
+import io.kittenfs.tasks.Job;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.TaskQueue;
+import io.kittenfs.wire.WireJson;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes the orders of {@code kittenfs purge-token} from a file in the data directory, which no
+ * request can write. The file is renamed while its order runs, and then replaced by the result.
+ */
+public final class PurgeOrders implements Closeable {
+  /** The file with a {@link TokenPurge.Order}. */
+  public static final String ORDER = "purge-order";
+
+  /** The name of that file while the worker runs it. */
+  public static final String RUNNING = "purge-running";
+
+  /** The file with the {@link TokenPurge.Result}. */
+  public static final String RESULT = "purge-result";
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(PurgeOrders.class);
+  private static final Duration PAUSE = Duration.ofSeconds(2);
+
+  private final Path data;
+  private final TokenPurge purge;
+  private final Job job;
+
+  PurgeOrders(Path data, TokenPurge purge, Scheduler scheduler) {
+    this.data = data;
+    this.purge = purge;
+    this.job = new TaskQueue(scheduler, "purge-orders").job(PAUSE, this::run);
+  }
+
+  /** Drops an order from before this start, since its command may have ended long ago. */
+  void start() throws IOException {
+    Files.deleteIfExists(data.resolve(ORDER));
+    Files.deleteIfExists(data.resolve(RUNNING));
+    job.start(PAUSE);
+  }
+
+  private Duration run() throws IOException {
+    if (!Files.exists(data.resolve(ORDER))) {
+      return PAUSE;
+    }
+    Path running =
+        Files.move(data.resolve(ORDER), data.resolve(RUNNING), StandardCopyOption.ATOMIC_MOVE);
+    try {
+      TokenPurge.Order order = WireJson.read(Files.readAllBytes(running), TokenPurge.Order.class);
+      TokenPurge.Result result = purge.run(order, job::isClosed);
+      if (!order.dryRun()) {
+        LOGGER.warn(
+            "The operator has purged what was stored since {}: {}",
+            order.since(),
+            WireJson.text(result));
+      }
+      SyncedFile.replace(data.resolve(RESULT), WireJson.write(result));
+    } finally {
+      Files.deleteIfExists(running);
+    }
+    return PAUSE;
+  }
+
+  @Override
+  public void close() {
+    job.close();
+  }
+}

@@ -1,0 +1,117 @@
+package io.kittenfs.worker;
+
+import com.google.common.base.Strings;
+import com.google.common.collect.Lists;
+import io.kittenfs.api.VersionEntry;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.RequestNotes;
+import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.KeyCall;
+import io.kittenfs.keys.KeyOutcome;
+import io.kittenfs.keys.VersionListing;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.ListScope;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.model.Origin;
+import io.kittenfs.model.Removal;
+import io.kittenfs.model.VersionId;
+import io.kittenfs.wire.VersionDetails;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+
+/** Removes what one token has stored from the whole cluster, locked or not. Thread-safe. */
+public record TokenPurge(ClusterKeys keys) {
+  /**
+   * What the operator asks for.
+   *
+   * @param token its name or its id; it may be deleted
+   * @param since what it stored earlier stays
+   */
+  public record Order(String token, Instant since, boolean dryRun) {}
+
+  /**
+   * What was removed, or would be.
+   *
+   * @param tokens those that match, as histories name them
+   * @param present how many of the entries are present objects
+   * @param failure why it has stopped early; null if it is complete
+   */
+  public record Result(
+      Set<String> tokens, long entries, long bytes, long present, String failure) {}
+
+  Result run(Order order, BooleanSupplier isStopped) {
+    Set<String> tokens = new TreeSet<>();
+    long entries = 0;
+    long bytes = 0;
+    long present = 0;
+    List<KeyCall> step = new ArrayList<>();
+    VersionListing listing = new VersionListing(keys, ListScope.of("").as(ListScope.Kind.HISTORY));
+    try {
+      for (Optional<VersionListing.Item> item = listing.next();
+          item.isPresent();
+          item = listing.next()) {
+        if (isStopped.getAsBoolean()) {
+          throw new KittenException(ErrorCode.UNAVAILABLE, "The worker has stopped.");
+        }
+        VersionEntry entry = item.get().entry().orElseThrow();
+        Origin.Added sent =
+            item.get()
+                .details()
+                .map(VersionDetails::added)
+                .orElseGet(
+                    () ->
+                        new Origin.Added(
+                            Strings.nullToEmpty(entry.storedBy()),
+                            VersionId.of(entry.version()).value() / Metadata.PER_MILLI));
+        if (isMeant(order, sent, item.get())) {
+          tokens.add(sent.by());
+          entries++;
+          bytes += entry.value() == null ? 0 : entry.value().size();
+          present += entry.latest() && entry.value() != null ? 1 : 0;
+          step.add(
+              new KeyCall.Delete(
+                  Key.of(entry.key()),
+                  ChangeOptions.NONE,
+                  Removal.purging(VersionId.of(entry.version()))));
+        }
+        if (step.size() == ClusterKeys.KEYS_PER_STEP) {
+          remove(order, step);
+        }
+      }
+      remove(order, step);
+      return new Result(tokens, entries, bytes, present, null);
+    } catch (KittenException e) {
+      return new Result(tokens, entries, bytes, present, e.getMessage());
+    }
+  }
+
+  /** A value that the token has only brought back with undo was there before, and stays. */
+  private static boolean isMeant(Order order, Origin.Added sent, VersionListing.Item item) {
+    long since = order.since().toEpochMilli();
+    boolean wasThere =
+        item.details()
+            .filter(details -> details.added() == null)
+            .map(VersionDetails::origin)
+            .filter(
+                origin ->
+                    origin.spans().stream()
+                        .anyMatch(span -> !span.isEmpty() && span.from() < since))
+            .isPresent();
+    return sent.at() >= since && !wasThere && RequestNotes.Sender.isNamed(sent.by(), order.token());
+  }
+
+  /** The oldest first, so that none of them becomes present on the way. */
+  private void remove(Order order, List<KeyCall> step) {
+    if (!order.dryRun()) {
+      keys.runAll(Lists.reverse(step)).forEach(KeyOutcome::orThrow);
+    }
+    step.clear();
+  }
+}
