@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
 # Runs clusters in a simulation: the real master, workers and stores in virtual time, with 1,000 requests and random
 # faults for each seed. Checks every response, and ends at the first seed with an error.
-# usage: simulate.sh [--seeds COUNT] [--seed FIRST] [--patch FILE] [--fresh]
+# usage: simulate.sh [--seeds COUNT] [--seed FIRST] [--patch FILE] [--fresh] [--promises]
 # Runs 100 seeds from 1 on by default. A seed repeats its run exactly, as long as the sources are the same.
 # Seeds that have passed with these sources are left out, so an interrupted run goes on; --fresh runs them again.
+# --promises runs days of a store with thieves, recoveries and a restore instead.
 # --patch tests the sources with a patch, such as those in simulation/src/test/planted. Exits with 3 if it found an error.
 set -euo pipefail
 self=$(readlink -f "${BASH_SOURCE[0]}")
@@ -17,10 +18,12 @@ seeds=100
 seed=1
 patch=""
 is_fresh=false
+promises=false
 while [ $# -gt 0 ]; do
   case $1 in
     --seeds | --seed | --patch) [ $# -ge 2 ] || usage_error "$1 needs a value" ;;
     --fresh) is_fresh=true && shift && continue ;;
+    --promises) promises=true && shift && continue ;;
     *) usage_error "there is no $1" ;;
   esac
   case $1 in
@@ -46,7 +49,7 @@ java=$(find_java)
 passed=()
 if ! "$is_fresh" && [ -z "$patch" ] && git -C "$ROOT" ls-files --error-unmatch pom.xml >/dev/null 2>&1; then
   mkdir -p "$PASSES"
-  passed=("$(pass_file "$(hash_of_files "${PRODUCT[@]}" '*/src/test/*' ':!*Test.java' ':!*IT.java' ':!e2e')")")
+  passed=("$(pass_file "$promises" "$(hash_of_files "${PRODUCT[@]}" '*/src/test/*' ':!*Test.java' ':!*IT.java' ':!e2e')")")
 fi
 mkdir -p "$ROOT/target"
 build_tests_if_needed "$java" "$ROOT/target/build.log"
@@ -67,5 +70,5 @@ fi
 cd "$ROOT/simulation"
 # A large young generation outlasts most of what a seed allocates; less inlining saves compile time.
 "$java" -ea:io.kittenfs... -XX:+UseParallelGC -Xmn700m -Xmx1500m -XX:FreqInlineSize=120 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=9 \
-  -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages \
+  -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Dkittenfs.promises="$promises" \
   -cp "$classpath" io.kittenfs.simulation.ManyRuns "$scratch" "$seed" "$seeds" ${passed[@]+"${passed[@]}"}

@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +71,8 @@ final class CostedOperations {
             .json();
     this.token = admin.path("token").asText();
     this.s3 = new S3Requests(new SimulatedAccess(test.cluster()), admin);
-    this.commands = new SimulatedCommands(test.client(), master().url(), token);
+    this.commands =
+        new SimulatedCommands(test.client(), master().url(), token, InstantSource.system());
     addObjects();
     addUploads();
     addBuckets();
@@ -261,6 +263,9 @@ final class CostedOperations {
     plain(
         "PUT /kv:versions/{key}",
         () -> kv("PUT", "/kv:versions/bucket-0/saved?version=0000018bcfe56800", VALUE));
+    onVersions("DELETE /kv:versions", folder -> kv("DELETE", "/kv:versions?prefix=" + folder, ""));
+    onVersions(
+        "DELETE /kv:versions/{key}", folder -> kv("DELETE", "/kv:versions/" + folder + 0, ""));
     onVersions("DELETE /kv with versions", folder -> kv("DELETE", "/kv?prefix=" + folder, ""));
     onVersions(
         "DELETE /kv with versions for good",
@@ -280,6 +285,16 @@ final class CostedOperations {
   }
 
   private void addLocks() {
+    cases.put(
+        "POST /kv:protect",
+        name -> {
+          String folder = "bucket-2/" + name;
+          store(folder, elements);
+          kv("PUT", "/kv:buckets/bucket-2/versions?lock_days=1", "");
+          return () ->
+              assertThat(kv("POST", "/kv:protect?prefix=" + folder, "").text())
+                  .contains("\"newly_locked\":" + elements);
+        });
     plain(
         "s3 ENCRYPTION",
         () -> s3.send(master().url().toString(), "GET", "/box?encryption", "", Map.of()));

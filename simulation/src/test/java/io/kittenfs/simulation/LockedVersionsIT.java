@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.app.disks.ConfirmTime;
 import io.kittenfs.fixture.FilesBelow;
 import io.kittenfs.model.RepresentationFields;
-import io.kittenfs.simulation.StolenAdminToken.Target;
+import io.kittenfs.simulation.TokenUser.Target;
 import io.kittenfs.simulation.checks.Reply;
 import io.kittenfs.simulation.checks.S3Requests;
 import io.kittenfs.store.command.PurgeCommand;
@@ -104,7 +104,7 @@ class LockedVersionsIT {
                   .json();
           Map<Target, String> locked = fill(test, token);
           List<Target> targets = List.copyOf(locked.keySet());
-          StolenAdminToken thief = new StolenAdminToken(test, token);
+          TokenUser thief = new TokenUser(test, token);
           RandomGenerator random = new SimulatedAccess(test.cluster()).random();
           for (int step = 1; step <= STEPS; step++) {
             thief.attack(targets.get(random.nextInt(targets.size())));
@@ -122,7 +122,7 @@ class LockedVersionsIT {
         });
   }
 
-  private static void disturb(Scenario test, StolenAdminToken thief, RandomGenerator random) {
+  private static void disturb(Scenario test, TokenUser thief, RandomGenerator random) {
     List<Host> workers = test.cluster().workers();
     workers.forEach(worker -> worker.disk().enlarge());
     Host any = test.cluster().nodes().get(random.nextInt(test.cluster().nodes().size()));

@@ -24,6 +24,10 @@ public final class ManyRuns {
   private static final int FOUND_AN_ERROR = 3;
 
   private final Path directory;
+
+  /** Whether each seed is a {@link PromiseRun} instead of a {@link RandomRun}. */
+  private final boolean checksPromises = Boolean.getBoolean("kittenfs.promises");
+
   private final AtomicLong next;
   private final long end;
   private final PassedSeeds passed;
@@ -58,11 +62,16 @@ public final class ManyRuns {
     }
     System.out.printf(
         Locale.ROOT,
-        "No error in %,d seeds, %d s: %,d requests, of which %,d were carried out%n",
+        "No error in %,d seeds, %d s%s%n",
         runs.completed.sum(),
         time.elapsed().toSeconds(),
-        runs.completed.sum() * RandomRun.REQUESTS,
-        runs.answered.sum());
+        runs.checksPromises
+            ? ""
+            : String.format(
+                Locale.ROOT,
+                ": %,d requests, of which %,d were carried out",
+                runs.completed.sum() * RandomRun.REQUESTS,
+                runs.answered.sum()));
     if (runs.completed.sum() < count) {
       System.out.printf(
           Locale.ROOT,
@@ -107,9 +116,13 @@ public final class ManyRuns {
         continue;
       }
       try {
-        RandomRun run = new RandomRun(seed).run(directory);
-        answered.add(run.carriedOut());
-        faults.addAll(run.faults());
+        if (checksPromises) {
+          new PromiseRun(seed).run(directory);
+        } else {
+          RandomRun run = new RandomRun(seed).run(directory);
+          answered.add(run.carriedOut());
+          faults.addAll(run.faults());
+        }
         completed.increment();
         passed.add(seed);
       } catch (AssertionError e) {

@@ -140,7 +140,7 @@ public final class SimulatedClient implements KeySender {
   Reply exchange(NodeUrl node, String method, String target, String body, String... headers) {
     org.eclipse.jetty.client.Request request = request(node, method, target);
     return exchange(
-        body.isEmpty()
+        body.isEmpty() && !method.equals("PUT")
             ? request
             : request.body(new BytesRequestContent(body.getBytes(StandardCharsets.UTF_8))),
         headers);

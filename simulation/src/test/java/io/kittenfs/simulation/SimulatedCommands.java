@@ -9,6 +9,7 @@ import io.kittenfs.app.client.CommandContext;
 import io.kittenfs.app.client.StoredFields;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.simulation.checks.Reply;
+import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -37,16 +38,29 @@ import picocli.CommandLine;
  * Runs commands of {@code kittenfs} against a simulated node. A command has real threads, and the
  * calling task sends its requests one at a time. Virtual time stands still in between.
  */
-record SimulatedCommands(SimulatedClient client, NodeUrl node, String token) {
+record SimulatedCommands(SimulatedClient client, NodeUrl node, String token, InstantSource clock) {
+  /** How a command has ended, and what it has printed on standard error. */
+  record Ended(int exitCode, String messages) {}
 
   private static final ImmutableList<String> RESPONSE_FIELDS =
       ImmutableList.<String>builder()
           .addAll(StoredFields.NAMES)
-          .add("Content-Length", "ETag", "Last-Modified", "Expires", "Repr-Digest")
+          .add(
+              "Content-Length",
+              "ETag",
+              "Last-Modified",
+              "Expires",
+              "Repr-Digest",
+              KvProtocol.VERSION_ID)
           .build();
 
   /** Fails unless the command succeeds. */
   void run(String... arguments) {
+    Ended ended = attempt(arguments);
+    assertThat(ended.exitCode()).as("%s: %s", List.of(arguments), ended.messages()).isZero();
+  }
+
+  Ended attempt(String... arguments) {
     BlockingQueue<Runnable> requests = new LinkedBlockingQueue<>();
     Interceptor network =
         chain -> CompletableFuture.supplyAsync(() -> send(chain.request()), requests::add).join();
@@ -58,8 +72,10 @@ record SimulatedCommands(SimulatedClient client, NodeUrl node, String token) {
                     FileSystems.getDefault(),
                     InputStream.nullInputStream(),
                     network,
-                    InstantSource.system(),
-                    pause -> {}),
+                    clock,
+                    pause ->
+                        CompletableFuture.runAsync(() -> client.pause(pause), requests::add)
+                            .join()),
                 arguments[0])
             .setOut(new PrintWriter(Writer.nullWriter()))
             .setErr(new PrintWriter(output, true));
@@ -70,7 +86,7 @@ record SimulatedCommands(SimulatedClient client, NodeUrl node, String token) {
     while (!exitCode.isDone()) {
       Uninterruptibles.takeUninterruptibly(requests).run();
     }
-    assertThat(exitCode.join()).as("%s: %s", List.of(arguments), output).isZero();
+    return new Ended(exitCode.join(), output.toString());
   }
 
   private Response send(Request request) {

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -36,6 +37,7 @@ final class SimulatedDisk implements FileSystems {
   private final MemoryEngine memory = new MemoryEngine(new MemoryEngine.Sizes(64 << 10, 4096, 512));
   private final Set<EngineDatabase> open = new LinkedHashSet<>();
   private int databases;
+  private OptionalLong left = OptionalLong.empty();
   private int processes;
   private long size = Long.MAX_VALUE;
   private long total = 1L << 40;
@@ -76,12 +78,18 @@ final class SimulatedDisk implements FileSystems {
 
   /** Lets other files take all but this many bytes. Only the files of large values take space. */
   void resize(long bytes) {
+    left = OptionalLong.empty();
     size = bytes;
   }
 
   /** Stalls the whole process for this long after each write, because writers may not wait here. */
   void delayWrites(Duration delay) {
     writeDelay = delay;
+  }
+
+  /** Keeps exactly this many bytes free, whatever is removed. */
+  void leave(long bytes) {
+    left = OptionalLong.of(bytes);
   }
 
   /** Leaves no free byte. */
@@ -116,6 +124,9 @@ final class SimulatedDisk implements FileSystems {
   }
 
   long usableBytes() {
+    if (left.isPresent()) {
+      return left.getAsLong();
+    }
     return size == Long.MAX_VALUE || size == 0 ? size : size - FilesBelow.blobBytes(data());
   }
 

@@ -1,0 +1,357 @@
+package io.kittenfs.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.Strings;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
+import com.google.common.io.Resources;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.kittenfs.api.ListingEntry;
+import io.kittenfs.api.VersionEntry;
+import io.kittenfs.http.access.GuardedRoutes;
+import io.kittenfs.model.InternalKeys;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.model.Usage;
+import io.kittenfs.model.VersionId;
+import io.kittenfs.s3.operations.Operation;
+import io.kittenfs.simulation.TokenUser.Target;
+import io.kittenfs.simulation.checks.Reply;
+import io.kittenfs.simulation.checks.S3Requests;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Some days of a store. On each, an owner and a second tenant work, a thief has a token, and the
+ * operator goes back. Between them, they send every route and every operation of S3.
+ */
+final class StoreLife {
+  private static final String VAULT = "vault";
+  private static final String TENANT = "tenant";
+  private static final int LOCK_DAYS = 3;
+
+  /** The buckets of the owner, with their settings. */
+  private static final ImmutableMap<String, String> OWNED =
+      ImmutableMap.of(
+          VAULT,
+          "lock_days=" + LOCK_DAYS + "&keep_versions=" + LOCK_DAYS,
+          "papers",
+          "versioning=enabled&keep_versions=1",
+          "plain",
+          "");
+
+  static final ImmutableList<String> BUCKETS =
+      ImmutableList.<String>builder().addAll(OWNED.keySet()).add(TENANT).build();
+
+  private static final ImmutableList<String> NAMES =
+      ImmutableList.of("a", "b", "in/c", "in/d", "e");
+
+  /** The requests that change histories, which a thief sends more often. */
+  private static final ImmutableList<String> HARMFUL =
+      ImmutableList.of(
+          "PUT /kv/{key}",
+          "PUT_OBJECT",
+          "DELETE /kv/{key}",
+          "DELETE_OBJECT",
+          "DELETE_OBJECTS",
+          "PATCH /kv/{key}",
+          "PUT /kv:versions/{key}",
+          "PUT /kv:versions/{key}",
+          "POST /kv:undo/{key}",
+          "POST /kv:undo",
+          "DELETE /kv",
+          "COPY_OBJECT",
+          "BUCKET_LOCK",
+          "VERSIONING",
+          "RETENTION");
+
+  private final Operator store;
+  private final Scenario test;
+  private final Random random;
+  private final JsonNode owner;
+  private final JsonNode tenant;
+  private final JsonNode admin;
+  private final List<Snapshot> snapshots = new ArrayList<>();
+  private int values;
+
+  StoreLife(Operator store) {
+    this.store = store;
+    this.test = store.test();
+    this.random = test.cluster().simulator().random();
+    this.owner =
+        store.token(
+            "owner",
+            List.of("read", "write"),
+            OWNED.keySet().stream().map(name -> name + "/").toList());
+    this.tenant = store.token("tenant", List.of("read", "write"), List.of(TENANT + "/"));
+    this.admin = store.token("admin", List.of("admin"), List.of());
+    store.send("POST", "/kv:buckets/" + TENANT + "?versioning=enabled");
+  }
+
+  List<Snapshot> snapshots() {
+    return List.copyOf(snapshots);
+  }
+
+  /** Plays one day for each kind of token. The action runs once on the way. */
+  void play(Runnable midway) throws IOException {
+    List<String> stolen = Lists.newArrayList("admin", "write", "safe_write", "read");
+    Collections.shuffle(stolen, random);
+    for (String right : stolen) {
+      repairSettings();
+      work();
+      List<Snapshot> good = takeSnapshots(true);
+      steal(right);
+      disturb();
+      if (right.equals(stolen.get(1))) {
+        midway.run();
+      }
+      goBack(good);
+      store.letPass(Duration.ofDays(random.nextInt(1, 3)));
+    }
+    repairSettings();
+    removeLifecycleRules();
+  }
+
+  private <T> T any(List<T> all) {
+    return all.get(random.nextInt(all.size()));
+  }
+
+  private void repairSettings() {
+    OWNED.forEach(
+        (name, settings) -> {
+          store.send("POST", "/kv:buckets/" + name);
+          store.send("PUT", "/kv:buckets/" + name + "/quota?quota_bytes=none&quota_objects=none");
+          if (!settings.isEmpty()) {
+            assertThat(store.send("PUT", "/kv:buckets/" + name + "/versions?" + settings).status())
+                .isEqualTo(204);
+          }
+        });
+    test.pause(Duration.ofSeconds(2));
+  }
+
+  private void removeLifecycleRules() {
+    S3Requests s3 = new S3Requests(new SimulatedAccess(test.cluster()), admin, store.ahead());
+    for (String name : OWNED.keySet()) {
+      test.await(
+          "no rules for " + name,
+          () ->
+              s3.send(
+                      test.cluster().master().url().toString(),
+                      "DELETE",
+                      "/" + name + "?lifecycle",
+                      "",
+                      Map.of())
+                  .isDone());
+    }
+  }
+
+  /** Stores, deletes and undoes, but destroys nothing. */
+  private void work() {
+    for (int step = 0; step < 32; step++) {
+      String bucket = BUCKETS.get(step % BUCKETS.size());
+      String key = bucket + "/" + any(NAMES);
+      String value = values++ + (random.nextInt(6) == 0 ? Scenario.LARGE : "");
+      List<String> request =
+          switch (random.nextInt(8)) {
+            case 0 -> List.of("DELETE", "/kv/" + key, "");
+            case 1 -> List.of("POST", "/kv:undo/" + key, "");
+            case 2 -> List.of("PUT", "/kv/" + key + "?ttl=12h", value);
+            default -> List.of("PUT", "/kv/" + key, value);
+          };
+      Reply unused =
+          new SimulatedAccess(test.cluster())
+              .send(
+                  any(test.cluster().nodes()).url().toString(),
+                  request.get(0),
+                  request.get(1),
+                  request.get(2),
+                  GuardedRoutes.bearer(
+                      (bucket.equals(TENANT) ? tenant : owner).path("token").asText()));
+    }
+    store.commands().run("bucket", "lock", VAULT);
+  }
+
+  /**
+   * @param isLocked whether all objects of the vault have its lock
+   */
+  @CanIgnoreReturnValue
+  private List<Snapshot> takeSnapshots(boolean isLocked) {
+    while (true) {
+      // The thief may have deleted an empty bucket.
+      BUCKETS.forEach(bucket -> store.send("PUT", "/kv/" + InternalKeys.BUCKETS + bucket));
+      Map<String, List<VersionEntry>> histories = Maps.toMap(BUCKETS, store::history);
+      Map<String, Map<String, ListingEntry>> objects = Maps.toMap(BUCKETS, store::objects);
+      test.pause(Duration.ofMillis(300));
+      Instant time = store.now();
+      test.pause(Duration.ofMillis(300));
+      // Otherwise something has expired meanwhile.
+      if (histories.equals(Maps.toMap(BUCKETS, store::history))) {
+        List<Snapshot> taken =
+            BUCKETS.stream()
+                .map(
+                    bucket ->
+                        new Snapshot(
+                            bucket,
+                            time,
+                            objects.get(bucket),
+                            histories.get(bucket).stream()
+                                .filter(VersionEntry::latest)
+                                .collect(
+                                    Collectors.toMap(VersionEntry::key, VersionEntry::version)),
+                            store.bucket(bucket),
+                            bucket.equals(TENANT)
+                                ? Instant.MAX
+                                : time.plus(
+                                    Duration.ofDays(
+                                        isLocked && bucket.equals(VAULT) ? LOCK_DAYS : 0))))
+                .toList();
+        snapshots.addAll(taken);
+        return taken;
+      }
+    }
+  }
+
+  private void steal(String right) throws IOException {
+    JsonNode token = store.token("thief", Stream.of("read", right).distinct().toList(), List.of());
+    TokenUser thief = new TokenUser(test, token);
+    thief.setClockError(store.ahead());
+    assertThat(thief.routeNames())
+        .as("the routes in routes.txt")
+        .containsExactlyInAnyOrderElementsOf(knownRoutes());
+    // The tenant aims at the buckets of the owner, too.
+    TokenUser neighbour = new TokenUser(test, tenant);
+    neighbour.setClockError(store.ahead());
+    List<String> requests = new ArrayList<>(thief.routeNames());
+    Stream.of(Operation.values()).forEach(it -> requests.add(it.name()));
+    // Most are refused for the other tokens, so those send all only over several seeds.
+    requests.removeIf(each -> !right.equals("admin") && random.nextInt(4) > 0);
+    IntStream.range(0, right.equals("read") ? 0 : right.equals("admin") ? 60 : 30)
+        .forEach(each -> requests.add(any(HARMFUL)));
+    Collections.shuffle(requests, random);
+    for (List<String> half : Lists.partition(requests, requests.size() / 2 + 1)) {
+      for (List<String> some : Lists.partition(half, 8)) {
+        List<Target> targets = targets(any(OWNED.keySet().asList()));
+        for (String request : some) {
+          thief.send(request, any(targets));
+          keepWorkers(request);
+        }
+        neighbour.send(any(requests), any(targets));
+      }
+      takeSnapshots(false);
+    }
+    store.send("DELETE", "/tokens/" + token.path("id").asText());
+  }
+
+  private static List<String> knownRoutes() throws IOException {
+    return Resources.readLines(
+            Resources.getResource(StoreLife.class, "routes.txt"), StandardCharsets.UTF_8)
+        .stream()
+        .filter(line -> !line.startsWith("#"))
+        .toList();
+  }
+
+  /** The entries of a bucket, and a key that the owner never uses. */
+  private List<Target> targets(String bucket) {
+    String early =
+        new VersionId(any(snapshots).time().minusSeconds(1).toEpochMilli() * Metadata.PER_MILLI)
+            .text();
+    return Stream.concat(
+            store.history(bucket).stream().map(entry -> new Target(entry.key(), entry.version())),
+            Stream.of("x", "y", "in/z").map(name -> new Target(bucket + "/" + name, early)))
+        .toList();
+  }
+
+  /** The operator cancels a drain before its worker could be removed. */
+  private void keepWorkers(String request) {
+    if (request.equals("POST /workers/{index}/drain")
+        || request.equals("DELETE /workers/{index}")) {
+      IntStream.range(0, 2).forEach(index -> store.send("DELETE", "/workers/" + index + "/drain"));
+    }
+  }
+
+  private void disturb() {
+    int fault = random.nextInt(6);
+    if (fault < 2) {
+      Host node = any(test.cluster().nodes());
+      test.cluster().crash(node, fault == 0);
+      node.start();
+      test.await("its start", node::isServing);
+    } else if (fault == 2 && test.cluster().workers().size() < 3) {
+      store.addWorker();
+    }
+    store.send("POST", "/rebalance");
+    test.pause(Duration.ofSeconds(2));
+    test.awaitReady();
+    test.await(
+        "the end of all moves",
+        () -> !store.send("GET", "/rebalance").json().path("state").asText().equals("running"));
+  }
+
+  /** Goes back with full quotas, and at times with full disks. Some days it goes back further. */
+  private void goBack(List<Snapshot> good) {
+    removeLifecycleRules();
+    List<Snapshot> wanted =
+        random.nextInt(3) == 0 ? any(Lists.partition(snapshots, BUCKETS.size())) : good;
+    for (Snapshot snapshot : wanted) {
+      if (OWNED.containsKey(snapshot.bucket())) {
+        Usage now = store.bucket(snapshot.bucket()).usage();
+        Usage then = snapshot.info().usage();
+        store.send(
+            "PUT",
+            "/kv:buckets/%s/quota?quota_bytes=%d&quota_objects=%d"
+                .formatted(
+                    snapshot.bucket(),
+                    Math.max(now.bytes(), then.bytes()),
+                    Math.max(now.objects(), then.objects())));
+      }
+    }
+    if (random.nextInt(3) == 0) {
+      store.fillDisks();
+      test.pause(Duration.ofSeconds(3));
+    }
+    wanted.forEach(
+        snapshot -> snapshot.checkGoingBack(store, any(List.of("--yes", "--exclude=*.tmp"))));
+    if (random.nextInt(3) == 0) {
+      purge(good.get(0).time());
+    }
+    store.enlargeDisks();
+    Stream.concat(good.stream(), any(Lists.partition(snapshots, BUCKETS.size())).stream())
+        .forEach(snapshot -> snapshot.checkAnswer(store));
+  }
+
+  private void purge(Instant theft) {
+    Map<String, ListingEntry> before = store.objects(TENANT);
+    SimulatedCommands.Ended purge =
+        store
+            .commands()
+            .attempt(
+                "purge-token",
+                "thief",
+                "--yes",
+                "--since",
+                theft.toString(),
+                test.worker(0).disk().data().toString());
+    assertThat(purge.exitCode()).as("%s", purge).isIn(0, 3);
+    assertThat(store.history(VAULT))
+        .noneMatch(
+            entry ->
+                entry.storedAt().isAfter(theft)
+                    && Strings.nullToEmpty(entry.storedBy()).startsWith("thief")
+                    && entry.value() != null
+                    && entry.value().modifiedAt().isAfter(theft));
+    assertThat(store.objects(TENANT)).isEqualTo(before);
+  }
+}
