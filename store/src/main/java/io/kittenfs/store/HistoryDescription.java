@@ -7,6 +7,7 @@ import io.kittenfs.model.GivenOrigin;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Origin;
 import io.kittenfs.model.Span;
+import io.kittenfs.model.Timeline;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.Versioning;
 import io.kittenfs.store.record.ExpiryTime;
@@ -161,7 +162,9 @@ record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioni
         isLatest,
         !entry.isForUndo() && !metadata.hasId(),
         entry.layer() == Layer.HELD || origin.is(Origin.Trait.HELD),
-        origin.born() == 0 ? metadata.modified() : Metadata.timeOf(origin.born()),
+        origin.born() == 0 && entry.timeline().equals(Timeline.PLAIN)
+            ? metadata.modified()
+            : Metadata.timeOf(metadata.id()),
         hasEnded
             ? metadata.written()
             : metadata.expires().filter(end -> time.isOver(entry.record())).orElse(null),
