@@ -29,6 +29,17 @@ record SavedAnswers(
         StoreLife.BUCKETS.stream()
             .filter(name -> store.bucket(name).settings().versioning() != Versioning.OFF)
             .toList();
+    // A slot that has moved counts twice until its old copy is swept.
+    store
+        .test()
+        .await(
+            "exact usage",
+            () ->
+                versioned.stream()
+                    .allMatch(
+                        name ->
+                            store.bucket(name).usage().objects()
+                                <= versions(store.history(name)).size()));
     return new SavedAnswers(
         store.ahead().plusNanos(store.test().cluster().simulator().now()).plusMinutes(10),
         objectsOf(store),

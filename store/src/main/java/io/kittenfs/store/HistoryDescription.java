@@ -7,7 +7,6 @@ import io.kittenfs.model.GivenOrigin;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Origin;
 import io.kittenfs.model.Span;
-import io.kittenfs.model.Timeline;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.Versioning;
 import io.kittenfs.store.record.ExpiryTime;
@@ -162,7 +161,7 @@ record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioni
         isLatest,
         !entry.isForUndo() && !metadata.hasId(),
         entry.layer() == Layer.HELD || origin.is(Origin.Trait.HELD),
-        origin.born() == 0 && entry.timeline().equals(Timeline.PLAIN)
+        origin.born() == 0 && entry.layer() != Layer.VALUES
             ? metadata.modified()
             : Metadata.timeOf(metadata.id()),
         hasEnded

@@ -12,6 +12,7 @@ import io.kittenfs.client.internal.Call;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.BucketName;
 import io.kittenfs.model.Gap;
+import io.kittenfs.model.GivenOrigin;
 import io.kittenfs.model.GivenVersion;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Span;
@@ -181,11 +182,15 @@ final class SavedHistory {
     listed.details().map(VersionDetails::lost).ifPresent(spans::add);
     if (entry.kind() == VersionEntry.Kind.UNDO
         && (!entry.held() || entry.value().expiresAt() != null)) {
-      spans.add(new Span(entry.storedAt().toEpochMilli(), entry.endedAt().toEpochMilli()));
-      listed
-          .details()
-          .map(VersionDetails::origin)
-          .ifPresent(origin -> spans.addAll(origin.spans()));
+      spans.addAll(
+          listed
+              .details()
+              .map(VersionDetails::origin)
+              .map(GivenOrigin::spans)
+              .filter(own -> !own.isEmpty())
+              .orElse(
+                  List.of(
+                      new Span(entry.storedAt().toEpochMilli(), entry.endedAt().toEpochMilli()))));
     }
     return spans;
   }
