@@ -42,7 +42,9 @@ final class Metrics {
   }
 
   private ExpositionFormats begin() {
-    JvmMetrics.builder().register(registry);
+    // The library keeps each registry that it gets for ever, and this one leads to the whole node.
+    JvmMetrics.builder().register(PrometheusRegistry.defaultRegistry);
+    add((MultiCollector) PrometheusRegistry.defaultRegistry::scrape);
     return ExpositionFormats.init();
   }
 
