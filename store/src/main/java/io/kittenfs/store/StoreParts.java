@@ -20,6 +20,7 @@ import io.kittenfs.store.blob.BlobReaper;
 import io.kittenfs.store.blob.BlobScan;
 import io.kittenfs.store.blob.PartAssembly;
 import io.kittenfs.store.blob.StagedValues;
+import io.kittenfs.store.blob.ValueWriter;
 import io.kittenfs.store.command.CheckpointCommand;
 import io.kittenfs.store.command.StoreStateMachine;
 import io.kittenfs.store.database.Damage;
@@ -139,7 +140,7 @@ final class StoreParts implements Closeable {
         new StagedValues(
             options.inlineMax(),
             files,
-            bytes -> space.makeRoom(bytes, scheduler),
+            ValueWriter.Room.of(space, scheduler),
             time,
             random,
             peers,

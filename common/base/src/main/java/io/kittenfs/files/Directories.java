@@ -1,6 +1,7 @@
 package io.kittenfs.files;
 
 import com.google.common.base.Ascii;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import java.io.IOException;
@@ -34,7 +35,7 @@ public final class Directories {
     }
   }
 
-  /** Creates this directory, durably, unless it is there. Its parent must be there. */
+  /** Creates this directory with its parents, and syncs its name, unless it is there. */
   public static void create(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       Files.createDirectories(directory);
@@ -95,5 +96,17 @@ public final class Directories {
   public static void moveInto(Path file, Path target) throws IOException {
     Files.move(file, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     sync(target.toAbsolutePath().getParent());
+  }
+
+  /**
+   * Returns a directory if it exists. Otherwise its disk may be unmounted, and nothing may be
+   * created below it.
+   */
+  @CanIgnoreReturnValue
+  public static Path require(Path directory) throws FileSystemException {
+    if (!Files.isDirectory(directory)) {
+      throw new FileSystemException(directory.toString(), null, "this directory is gone");
+    }
+    return directory;
   }
 }

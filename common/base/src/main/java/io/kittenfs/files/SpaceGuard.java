@@ -6,9 +6,11 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.Remedies;
 import io.kittenfs.tasks.Scheduler;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -38,6 +40,19 @@ public final class SpaceGuard {
   private final AtomicBoolean isChoosing = new AtomicBoolean();
 
   private volatile LongConsumer cache = bytes -> {};
+
+  private volatile Health health = new Health() {};
+
+  /** What is known of the disk apart from its space. Safe for many threads. */
+  public interface Health {
+    /** Why it takes no values, however much is free. */
+    default Optional<KittenException> refusal() {
+      return Optional.empty();
+    }
+
+    /** Lets the disk be checked soon. */
+    default void writeFailed() {}
+  }
 
   /** The space of one store that can give way to new values. Safe for many threads. */
   public interface Reserve {
@@ -145,6 +160,11 @@ public final class SpaceGuard {
    * @throws KittenException DISK_FULL otherwise
    */
   public void check(long more) {
+    requireHealth();
+    requireRoom(more);
+  }
+
+  private void requireRoom(long more) {
     if (room() < more) {
       throw full(
           "Add disk space, lower --min-free, or delete something",
@@ -160,7 +180,7 @@ public final class SpaceGuard {
    * will do.
    */
   public void checkUrgent() {
-    check(-minFree / 2);
+    requireRoom(-minFree / 2);
   }
 
   /** As {@link #checkUrgent}, but waits for the rows that such writes have replaced to be freed. */
@@ -213,6 +233,32 @@ public final class SpaceGuard {
     }
   }
 
+  /** Sets what else may refuse writes. */
+  public void obey(Health ofDisk) {
+    health = ofDisk;
+  }
+
+  private void requireHealth() {
+    Optional<KittenException> refusal = health.refusal();
+    if (refusal.isPresent()) {
+      throw refusal.get();
+    }
+  }
+
+  /**
+   * Reports a file that could not be written, and throws DISK_FULL if the disk had no room for it.
+   */
+  public void writeFailed(IOException cause) {
+    health.writeFailed();
+    if (TrialWrite.isOutOfSpace(cause)) {
+      check(0);
+      throw new KittenException(
+          ErrorCode.DISK_FULL,
+          "The disk that would store this has no space or no inodes left, so nothing was stored. kittenfs status names it.",
+          cause);
+    }
+  }
+
   /** Adds the reserve of a store on this disk. */
   public void add(Reserve reserve) {
     reserves.add(reserve);
@@ -228,6 +274,7 @@ public final class SpaceGuard {
    * beginning with the oldest. Those stay if that would not be enough. May wait for some seconds.
    */
   public void makeRoom(long more, Scheduler scheduler) {
+    requireHealth();
     shrinkCache(more);
     long end = scheduler.nanoTime() + MAKE_ROOM_TIMEOUT.toNanos();
     while (room() < more) {

@@ -22,17 +22,19 @@ final class CurrentFile {
 
   private CurrentFile() {}
 
-  /** Completes a replacement of CURRENT that a crash interrupted. */
-  static void restore(Path directory) throws IOException {
-    Path current = directory.resolve("CURRENT");
-    if (!Files.exists(current) || namesManifest(Files.readAllBytes(current))) {
-      return;
-    }
-    Optional<Path> newest = newestManifest(directory);
-    if (newest.isPresent()) {
-      Path next = directory.resolve("CURRENT.dbtmp");
-      SyncedFile.write(next, newest.get().getFileName() + "\n");
-      Files.move(next, current, StandardCopyOption.ATOMIC_MOVE);
+  /** The manifest that CURRENT names, which may be missing. */
+  static Optional<Path> named(Path directory) throws IOException {
+    return SyncedFile.read(directory.resolve("CURRENT"))
+        .filter(CurrentFile::namesManifest)
+        .map(name -> directory.resolve(new String(name, StandardCharsets.US_ASCII).strip()));
+  }
+
+  /** Lets CURRENT name this manifest, if it is missing or names none. */
+  static void restore(Path manifest) throws IOException {
+    if (named(manifest.getParent()).isEmpty()) {
+      Path next = manifest.resolveSibling("CURRENT.dbtmp");
+      SyncedFile.write(next, manifest.getFileName() + "\n");
+      Files.move(next, manifest.resolveSibling("CURRENT"), StandardCopyOption.ATOMIC_MOVE);
     }
   }
 
@@ -40,7 +42,7 @@ final class CurrentFile {
     return new String(content, StandardCharsets.US_ASCII).matches(MANIFEST + "[0-9]+\n");
   }
 
-  private static Optional<Path> newestManifest(Path directory) throws IOException {
+  static Optional<Path> newestManifest(Path directory) throws IOException {
     try (DirectoryStream<Path> manifests =
         Files.newDirectoryStream(directory, MANIFEST + "[0-9]*")) {
       return StreamSupport.stream(manifests.spliterator(), false)

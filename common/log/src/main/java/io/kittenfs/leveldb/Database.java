@@ -6,7 +6,6 @@ import io.kittenfs.files.IoAction;
 import io.kittenfs.tasks.Signal;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -68,7 +67,7 @@ public final class Database implements Closeable {
    */
   public static Database open(Path directory, Engine engine, byte... residentFamilies)
       throws IOException {
-    Files.createDirectories(directory);
+    engine.prepare(directory);
     Database database = new Database(engine.open(directory), residentFamilies);
     try (Cursor cursor = database.cursor()) {
       database.resident.load(cursor);

@@ -2,6 +2,7 @@ package io.kittenfs.leveldb;
 
 import io.kittenfs.files.BootId;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.slf4j.LoggerFactory;
@@ -46,6 +47,11 @@ public interface Engine {
 
   /** {@code native} or {@code java}, for messages and identity files. */
   String name();
+
+  /** Creates the directory of a database, unless it exists. */
+  default void prepare(Path directory) throws IOException {
+    Files.createDirectories(directory);
+  }
 
   /**
    * Opens or creates a database in this existing directory. Only {@link Database} calls this, so

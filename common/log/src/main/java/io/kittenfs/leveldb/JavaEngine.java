@@ -31,12 +31,13 @@ final class JavaEngine implements Engine {
 
   @Override
   public EngineDatabase open(Path directory) throws IOException {
-    CurrentFile.restore(directory);
+
     // Without memory maps: unmapping needs an internal API that newer JDKs warn about, and Windows
     // cannot delete a file that is still mapped.
     return new LevelDbDirectory(
         directory,
         bootId,
+        /* mapsFiles= */ false,
         () ->
             new DbImpl(
                 DatabaseOptions.create(WRITE_BUFFER_BYTES),

@@ -2,6 +2,7 @@ package io.kittenfs.leveldb;
 
 import io.kittenfs.files.BootId;
 import io.kittenfs.files.RunningFile;
+import io.kittenfs.files.TrialWrite;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -20,7 +21,11 @@ final class LevelDbDirectory implements EngineDatabase {
       Pattern.compile(
           "^ *(\\d) +\\d+ +(\\d+) ", Pattern.MULTILINE | Pattern.UNICODE_CHARACTER_CLASS);
 
+  /** The native engine extends a file by up to this much at a time. */
+  private static final int MAPPED_BYTES = 1 << 20;
+
   private final Path directory;
+  private final boolean mapsFiles;
   private final DB db;
   private final LogFollower follower;
   private final RunningFile running;
@@ -38,7 +43,9 @@ final class LevelDbDirectory implements EngineDatabase {
    *
    * @param bootId as {@link BootId#read}
    */
-  LevelDbDirectory(Path directory, Optional<String> bootId, Opener opener) throws IOException {
+  LevelDbDirectory(Path directory, Optional<String> bootId, boolean mapsFiles, Opener opener)
+      throws IOException {
+    this.mapsFiles = mapsFiles;
     this.directory = directory;
     this.size = new DiskSize(directory);
     this.running = new RunningFile(directory, bootId);
@@ -77,6 +84,10 @@ final class LevelDbDirectory implements EngineDatabase {
   @Override
   public boolean write(Changes writes, boolean sync) throws IOException {
     try (WriteBatch batch = db.createWriteBatch()) {
+      if (mapsFiles && TrialWrite.seemsFull(directory, MAPPED_BYTES)) {
+        // Fails where a write to a mapped file would end the process.
+        TrialWrite.run(directory, MAPPED_BYTES);
+      }
       writes.forEach(
           (key, value) -> {
             if (value.isPresent()) {
@@ -168,6 +179,7 @@ final class LevelDbDirectory implements EngineDatabase {
       isWhole = !failed;
     } finally {
       if (isWhole) {
+        DatabaseFiles.noteLogSize(directory);
         running.end();
       } else {
         running.fail();

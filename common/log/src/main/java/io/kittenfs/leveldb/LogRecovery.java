@@ -4,22 +4,14 @@ import io.kittenfs.files.RunningFile;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import org.iq80.leveldb.env.Env;
-import org.iq80.leveldb.env.SequentialFile;
-import org.iq80.leveldb.fileenv.EnvImpl;
-import org.iq80.leveldb.impl.LogMonitor;
-import org.iq80.leveldb.impl.LogReader;
-import org.iq80.leveldb.impl.VersionEdit;
-import org.iq80.leveldb.util.Slice;
+import java.util.Optional;
 import org.iq80.leveldb.util.SliceInput;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,23 +32,8 @@ final class LogRecovery {
   /** A batch in a log begins with number(8) and count(4). */
   private static final int BATCH_HEADER_BYTES = 12;
 
-  /** A record is cut into one fragment for each block that it touches. */
-  private static final int BLOCK_BYTES = 32 << 10;
-
-  /** A fragment begins with checksum(4), length(2) and type(1). */
-  private static final int FRAGMENT_HEADER_BYTES = 7;
-
-  /** No log is in use: LevelDB refuses the directory, or creates a new database in it. */
-  private static final long NONE = Long.MAX_VALUE;
-
-  private final Env files = EnvImpl.createEnv();
   private final Path directory;
   private final RunningFile running;
-
-  /** Handles one record; returns whether to continue with the next. */
-  private interface RecordReader {
-    boolean read(long offset, Slice record);
-  }
 
   /** For a directory that is not open in this process; another process may have it open. */
   LogRecovery(Path directory, RunningFile running) {
@@ -76,7 +53,11 @@ final class LogRecovery {
                 directory.resolve("LOCK"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileLock lock = channel.tryLock()) {
       if (lock != null) {
-        cutLogsFrom(oldestLogInUse());
+        Optional<DatabaseFiles.Manifest> manifest = DatabaseFiles.check(directory, running);
+        if (manifest.isPresent()) {
+          CurrentFile.restore(manifest.get().file());
+          cutLogsFrom(manifest.get().oldestLog());
+        }
       }
     } catch (OverlappingFileLockException e) {
       // This process has it open, so the engine refuses it.
@@ -93,7 +74,7 @@ final class LogRecovery {
     }
     for (Path log : logs) {
       order.startLog();
-      cut(log, readRecords(log, (offset, record) -> follows(order, offset, record.input())));
+      cut(log, LogRecords.read(log, (offset, record) -> follows(order, offset, record.input())));
     }
   }
 
@@ -102,77 +83,7 @@ final class LogRecovery {
         || order.follows(offset, batch.readLong(), batch.readInt());
   }
 
-  /**
-   * The number of the log that the manifest names. The content of older logs is in synced tables.
-   */
-  private long oldestLogInUse() throws IOException {
-    Path current = directory.resolve("CURRENT");
-    if (!Files.exists(current)) {
-      return NONE;
-    }
-    Path manifest = directory.resolve(Files.readString(current, StandardCharsets.US_ASCII).strip());
-    if (!Files.isRegularFile(manifest)) {
-      return NONE;
-    }
-    long[] oldest = {NONE};
-    readRecords(
-        manifest,
-        (offset, record) -> {
-          Long number = new VersionEdit(record).getLogNumber();
-          oldest[0] = number == null ? oldest[0] : number;
-          return true;
-        });
-    return oldest[0];
-  }
-
-  /**
-   * The usable beginning of a file.
-   *
-   * @param length up to the end of the last record that the reader took
-   * @param hasMore whether a complete record lies behind that
-   */
-  private record Prefix(long length, boolean hasMore) {}
-
-  /** Reads what LevelDB's own recovery would, until the reader stops. */
-  private Prefix readRecords(Path file, RecordReader reader) throws IOException {
-    try (SequentialFile in = files.newSequentialFile(files.toFile(file.toString()))) {
-      LogReader records = new LogReader(in, new FailOnReadErrors(), true, 0);
-      long end = 0;
-      for (Slice record = records.readRecord(); record != null; record = records.readRecord()) {
-        if (!reader.read(records.getLastRecordOffset(), record)) {
-          return new Prefix(end, true);
-        }
-        end = endOf(records.getLastRecordOffset(), record.length());
-      }
-      return new Prefix(end, false);
-    } catch (UncheckedIOException e) {
-      throw e.getCause();
-    }
-  }
-
-  /** The reader takes a read that fails for the end of the file, which must not be cut there. */
-  private static final class FailOnReadErrors implements LogMonitor {
-    @Override
-    public void corruption(long bytes, String reason) {}
-
-    @Override
-    public void corruption(long bytes, Throwable reason) {
-      throw new UncheckedIOException(new IOException("A log cannot be read: " + reason, reason));
-    }
-  }
-
-  private static long endOf(long offset, int length) {
-    long end = offset;
-    long left = length;
-    do {
-      long fragment = Math.min(left, BLOCK_BYTES - end % BLOCK_BYTES - FRAGMENT_HEADER_BYTES);
-      end += FRAGMENT_HEADER_BYTES + fragment;
-      left -= fragment;
-    } while (left > 0);
-    return end;
-  }
-
-  private void cut(Path log, Prefix usable) throws IOException {
+  private void cut(Path log, LogRecords.Prefix usable) throws IOException {
     long rest = Files.size(log) - usable.length();
     if (rest == 0) {
       return;
@@ -183,11 +94,7 @@ final class LogRecovery {
             : running.wasClosed() && !isBlank(log, usable.length());
     if (isDamaged) {
       throw new DamagedDatabaseException(
-          log
-              + " cannot be read from byte "
-              + usable.length()
-              + " on. Restore a backup. To give up the writes from there on instead, put an"
-              + " empty file RUNNING beside it, replacing any that is there.");
+          log + " cannot be read from byte " + usable.length() + " on." + DatabaseFiles.REMEDY);
     }
     if (usable.hasMore()) {
       LOGGER.warn(

@@ -99,6 +99,7 @@ final class NativeEngine implements Engine {
     return new LevelDbDirectory(
         directory,
         bootId,
+        /* mapsFiles= */ true,
         () ->
             factory.open(
                 directory.toFile(),

@@ -37,7 +37,7 @@
  *       read while it closes. So {@code io.kittenfs.leveldb} is the only package that touches
  *       LevelDB, counts what is open, and closes in order. LevelDB's snapshots are not used (issue
  *       320 mixes up versions); iterators are consistent as well. A full disk is a SIGBUS, which is
- *       why writes stop at {@code --min-free}.
+ *       why writes stop at {@code --min-free}. So is a read error; see {@code MappingRisks}.
  * </ul>
  *
  * <h2>Loss of power</h2>

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The files of a store's large values: {@code staging/<id>} while one is written, {@code ab/<id>}
@@ -40,6 +42,9 @@ public final class BlobFiles {
   private final Multiset<BlobId> reading = HashMultiset.create();
 
   private final Multiset<BlobId> pinned = ConcurrentHashMultiset.create();
+
+  /** Complete blobs that stay among the staged ones, because the disk takes no writes. */
+  private final Set<BlobId> unmoved = ConcurrentHashMap.newKeySet();
 
   /**
    * @param directory used only for these files; its parent exists
@@ -74,8 +79,12 @@ public final class BlobFiles {
       // The process may have been killed before it had synced them.
       try (FileChannel file = FileChannel.open(staged, StandardOpenOption.WRITE)) {
         file.force(true);
+        completeDurably(new BlobId(name));
+      } catch (FileSystemException e) {
+        if (Files.exists(staged)) {
+          unmoved.add(new BlobId(name));
+        }
       }
-      completeDurably(new BlobId(name));
     } else {
       discard(staged);
     }
@@ -122,6 +131,7 @@ public final class BlobFiles {
   void complete(BlobId id) throws IOException {
     Path target = path(id);
     if (!Files.isDirectory(target.getParent())) {
+      requireDisk();
       Files.createDirectories(target.getParent());
     }
     if (Files.isDirectory(target)) {
@@ -151,6 +161,7 @@ public final class BlobFiles {
   private void makeDurable(Path fanOut) throws IOException {
     synchronized (durable) {
       if (!durable.contains(fanOut)) {
+        requireDisk();
         Files.createDirectories(fanOut);
         Directories.sync(directory);
         durable.add(fanOut);
@@ -166,6 +177,7 @@ public final class BlobFiles {
    */
   public void setAside(BlobId id) throws IOException {
     try {
+      requireDisk();
       Files.createDirectories(damaged);
       discard(damaged.resolve(id.hex()));
       Files.move(path(id), damaged.resolve(id.hex()), StandardCopyOption.REPLACE_EXISTING);
@@ -206,13 +218,23 @@ public final class BlobFiles {
   public BlobReader read(BlobId id) throws IOException {
     Path path = path(id);
     if (!Files.isDirectory(path)) {
-      return BlobFile.open(path, id);
+      try {
+        return BlobFile.open(path, id);
+      } catch (NoSuchFileException e) {
+        requireDisk();
+        throw e;
+      }
     }
     synchronized (reading) {
       JoinedBlob blob = JoinedBlob.open(path, () -> release(id));
       reading.add(id);
       return blob;
     }
+  }
+
+  /** Throws if the disk was unmounted. Its files are not lost then, and none may be created. */
+  void requireDisk() throws IOException {
+    Directories.require(directory.getParent());
   }
 
   private void release(BlobId id) {
@@ -319,7 +341,8 @@ public final class BlobFiles {
   }
 
   private Path path(BlobId id) {
-    return directory.resolve(id.hex().substring(0, 2)).resolve(id.hex());
+    return (unmoved.contains(id) ? staging : directory.resolve(id.hex().substring(0, 2)))
+        .resolve(id.hex());
   }
 
   private static List<Path> files(Path directory) throws IOException {

@@ -177,7 +177,9 @@ public final class BlobKeeper implements AutoCloseable {
       files.setAside(id);
     }
     // After the move, a member that has not answered would delete what may be the last file.
-    return !files.has(id, blob.get().size())
+    boolean isMissing = !files.has(id, blob.get().size());
+    files.requireDisk();
+    return isMissing
         && (!peers.hasOthers() || (lost.contains(id) && peers.isLost(id, /* exceptOne= */ false)));
   }
 

@@ -3,6 +3,7 @@ package io.kittenfs.store.blob;
 import com.google.common.hash.HashCode;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.model.ValueDigests;
 import io.kittenfs.model.ValueSource;
 import io.kittenfs.store.record.BlobId;
@@ -10,6 +11,7 @@ import io.kittenfs.store.record.BlobValue;
 import io.kittenfs.store.record.InlineValue;
 import io.kittenfs.store.record.StagedValue;
 import io.kittenfs.store.record.TransferFormat;
+import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.InstantSource;
@@ -69,6 +71,24 @@ public final class ValueWriter extends OutputStream {
      * @throws KittenException DISK_FULL otherwise
      */
     void require(long bytes);
+
+    /** Learns of a failed write, and may throw what explains it. */
+    default void writeFailed(IOException cause) {}
+
+    /** The room that a guard allows. */
+    static Room of(SpaceGuard space, Scheduler scheduler) {
+      return new Room() {
+        @Override
+        public void require(long bytes) {
+          space.makeRoom(bytes, scheduler);
+        }
+
+        @Override
+        public void writeFailed(IOException cause) {
+          space.writeFailed(cause);
+        }
+      };
+    }
   }
 
   /**
@@ -258,6 +278,7 @@ public final class ValueWriter extends OutputStream {
   }
 
   private KittenException failed(IOException cause) {
+    room.writeFailed(cause);
     room.require(0);
     return new KittenException(
         ErrorCode.INTERNAL,

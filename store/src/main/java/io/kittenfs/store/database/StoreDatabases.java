@@ -5,6 +5,7 @@ import com.google.common.io.RecursiveDeleteOption;
 import io.kittenfs.files.Directories;
 import io.kittenfs.files.SyncedFile;
 import io.kittenfs.leveldb.Database;
+import io.kittenfs.leveldb.DatabaseFiles;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.store.record.RowKeys;
 import java.io.IOException;
@@ -35,7 +36,7 @@ public final class StoreDatabases {
   private static final String QUARANTINE = "QUARANTINE";
 
   private static final String LIVE = "LIVE";
-  private static final Pattern TABLE = Pattern.compile("[0-9]+\\.(sst|ldb)");
+
   private static final Pattern LATER = Pattern.compile("db-([0-9]{1,9})");
 
   private final Path store;
@@ -61,19 +62,8 @@ public final class StoreDatabases {
     if (quarantined.isPresent()) {
       throw new QuarantinedException(quarantined.get());
     }
-    Path live = store.resolve(liveName());
-    if (live.endsWith(FIRST) && all().isEmpty()) {
-      Directories.create(live);
-    } else if (!Files.isDirectory(live)) {
-      throw new NoSuchFileException(
-          live.toString(),
-          null,
-          live.endsWith(FIRST)
-              ? "other databases exist, but the file "
-                  + LIVE
-                  + ", which names the live one, is missing"
-              : "the file " + LIVE + " names this database, but it is missing");
-    }
+    Path live = live();
+    Directories.create(live);
     // A process that was killed while switching may not have made the name in LIVE durable.
     Directories.sync(store);
     Database database = open(live);
@@ -86,10 +76,40 @@ public final class StoreDatabases {
     return database;
   }
 
+  /** The directory of the live database, which only a new store may lack. */
+  private Path live() throws IOException {
+    Path live = store.resolve(liveName());
+    if (!Files.isDirectory(live) && !(live.endsWith(FIRST) && all().isEmpty())) {
+      throw new NoSuchFileException(
+          live.toString(),
+          null,
+          live.endsWith(FIRST)
+              ? "other databases exist, but the file "
+                  + LIVE
+                  + ", which names the live one, is missing"
+              : "the file " + LIVE + " names this database, but it is missing");
+    }
+    return live;
+  }
+
+  /**
+   * Checks the files of a store that is not open, and changes nothing. Returns whether it has a
+   * database.
+   */
+  public static boolean check(Path store) throws IOException {
+    if (!Files.isDirectory(store)) {
+      return false;
+    }
+    Path live = new StoreDatabases(store, null).live();
+    DatabaseFiles.check(live);
+    String[] files = live.toFile().list();
+    return files != null && files.length > 0;
+  }
+
   /** The table files of the live database. Some may soon be removed. */
   public List<Path> liveTables() throws IOException {
     try (Stream<Path> files = Files.list(store.resolve(liveName()))) {
-      return files.filter(file -> TABLE.matcher(file.getFileName().toString()).matches()).toList();
+      return files.filter(DatabaseFiles::isTable).toList();
     }
   }
 

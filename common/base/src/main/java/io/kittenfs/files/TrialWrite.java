@@ -1,0 +1,67 @@
+package io.kittenfs.files;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/** Finds out whether a disk takes writes. */
+public final class TrialWrite {
+  /** How the system reports a lack of bytes or of inodes. */
+  public static final String NO_SPACE = "No space left on device";
+
+  private static final String NAME = "trial-write";
+  private static final int BLOCK_BYTES = 4096;
+
+  private TrialWrite() {}
+
+  /** The disk has created a file, but has no room for its bytes. */
+  public static final class FullException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    public FullException(IOException cause) {
+      super(NO_SPACE, cause);
+    }
+  }
+
+  /**
+   * Writes, syncs and removes a file. It gets all the bytes only if they seem not to fit: root may
+   * have more room than others.
+   */
+  public static void run(Path directory, int bytes) throws IOException {
+    boolean seemsFull = seemsFull(directory, bytes);
+    Path file = directory.resolve(NAME);
+    try {
+      SyncedFile.write(file, new byte[seemsFull ? bytes : BLOCK_BYTES]);
+    } catch (IOException e) {
+      throw isOutOfSpace(e) && (seemsFull || Files.exists(file)) ? new FullException(e) : e;
+    } finally {
+      removeFile(directory);
+    }
+  }
+
+  /** Whether fewer bytes are free. */
+  public static boolean seemsFull(Path directory, int bytes) {
+    return directory.toFile().getUsableSpace() < bytes;
+  }
+
+  /**
+   * Only prepares to change a file that exists, so an idle disk stays idle. That fails on a
+   * read-only file system, and waits on a frozen one.
+   */
+  public static void dryRun(Path file) throws IOException {
+    removeFile(file.getParent());
+    FileChannel.open(file, StandardOpenOption.WRITE).close();
+  }
+
+  private static void removeFile(Path directory) {
+    boolean unused = directory.resolve(NAME).toFile().delete();
+  }
+
+  /** Whether bytes or inodes have run out. Java shows that only in the message. */
+  public static boolean isOutOfSpace(IOException failure) {
+    String message = String.valueOf(failure.getMessage());
+    return message.contains(NO_SPACE) || message.contains("Disk quota exceeded");
+  }
+}
