@@ -95,6 +95,12 @@ final class GroupStateMachine extends BaseStateMachine {
     }
   }
 
+  /** Precedes the closing of the log, also when Ratis closes it by itself, as after an unmount. */
+  @Override
+  public void close() {
+    LogCache.stopCleaning(division.getRaftLog());
+  }
+
   private void checkPosition() {
     delivered = events.position();
     setLastAppliedTermIndex(Positions.termIndex(delivered));
