@@ -19,6 +19,7 @@ packages_of() { # PROGRAM
     boto3) echo apt python3-boto3 ;;
     chromedriver) echo apt chromium chromium-driver ;;
     ip) echo apt iproute2 ;;
+    mkfs.btrfs) echo apt btrfs-progs ;;
     nginx) echo apt nginx-light ;;
     nix) echo apt nix-bin ;;
     pgbackrest) echo apt pgbackrest postgresql ;;

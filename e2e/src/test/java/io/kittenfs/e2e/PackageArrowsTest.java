@@ -304,6 +304,7 @@ class PackageArrowsTest {
             "error")
         .from(
             "worker",
+            "store.database",
             "store.runtime",
             "worker.cache",
             "store.feed",
@@ -409,6 +410,7 @@ class PackageArrowsTest {
         .from("app.home", "worker.registration", "cli", "files", "tasks", "model")
         .from(
             "app.disks",
+            "leveldb",
             "app.home",
             "worker",
             "worker.registration",
@@ -477,6 +479,8 @@ class PackageArrowsTest {
             "error")
         .from(
             "app.serve",
+            "leveldb",
+            "cluster",
             "app.disks",
             "worker.registration",
             "http.server",

@@ -13,6 +13,7 @@ import io.kittenfs.kv.zip.ZipRoute;
 import io.kittenfs.tasks.Scheduler;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -27,7 +28,7 @@ public record KeyProtocols(
     ClusterClient client,
     RuleChanges rules,
     S3Settings s3,
-    Path data,
+    Supplier<Path> data,
     InstantSource clock,
     RandomGenerator random) {
   /** Adds the routes of S3, whose module is independent of this one. */

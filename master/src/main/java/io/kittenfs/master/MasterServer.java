@@ -20,6 +20,7 @@ import io.kittenfs.http.server.Routes;
 import io.kittenfs.kv.ApiDescription;
 import io.kittenfs.kv.KeyProtocols;
 import io.kittenfs.leveldb.Engine;
+import io.kittenfs.leveldb.FailoverDatabase;
 import io.kittenfs.machine.Machine;
 import io.kittenfs.machine.SystemMachine;
 import io.kittenfs.master.events.EventHistory;
@@ -33,6 +34,7 @@ import io.kittenfs.master.node.Heartbeats;
 import io.kittenfs.master.node.MasterNode;
 import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.master.node.MasterStore;
+import io.kittenfs.master.node.StoreReopener;
 import io.kittenfs.master.node.ViewPropagation;
 import io.kittenfs.master.registry.Registry;
 import io.kittenfs.master.routes.AdminRoutes;
@@ -117,9 +119,24 @@ public final class MasterServer implements Closeable {
   public static MasterServer start(
       MasterSettings settings, InstantSource clock, Machine machine, LocalWorkers local)
       throws IOException {
+    return start(settings, clock, machine, local, Optional.empty());
+  }
+
+  /**
+   * Starts the master of a server.
+   *
+   * @param disks among which the registry moves if one fails; empty without several
+   */
+  public static MasterServer start(
+      MasterSettings settings,
+      InstantSource clock,
+      Machine machine,
+      LocalWorkers local,
+      Optional<FailoverDatabase.Places> disks)
+      throws IOException {
     Closer parts = Closer.create();
     try {
-      return start(settings, clock, machine, local, parts);
+      return start(settings, clock, machine, local, disks, parts);
     } catch (IOException | RuntimeException e) {
       try (parts) {
         throw e;
@@ -132,6 +149,7 @@ public final class MasterServer implements Closeable {
       InstantSource clock,
       Machine machine,
       LocalWorkers local,
+      Optional<FailoverDatabase.Places> disks,
       Closer parts)
       throws IOException {
     // First, so that a node that cannot listen leaves no directory behind.
@@ -170,8 +188,13 @@ public final class MasterServer implements Closeable {
             new MasterNode(
                 new MasterStore.Dependencies(
                     settings,
-                    engine,
-                    SpaceGuard.of(settings.data(), Math.min(settings.minFree(), Registry.MIN_FREE)),
+                    disks
+                        .map(places -> FailoverDatabase.engine(engine, places, scheduler))
+                        .orElse(engine),
+                    disks.isPresent()
+                        ? new SpaceGuard(() -> Long.MAX_VALUE, 0)
+                        : SpaceGuard.of(
+                            settings.data(), Math.min(settings.minFree(), Registry.MIN_FREE)),
                     clock,
                     machine::newUuid,
                     history,
@@ -190,6 +213,9 @@ public final class MasterServer implements Closeable {
     LiveFeeds ofRebalances = new LiveFeeds(ThreadBudget.FEEDS / 2, node::answersItself, scheduler);
     String fsync = WireName.of(settings.fsync());
     node.open();
+    if (disks.isEmpty()) {
+      parts.register(new StoreReopener(node, settings.data(), scheduler)).start();
+    }
     // It uses the last known map while the store is closed.
     ClusterClient keys =
         new ClusterClient(
@@ -272,7 +298,10 @@ public final class MasterServer implements Closeable {
                           keys,
                           rules,
                           settings.http().s3(),
-                          settings.data(),
+                          () ->
+                              disks
+                                  .map(places -> places.current().getParent())
+                                  .orElse(settings.data()),
                           clock,
                           machine.random())
                       .addTo(routes, S3Routes::addTo);

@@ -88,7 +88,7 @@ class ClusterProblemsTest {
   void aDiskThatStalls() {
     one.disk =
         Samples.diskSpace(50, 900, false)
-            .with(null, null, null, /* hasStalled= */ true, /* isEncrypted= */ false, 0);
+            .with(null, null, null, /* hasStalled= */ true, /* isEncrypted= */ false, 0, null);
     cluster.heartbeat(0);
     assertThat(sentences("disk-slow"))
         .singleElement()

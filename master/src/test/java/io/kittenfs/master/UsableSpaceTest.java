@@ -19,10 +19,11 @@ class UsableSpaceTest {
         FakeCluster cluster = new FakeCluster(master)) {
       cluster.awaitFirstMap(clock, 2);
       cluster.workers.get(0).disk =
-          new DiskSpace(500, 9000, false, 0, false, false, null, 100, false, null, false, 0, null);
+          new DiskSpace(
+              500, 9000, false, 0, false, false, null, 100, false, null, false, 0, null, null);
       cluster.workers.get(1).disk =
           new DiskSpace(
-              free, total, false, 0, false, false, null, 100, false, null, false, 0, null);
+              free, total, false, 0, false, false, null, 100, false, null, false, 0, null, null);
       cluster.heartbeat(0);
       assertThat(master.get("/").body().path("usable_bytes").asLong(-1)).isEqualTo(usable);
     }

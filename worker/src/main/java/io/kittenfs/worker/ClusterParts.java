@@ -64,6 +64,7 @@ import io.kittenfs.worker.registration.WorkerReport;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -77,6 +78,12 @@ import java.util.random.RandomGenerator;
 
 /** The components that make a worker part of the cluster, wired together. */
 final class ClusterParts implements Closeable {
+  /** How long another node waits for this disk after it has sent a body. */
+  private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(30);
+
+  /** A member may copy a whole file on its machine after a short request. */
+  private static final Duration LOCAL_COPY_TIMEOUT = Duration.ofHours(1);
+
   private final WorkerIdentity identity;
   private final InstantSource clock;
   private final Optional<MasterChoice> masters;
@@ -171,11 +178,16 @@ final class ClusterParts implements Closeable {
         new ReplicaManager(
             replicas,
             new ReplicaSpace(
-                disk::free, stores.space()::deadBytes, disk.size(), settings.minFree()),
+                disk::free,
+                stores.space()::deadBytes,
+                disk.size(),
+                settings.minFree(),
+                disk::objectionToCopies),
             new VotingNodes(
                 settings.http().host(),
                 settings.raftPort(),
                 settings.trustsNetwork(),
+                this::isOneServer,
                 identity,
                 settings.logKept(),
                 machine.consensus(),
@@ -240,6 +252,21 @@ final class ClusterParts implements Closeable {
             scheduler);
   }
 
+  /** Whether the cluster seems to be this process, with several disks. */
+  private boolean isOneServer() {
+    return local.count() > 1
+        && identity.view().members().stream()
+                .filter(member -> !member.removed())
+                .map(member -> member.address().url().host())
+                .distinct()
+                .count()
+            == 1;
+  }
+
+  WorkerIdentity identity() {
+    return identity;
+  }
+
   /** Moves from a drained worker do not wait for requests, because it should be empty soon. */
   private long requestsThatSlowMoves() {
     boolean isDraining =
@@ -262,6 +289,7 @@ final class ClusterParts implements Closeable {
     return replicas.find(group.id()).filter(Replica::isOpen).isPresent()
         && (leads || replicas.leaderElsewhere(group.id()).isPresent())
         && !isFull
+        && !disk.hasFailed()
         && group.leaving().filter(peer -> identity.hasIndex(peer.worker())).isEmpty()
         && own.skew().filter(skew -> skew.isApart(!leads)).isEmpty();
   }
@@ -392,14 +420,15 @@ final class ClusterParts implements Closeable {
         manager.reports(mover::destinations),
         NodeVersion.text(),
         space
-            .with(corrupt(own), hasFailed(own))
+            .with(corrupt(own), hasFailed(own) || disk.hasFailed())
             .with(
                 use,
                 load(use),
                 cache.stats(),
                 latency.hasStalled(),
                 isEncrypted,
-                cautious.behind(clock.instant()).truncatedTo(ChronoUnit.MINUTES).toMillis()),
+                cautious.behind(clock.instant()).truncatedTo(ChronoUnit.MINUTES).toMillis(),
+                local.diskFaults()),
         traffic.get(),
         tls.endingSoon(clock.instant()).orElse(null),
         zone.orElse(null),
@@ -445,23 +474,27 @@ final class ClusterParts implements Closeable {
    */
   void addTo(Routes routes, StoreAccess own) {
     traffic = routes.traffic();
-    new KeyProtocols(client, rules, s3, data, clock, random).addTo(routes, S3Routes::addTo);
+    new KeyProtocols(client, rules, s3, () -> data, clock, random).addTo(routes, S3Routes::addTo);
     new PeerRoutes(
             keys,
             identity,
             maps,
             local,
-            exchange -> new ProgressReports(exchange, scheduler, senders::areAnyTaken))
+            exchange -> new ProgressReports(exchange, scheduler, this::isPassingOn, SYNC_TIMEOUT))
         .addTo(routes);
     new GroupBlobRoutes(group -> replicas.ofReplicated(group, ErrorCode.NOT_FOUND), local)
-        .addTo(routes.reportingProgress(scheduler, () -> false));
+        .addTo(routes.reportingProgress(scheduler, () -> false, LOCAL_COPY_TIMEOUT));
     new GroupScrubRoutes(replicas, manager, scrubs).addTo(routes);
     new GroupRegistryRoutes(replicas, scheduler::nanoTime).addTo(routes);
     new MoveRoutes(replicas::ofGroup, tellMaster)
-        .addTo(routes.reportingProgress(scheduler, senders::areAnyTaken));
+        .addTo(routes.reportingProgress(scheduler, this::isPassingOn, SYNC_TIMEOUT));
     peers.addTo(routes);
     routes.command("/local/heartbeat", this::heartbeat);
     routes.command("/adopt", new Adoption(own, new RoutedKeys(client), clock)::adopt);
+  }
+
+  private boolean isPassingOn() {
+    return senders.areAnyTaken() && !disk.hasFailed();
   }
 
   private void heartbeat(Exchange exchange) {

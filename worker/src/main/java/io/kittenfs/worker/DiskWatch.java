@@ -57,6 +57,7 @@ final class DiskWatch {
         null,
         false,
         0,
+        null,
         null);
   }
 }

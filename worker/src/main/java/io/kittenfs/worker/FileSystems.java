@@ -1,8 +1,11 @@
 package io.kittenfs.worker;
 
+import io.kittenfs.files.TrialWrite;
 import java.io.IOException;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** What a worker asks about the file system of a directory that exists. */
 @FunctionalInterface
@@ -18,8 +21,43 @@ public interface FileSystems {
     return directory.toFile().getTotalSpace();
   }
 
-  /** A name that is equal for all its directories, and for no others on this machine. */
+  /** As {@link TrialWrite#run}. */
+  default void tryWrite(Path directory, int bytes) throws IOException {
+    TrialWrite.run(directory, bytes);
+  }
+
+  /** As {@link TrialWrite#dryRun}. */
+  default void tryOpen(Path file) throws IOException {
+    TrialWrite.dryRun(file);
+  }
+
+  /**
+   * The pool of a file system that shares its space with others, by its type and the source of its
+   * mount.
+   */
+  static Optional<String> pool(String type, String source) {
+    return switch (type) {
+      case "btrfs" -> Optional.of(source);
+      case "zfs" -> Optional.of(source.replaceFirst("/.*", ""));
+      default -> Optional.empty();
+    };
+  }
+
+  /**
+   * A name that is equal for the directories of this machine that share their free space, and for
+   * no others.
+   */
   default String name(Path directory) {
+    try {
+      FileStore mount = Files.getFileStore(directory);
+      return pool(mount.type(), mount.name()).orElseGet(() -> device(directory));
+    } catch (IOException e) {
+      // Some containers do not list their mounts.
+      return device(directory);
+    }
+  }
+
+  private static String device(Path directory) {
     try {
       return directory.getFileSystem().supportedFileAttributeViews().contains("unix")
           ? Files.getAttribute(directory, "unix:dev").toString()

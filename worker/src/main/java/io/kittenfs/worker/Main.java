@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -89,16 +90,18 @@ public final class Main implements Callable<Integer> {
     WorkerSettings settings = settings();
     logger.info(options.protection().describe(settings.http().host()));
     CompletableFuture<Integer> end = new CompletableFuture<>();
-    WorkerServer server =
-        WorkerServer.start(
+    WorkerSupervisor server =
+        new WorkerSupervisor(
             settings,
+            Optional.empty(),
             InstantSource.system(),
+            WorkerMachine.ofSystem(observer),
             reason -> {
               logger.error("This worker must stop: {}", reason);
               // The exit code of wrong flags, because a restart would not help either.
               end.complete(ExitCode.USAGE);
-            },
-            WorkerMachine.ofSystem(observer));
+            });
+    server.start(/* checksPeers= */ true);
     NodeProcess.closeAtExit(server);
     return end.join();
   }

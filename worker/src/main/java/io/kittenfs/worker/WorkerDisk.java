@@ -6,12 +6,14 @@ import io.kittenfs.model.SlotTable;
 import io.kittenfs.model.SpaceUse;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;
+import io.kittenfs.wire.DiskFault.Cause;
 import io.kittenfs.wire.DiskLoad;
 import java.io.Closeable;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
@@ -33,13 +35,26 @@ final class WorkerDisk {
   private final String name;
   private final OptionalLong capacity;
 
+  private final long minFree;
+  private final DiskHealth health;
+
   private volatile long used;
 
-  WorkerDisk(Path directory, FileSystems fileSystems, OptionalLong capacity) {
+  /**
+   * The last figures of the file system. An unmounted disk must not seem full, or its kept values
+   * would give way.
+   */
+  private volatile long lastSize;
+
+  private volatile long lastFree;
+
+  WorkerDisk(Path directory, FileSystems fileSystems, WorkerSettings settings, DiskHealth health) {
+    this.capacity = settings.capacity();
+    this.minFree = settings.minFree();
+    this.health = health;
     this.directory = directory;
     this.fileSystems = fileSystems;
     this.name = capacity.isPresent() ? directory.toString() : fileSystems.name(directory);
-    this.capacity = capacity;
   }
 
   /** Keeps count of the bytes that the capacity limits, until the result is closed. */
@@ -53,12 +68,46 @@ final class WorkerDisk {
   }
 
   long size() {
-    return Math.min(fileSystems.size(directory), capacity.orElse(Long.MAX_VALUE));
+    long size = fileSystems.size(directory);
+    lastSize = size > 0 ? size : lastSize;
+    return Math.min(lastSize, capacity.orElse(Long.MAX_VALUE));
   }
 
   long free() {
     long free = fileSystems.free(directory);
+    if (free == 0 && fileSystems.size(directory) == 0) {
+      free = lastFree;
+    }
+    lastFree = free;
+    if (health.is(Cause.NO_INODES, Cause.FULL)) {
+      // Too little for values, and enough for deletions.
+      free = Math.min(free, minFree - minFree / 8);
+    }
     return capacity.isEmpty() ? free : Math.max(0, Math.min(free, capacity.getAsLong() - used));
+  }
+
+  /** Whether it takes no writes, however much is deleted. */
+  boolean hasFailed() {
+    return health.fault().filter(fault -> !fault.cause().lacksRoom()).isPresent();
+  }
+
+  boolean isFrozen() {
+    return health.is(Cause.FROZEN);
+  }
+
+  /**
+   * Why its copies of replicated groups must close, apart from its space. On a frozen disk they
+   * cannot.
+   */
+  Optional<String> objectionToCopies() {
+    return health
+        .fault()
+        .filter(any -> hasFailed() && !isFrozen())
+        .map(
+            fault ->
+                "This worker's disk "
+                    + fault.cause().text()
+                    + ". Its copies of replicated groups are closed.");
   }
 
   /** All that a worker's stores take. */
@@ -84,7 +133,9 @@ final class WorkerDisk {
         directory.toAbsolutePath().normalize().toString(),
         name,
         bytes,
-        LongMath.saturatedAdd(room, yielding),
+        health.fault().isPresent() && !isFrozen()
+            ? Math.min(0, room)
+            : LongMath.saturatedAdd(room, yielding),
         slots.entrySet().stream()
             .filter(slot -> slot.getValue() > large)
             .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))

@@ -15,6 +15,7 @@ import io.kittenfs.kv.ApiDescription;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.model.WireName;
 import io.kittenfs.store.runtime.ClusterBuckets;
+import io.kittenfs.tasks.Openable;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.transport.NodeClient;
@@ -44,6 +45,7 @@ public final class WorkerServer implements Closeable {
   private final Closer parts;
   private final AdvertisedUrl url;
   private final ClusterParts cluster;
+  private final OpenableStore own;
   private final Port.Service http;
   private final Optional<Registration> registration;
   private final int port;
@@ -51,10 +53,12 @@ public final class WorkerServer implements Closeable {
   private WorkerServer(
       Closer parts,
       AdvertisedUrl url,
+      OpenableStore own,
       ClusterParts cluster,
       Port.Service http,
       Optional<Registration> registration,
       int port) {
+    this.own = own;
     this.registration = registration;
     this.port = port;
     this.parts = parts;
@@ -83,32 +87,36 @@ public final class WorkerServer implements Closeable {
       Consumer<String> mustStop,
       WorkerMachine machine)
       throws IOException {
-    return start(settings, clock, mustStop, machine, /* checksPeers= */ true);
+    DiskHealth unchecked =
+        new DiskHealth(machine.fileSystems(), machine.base().scheduler()::nanoTime, () -> {});
+    return start(
+        settings,
+        clock,
+        mustStop,
+        machine,
+        new Supervision(unchecked, Optional.empty(), true, directory -> {}));
   }
 
   /**
-   * As above, for one of several workers whose server has called {@link #requireSupportedPeers} for
-   * all.
+   * What a {@link WorkerSupervisor} adds to a start.
+   *
+   * @param original the directory on the worker's disk, if it runs in an overlay
+   * @param checksPeers false if {@link #requireSupportedPeers} was called before
+   * @param locked receives the directory on the worker's disk, before anything is written
    */
-  public static WorkerServer startInServer(
-      WorkerSettings settings,
-      InstantSource clock,
-      Consumer<String> mustStop,
-      WorkerMachine machine)
-      throws IOException {
-    return start(settings, clock, mustStop, machine, /* checksPeers= */ false);
-  }
+  record Supervision(
+      DiskHealth health, Optional<Path> original, boolean checksPeers, Openable.Use<Path> locked) {}
 
-  private static WorkerServer start(
+  static WorkerServer start(
       WorkerSettings settings,
       InstantSource clock,
       Consumer<String> mustStop,
       WorkerMachine machine,
-      boolean checksPeers)
+      Supervision supervision)
       throws IOException {
     Closer parts = Closer.create();
     try {
-      return start(settings, clock, mustStop, machine, checksPeers, parts);
+      return start(settings, clock, mustStop, machine, supervision, parts);
     } catch (IOException | RuntimeException e) {
       try (parts) {
         throw e;
@@ -121,7 +129,7 @@ public final class WorkerServer implements Closeable {
       InstantSource wall,
       Consumer<String> mustStop,
       WorkerMachine machine,
-      boolean checksPeers,
+      Supervision supervision,
       Closer parts)
       throws IOException {
     // Before there is any directory: a node that cannot listen leaves none behind.
@@ -139,7 +147,10 @@ public final class WorkerServer implements Closeable {
     }
     // Locked for as long as the process runs, also while the store is closed.
     Path data = parts.register(settings.data().lock()).directory();
-    if (checksPeers) {
+    Path onDisk = supervision.original().orElse(data);
+    supervision.locked().use(onDisk);
+    StartCheck.check(data);
+    if (supervision.checksPeers()) {
       requireSupportedPeers(settings, data, machine);
     }
     if (settings.http().secret().isPresent()) {
@@ -165,7 +176,15 @@ public final class WorkerServer implements Closeable {
     CautiousClock cautious =
         parts.register(new CautiousClock(data, () -> clock.checked(true).forDating(), scheduler));
     cautious.start();
-    WorkerDisk disk = new WorkerDisk(data, machine.fileSystems(), settings.capacity());
+    WorkerDisk disk = new WorkerDisk(onDisk, machine.fileSystems(), settings, supervision.health());
+    // An overlay must not fill the disk that it lies on.
+    SpaceGuard space =
+        new SpaceGuard(
+            onDisk.equals(data)
+                ? disk::free
+                : () -> Math.min(disk.free(), machine.fileSystems().free(data)),
+            settings.minFree());
+    space.obey(supervision.health());
     StoreOpener stores =
         new StoreOpener(
             data,
@@ -174,7 +193,7 @@ public final class WorkerServer implements Closeable {
             settings.verifyRate(),
             clock,
             cautious,
-            new SpaceGuard(disk::free, settings.minFree()),
+            space,
             identity::keepDeleted,
             new ClusterBuckets(
                 identity::rules,
@@ -261,7 +280,7 @@ public final class WorkerServer implements Closeable {
         .register(
             new PurgeOrders(data, new TokenPurge(new RoutedKeys(cluster.client())), scheduler))
         .start();
-    return new WorkerServer(parts, url, cluster, http, registration.get(), port.url().port());
+    return new WorkerServer(parts, url, own, cluster, http, registration.get(), port.url().port());
   }
 
   /**
@@ -300,6 +319,15 @@ public final class WorkerServer implements Closeable {
   /** What it knows of its cluster. */
   public ClusterView view() {
     return cluster.view();
+  }
+
+  WorkerIdentity identity() {
+    return cluster.identity();
+  }
+
+  /** As {@link ClusterParts#hasFailed}. */
+  boolean hasFailed() {
+    return cluster.hasFailed(own);
   }
 
   /** Its stores of cluster keys. */

@@ -5,6 +5,7 @@ import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.log.Fsync;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.store.keys.BodyRules;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -57,10 +58,19 @@ public record WorkerSettings(
     Optional<String> zone) {
   /** The same settings, with a master that it asks before the others. */
   public WorkerSettings withFirstMaster(NodeUrl first) {
+    return with(data, Stream.concat(Stream.of(first), masters.stream()).toList());
+  }
+
+  /** The same settings in another directory. */
+  WorkerSettings withData(Path directory) {
+    return with(new DataDirectory.OneDirectory(directory), masters);
+  }
+
+  private WorkerSettings with(DataDirectory otherData, List<NodeUrl> otherMasters) {
     return new WorkerSettings(
         http,
-        data,
-        Stream.concat(Stream.of(first), masters.stream()).toList(),
+        otherData,
+        otherMasters,
         advertise,
         engine,
         fsync,

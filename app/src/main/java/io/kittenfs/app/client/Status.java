@@ -177,11 +177,17 @@ public final class Status extends ClientCommand {
     int copies = now.replicas();
     out()
         .println(
-            "The cluster keeps "
+            (now.workers().size() < copies
+                    ? "The cluster has too few workers to keep "
+                    : "The cluster keeps ")
                 + (copies == 1 ? "one copy" : copies + " copies")
                 + " of each value.");
     if (copies == 1 && hosts(now.workers()) >= 3) {
       out().println("So that any machine may fail, run `kittenfs cluster copies 3`.");
+    } else if (copies == 1 && now.workers().size() > 1 && hosts(now.workers()) == 1) {
+      out()
+          .println(
+              "A lost disk loses its share of every bucket. With three disks, `kittenfs cluster copies 3` prevents that.");
     }
     if (now.usableBytes() != null) {
       out().println("There is room for about " + size(now.usableBytes()) + " more." + limit(now));

@@ -1,6 +1,5 @@
 package io.kittenfs.app.disks;
 
-import io.kittenfs.app.home.ThisProgram;
 import io.kittenfs.error.KittenException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +18,7 @@ import java.util.stream.IntStream;
  *
  * @param used by rising number
  * @param missing the disks that had data, and are not there
+ * @param replaced those whose place a new disk takes from now on
  * @param home the one with the master's data, the secret and the certificates
  * @param isHomeNew whether the master's data were on another disk until now
  */
@@ -27,6 +27,7 @@ record DiskChoice(
     long generation,
     List<DiskList.Entry> used,
     List<DiskList.Entry> missing,
+    List<DiskList.Entry> replaced,
     DiskList.Entry home,
     boolean isHomeNew,
     List<String> warnings) {
@@ -47,8 +48,7 @@ record DiskChoice(
     List<DiskList.Entry> used = new ArrayList<>();
     List<FoundDisk> unknown = new ArrayList<>();
     for (FoundDisk disk : found) {
-      Optional<DiskList.Entry> known =
-          missing.stream().filter(entry -> disk.id().equals(Optional.of(entry.id()))).findAny();
+      Optional<DiskList.Entry> known = missing.stream().filter(disk::is).findAny();
       if (found.size() > 1 && (disk.isRemoved() || isRemoved(disk.index().orElse(null), found))) {
         warnings.add(
             disk.path()
@@ -61,25 +61,35 @@ record DiskChoice(
         unknown.add(disk);
       }
     }
+    List<DiskList.Entry> replaced = new ArrayList<>(missing);
     addNewDisks(unknown, used, missing, newId);
+    replaced.removeAll(missing);
     if (used.isEmpty()) {
       throw KittenException.invalid(
           "None of these directories can be used. " + String.join(" ", warnings));
     }
     used.sort(Comparator.comparingInt(DiskList.Entry::number));
-    Optional<DiskList.Entry> home =
+    List<DiskList.Entry> writable =
         used.stream()
+            .filter(
+                entry ->
+                    found.stream()
+                        .anyMatch(
+                            disk -> disk.isWritable() && disk.path().equals(Path.of(entry.path()))))
+            .toList();
+    Optional<DiskList.Entry> home =
+        writable.stream()
             .filter(entry -> newest.map(DiskList::master).equals(Optional.of(entry.id())))
             .findAny();
-    missing.forEach(entry -> warnings.add(describe(entry)));
+
     return new DiskChoice(
         newest.map(DiskList::server).orElseGet(newId),
         newest.map(DiskList::generation).orElse(0L),
         used,
         missing,
-        // A new disk has no secret.
-        home.orElse(
-            used.stream().min(Comparator.comparing(it -> it.worker() == null)).orElseThrow()),
+        replaced,
+        home.or(() -> writable.stream().min(Comparator.comparing(it -> it.worker() == null)))
+            .orElse(used.get(0)),
         newest.isPresent() && home.isEmpty(),
         warnings);
   }
@@ -144,13 +154,6 @@ record DiskChoice(
         .filter(number -> missing.stream().noneMatch(entry -> entry.number() == number))
         .findFirst()
         .orElseThrow();
-  }
-
-  private static String describe(DiskList.Entry missing) {
-    String path = ThisProgram.quoted(Path.of(missing.path()));
-    return "the disk %s%s is missing, so nothing is written there; the other disks serve. Mount it, name it in the command, and restart. If it is lost, mount a new one there, run `kittenfs replace-disk %s`, and restart."
-        .formatted(
-            missing.path(), missing.worker() == null ? "" : " of worker " + missing.worker(), path);
   }
 
   private static void requireOne(

@@ -36,6 +36,7 @@ record DiskList(UUID server, UUID self, long generation, UUID master, List<Entry
     disks = List.copyOf(disks);
   }
 
+  /** A damaged file counts as missing: the other disks have the list, too. */
   static Optional<DiskList> read(Path directory) throws IOException {
     Optional<byte[]> content = SyncedFile.read(directory.resolve(FILE));
     try {
@@ -43,7 +44,7 @@ record DiskList(UUID server, UUID self, long generation, UUID master, List<Entry
           ? Optional.empty()
           : Optional.of(WireJson.read(content.get(), DiskList.class));
     } catch (IOException e) {
-      throw new IOException(FILE + " is damaged; delete it", e);
+      return Optional.empty();
     }
   }
 

@@ -17,6 +17,7 @@ import java.util.UUID;
  * @param hasMaster whether it has the data of a master
  * @param isRemoved whether its worker knows that it was removed from the cluster
  * @param isReplacement whether {@code kittenfs replace-disk} has named it
+ * @param isWritable whether a master could run there
  * @param fileSystem as {@link FileSystems#name}
  */
 record FoundDisk(
@@ -27,13 +28,14 @@ record FoundDisk(
     boolean hasSecret,
     boolean isRemoved,
     boolean isReplacement,
+    boolean isWritable,
     String fileSystem) {
   /** Reads a directory, which may be missing, and changes nothing. */
   static FoundDisk at(Path path) throws IOException {
     Home home = new Home(path);
     Path worker = path.resolve("worker");
-    if (Files.exists(path) && !(Files.isDirectory(path) && Files.isWritable(path))) {
-      throw new IOException("it is read-only, or no directory that this user may write");
+    if (Files.exists(path) && !Files.isDirectory(path)) {
+      throw new IOException("it is no directory");
     }
     return new FoundDisk(
         path,
@@ -43,7 +45,20 @@ record FoundDisk(
         !home.facts().isEmpty(),
         WorkerIdentity.isOfRemoved(worker),
         Files.exists(path.resolve(ReplaceDisk.MARKER)),
+        Files.isWritable(existingPart(path)),
         FileSystems.OF_SYSTEM.name(existingPart(path)));
+  }
+
+  FoundDisk unwritable() {
+    return new FoundDisk(
+        path, list, worker, hasMaster, hasSecret, isRemoved, isReplacement, false, fileSystem);
+  }
+
+  /** Whether it is this disk. One that has lost its list is known by its worker. */
+  boolean is(DiskList.Entry entry) {
+    return id().isPresent()
+        ? id().get().equals(entry.id())
+        : index().isPresent() && index().get().equals(entry.worker());
   }
 
   /** The path, or the nearest directory above it that exists. */

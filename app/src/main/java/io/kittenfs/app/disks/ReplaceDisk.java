@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
     name = "replace-disk",
     description = {
       "Declares that an empty directory takes the place of a lost disk of kittenfs serve.",
-      "Run it on the machine, after you have mounted the new disk. Then restart the server."
+      "Run it on the machine, after you have mounted the new disk."
     },
     mixinStandardHelpOptions = true)
 public final class ReplaceDisk implements Callable<Integer> {
@@ -42,7 +42,7 @@ public final class ReplaceDisk implements Callable<Integer> {
       throw new ParameterException(
           command.commandLine(),
           directory
-              + " has the data of a worker, so nothing was changed. Restart the server to use them.");
+              + " has the data of a worker, so nothing was changed. kittenfs serve uses them.");
     }
     SyncedFile.write(
         directory.resolve(MARKER), "kittenfs serve may use this directory as a new disk.\n");
@@ -50,7 +50,7 @@ public final class ReplaceDisk implements Callable<Integer> {
         .commandLine()
         .getOut()
         .printf(
-            "The next start of kittenfs serve uses %s as a new disk. kittenfs status then shows what is left to do.%n",
+            "kittenfs serve now uses %s as a new disk, or at its next start. kittenfs status then shows what is left to do.%n",
             directory);
     return ExitCode.OK;
   }

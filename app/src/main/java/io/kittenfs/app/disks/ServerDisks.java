@@ -3,12 +3,12 @@ package io.kittenfs.app.disks;
 import com.google.common.base.Throwables;
 import com.google.common.collect.Maps;
 import io.kittenfs.app.home.Home;
-import io.kittenfs.app.home.PrivateFile;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.Directories;
-import io.kittenfs.files.SyncedFile;
 import io.kittenfs.tasks.Scheduler;
-import io.kittenfs.worker.registration.WorkerIdentity;
+import io.kittenfs.wire.DiskFault;
+import io.kittenfs.worker.DiskHealth;
+import io.kittenfs.worker.FileSystems;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,11 +38,19 @@ import java.util.stream.Stream;
  */
 public final class ServerDisks {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   private final Scheduler scheduler;
   private final Consumer<String> warnings;
   private final Path home;
+  private final Supplier<UUID> newId;
+
+  /** The directories that have answered. */
+  private final List<FoundDisk> found;
+
+  /** The disks in the command that had data, and have not answered or are not mounted. */
+  private final List<DiskList.Entry> awaited = new ArrayList<>();
+
+  private Optional<DiskSet> set = Optional.empty();
 
   /** Empty for a single directory that never had others beside it. */
   private final Optional<DiskChoice> choice;
@@ -56,12 +63,15 @@ public final class ServerDisks {
   }
 
   /**
-   * Examines the directories, and changes nothing.
+   * Examines the directories, and leaves them as they are.
    *
    * @throws KittenException if they cannot be used together
+   * @throws IOException if none takes writes
    */
   public ServerDisks(
-      List<Path> given, Supplier<UUID> newId, Scheduler scheduler, Consumer<String> warnings) {
+      List<Path> given, Supplier<UUID> newId, Scheduler scheduler, Consumer<String> warnings)
+      throws IOException {
+    this.newId = newId;
     this.scheduler = scheduler;
     this.warnings = warnings;
     List<Path> paths = given.stream().map(path -> path.toAbsolutePath().normalize()).toList();
@@ -70,10 +80,14 @@ public final class ServerDisks {
       this.home = given.get(0);
       used.put(0, home);
       NetworkFileSystems.warning(paths.get(0)).ifPresent(warnings);
+      this.found = List.of();
+      if (Files.isDirectory(home.resolve("worker"))) {
+        requireWritable(paths.get(0));
+      }
       return;
     }
     requireApart(paths);
-    List<FoundDisk> found = List.copyOf(atEach(paths, "is not used", this::examine).values());
+    this.found = List.copyOf(atEach(paths, "is not used", this::examine).values());
     if (found.size() < paths.size() && found.stream().allMatch(FoundDisk::isEmpty)) {
       throw KittenException.invalid(
           "No directory that can be used has data, so nothing was started.");
@@ -83,7 +97,39 @@ public final class ServerDisks {
     chosen.used().forEach(entry -> used.put(entry.number(), Path.of(entry.path())));
     this.choice = Optional.of(chosen);
     this.home = Path.of(chosen.home().path());
-    warnOfSharedFileSystems(found);
+    requireWritable(home);
+    for (DiskList.Entry entry : chosen.missing()) {
+      if (paths.contains(Path.of(entry.path())) && !used.containsValue(Path.of(entry.path()))) {
+        awaited.add(entry);
+      } else {
+        warnings.accept(DiskSet.ofUnnamed(entry).text());
+      }
+    }
+    warnOfSharedFileSystems();
+  }
+
+  private Optional<DiskFault> tryWrite(Path directory, int bytes) {
+    Path data = FoundDisk.existingPart(directory.resolve("worker"));
+    return data.startsWith(directory)
+        ? new DiskHealth(FileSystems.OF_SYSTEM, scheduler::nanoTime, () -> {})
+            .tryWrite(data, bytes)
+            .map(
+                fault ->
+                    new DiskFault(null, directory.toString(), fault.cause(), fault.detail(), false))
+        : Optional.empty();
+  }
+
+  private void requireWritable(Path directory) throws IOException {
+    Optional<DiskFault> fault =
+        tryWrite(directory, DiskHealth.MIN_BYTES)
+            .filter(it -> it.cause() != DiskFault.Cause.REFUSED);
+    if (fault.isPresent()) {
+      throw new IOException(
+          fault.get().text()
+              + " "
+              + fault.get().remedy()
+              + " Or add the directory of another disk to the command; the objects then move there.");
+    }
   }
 
   private static void requireApart(List<Path> paths) {
@@ -106,10 +152,11 @@ public final class ServerDisks {
               + " is the home of kittenfs up, which cannot be served with other directories.");
     }
     NetworkFileSystems.warning(directory).ifPresent(warnings);
-    return FoundDisk.at(directory);
+    FoundDisk disk = FoundDisk.at(directory);
+    return tryWrite(directory, DiskHealth.OPENING_BYTES).isPresent() ? disk.unwritable() : disk;
   }
 
-  private void warnOfSharedFileSystems(List<FoundDisk> found) {
+  private void warnOfSharedFileSystems() {
     Map<String, Path> seen = new HashMap<>();
     for (FoundDisk disk : found) {
       Path other =
@@ -127,7 +174,28 @@ public final class ServerDisks {
     return home;
   }
 
-  /** The directories that get a worker, by the number of their disk, which never changes. */
+  /**
+   * The directories that get a worker as soon as they can have one, by the number of their disk.
+   */
+  public SortedMap<Integer, Path> named() {
+    SortedMap<Integer, Path> all = used();
+    awaited.forEach(entry -> all.put(entry.number(), Path.of(entry.path())));
+    return all;
+  }
+
+  /** Whether no directory has, or had, a store. */
+  public boolean areNew() throws IOException {
+    return new Home(home).isNew()
+        && found.stream().allMatch(FoundDisk::isEmpty)
+        && choice.stream().allMatch(it -> it.missing().isEmpty());
+  }
+
+  /** Whether a worker on one of several disks belongs to a cluster. */
+  public boolean haveJoined() {
+    return found.stream().anyMatch(disk -> disk.cluster().isPresent());
+  }
+
+  /** The directories that are there now, by the number of their disk, which never changes. */
   public SortedMap<Integer, Path> used() {
     return new TreeMap<>(used);
   }
@@ -138,97 +206,80 @@ public final class ServerDisks {
   }
 
   /**
-   * Gives each disk the secret and the certificates. One that cannot take them is not used, since
-   * it could later start without protection.
+   * Gives the home the secret of the other disks if it lacks it, and their certificates if it is
+   * new.
+   */
+  public void restoreProtection() throws IOException {
+    boolean isHomeEmpty =
+        found.stream()
+            .anyMatch(disk -> disk.path().equals(home) && disk.isEmpty() && !disk.hasSecret());
+    List<Path> others =
+        found.stream()
+            .filter(FoundDisk::hasSecret)
+            .map(FoundDisk::path)
+            .filter(used::containsValue)
+            .toList();
+    Map<Path, SharedFiles> files =
+        atEach(others, "has a secret that cannot be read", SharedFiles::new);
+    for (SharedFiles theirs : files.values()) {
+      if (isHomeEmpty) {
+        theirs.copyTo(home);
+      } else {
+        theirs.repairSecretOf(home);
+      }
+    }
+    if (files.size() < others.size() && new Home(home).facts().isEmpty()) {
+      throw new IOException("The secret of this store cannot be read, so nothing was started.");
+    }
+  }
+
+  /**
+   * Gives each new disk the secret and the certificates. One that cannot take them is not used,
+   * since it could later start without protection.
    */
   public void prepare() throws IOException {
     if (choice.isEmpty()) {
       return;
     }
-    Path master = home.resolve("master");
-    if (choice.get().isHomeNew() && Files.exists(master)) {
-      // It is from an earlier time, and would bring deleted tokens back.
-      Files.move(master, Files.createTempDirectory(home, "former-master-").resolve("master"));
+    if (choice.get().isHomeNew()) {
+      DiskSet.setMasterAside(home);
     }
-    List<Path> ready =
-        List.copyOf(atEach(List.copyOf(used.values()), "is not used", this::protect).keySet());
-    used.values().removeIf(path -> !ready.contains(path) && !path.equals(home));
-  }
-
-  private boolean protect(Path directory) throws IOException {
-    Home from = new Home(home);
-    List<Path> files = new ArrayList<>(List.of(from.secret(), from.tokensRequired()));
-    if (Files.isDirectory(from.tls())) {
-      try (Stream<Path> certificates = Files.list(from.tls())) {
-        certificates.filter(Files::isRegularFile).forEach(files::add);
-      }
-    }
-    Directories.create(directory);
-    for (Path file : files) {
-      Optional<byte[]> content = SyncedFile.read(file);
-      Path copy = directory.resolve(home.relativize(file));
-      if (content.isPresent()
-          && !Arrays.equals(content.get(), SyncedFile.read(copy).orElse(null))) {
-        PrivateFile.write(copy, content.get());
-      }
-    }
-    return true;
+    SharedFiles shared = new SharedFiles(home);
+    List<Path> fresh =
+        found.stream()
+            .filter(FoundDisk::isEmpty)
+            .map(FoundDisk::path)
+            .filter(used::containsValue)
+            .toList();
+    Map<Path, Boolean> ready =
+        atEach(
+            fresh,
+            "is not used",
+            directory -> {
+              shared.copyTo(directory);
+              return true;
+            });
+    used.values()
+        .removeIf(path -> fresh.contains(path) && !ready.containsKey(path) && !path.equals(home));
+    set =
+        Optional.of(
+            new DiskSet(
+                choice.get(),
+                Stream.concat(
+                        choice.get().used().stream()
+                            .filter(entry -> used.containsKey(entry.number())),
+                        awaited.stream())
+                    .toList(),
+                shared,
+                newId));
   }
 
   /**
-   * Records the disks in each directory, now and again when their workers have their indices. Call
-   * it when the workers have locked their directories.
+   * The disks for the running server, once they are prepared; empty unless they {@link
+   * #areSeveral}.
    */
-  public void save() {
-    if (choice.isPresent()) {
-      DiskChoice chosen = choice.get();
-      write(chosen, chosen.used(), chosen.generation() + 1);
-      scheduler.threads("disk-list").execute(() -> saveIndices(chosen));
-    }
-  }
-
-  private void saveIndices(DiskChoice chosen) {
-    List<DiskList.Entry> known = chosen.used();
-    for (long generation = chosen.generation() + 2;
-        known.stream()
-            .anyMatch(entry -> entry.worker() == null && used.containsKey(entry.number())); ) {
-      scheduler.sleepUninterruptibly(POLL_INTERVAL);
-      List<DiskList.Entry> now = known.stream().map(ServerDisks::withIndex).toList();
-      if (!now.equals(known)) {
-        write(chosen, now, generation++);
-      }
-      known = now;
-    }
-  }
-
-  private static DiskList.Entry withIndex(DiskList.Entry entry) {
-    try {
-      Integer index =
-          entry.worker() != null
-              ? entry.worker()
-              : WorkerIdentity.saved(Path.of(entry.path(), "worker"))
-                  .map(WorkerIdentity.Saved::index)
-                  .orElse(null);
-      return new DiskList.Entry(entry.id(), entry.number(), entry.path(), index);
-    } catch (IOException e) {
-      // Its worker reports the cause.
-      return entry;
-    }
-  }
-
-  private void write(DiskChoice chosen, List<DiskList.Entry> entries, long generation) {
-    List<DiskList.Entry> all = Stream.concat(entries.stream(), chosen.missing().stream()).toList();
-    Map<Path, DiskList.Entry> byPath = Maps.uniqueIndex(entries, entry -> Path.of(entry.path()));
-    Map<Path, Boolean> unused =
-        atEach(
-            List.copyOf(used.values()),
-            "may not show later which disks are missing",
-            directory -> {
-              UUID self = byPath.get(directory).id();
-              new DiskList(chosen.server(), self, generation, chosen.home().id(), all)
-                  .write(directory);
-              return Files.deleteIfExists(directory.resolve(ReplaceDisk.MARKER));
-            });
+  public Optional<DiskSet> set() {
+    return set;
   }
 
   /** The directories of the server that has this one, as far as it knows. */

@@ -3,11 +3,14 @@ package io.kittenfs.app.serve;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.io.Closer;
+import io.kittenfs.app.disks.DiskSet;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.leveldb.FailoverDatabase;
 import io.kittenfs.master.MasterServer;
 import io.kittenfs.master.standby.Role;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.wire.ClusterView;
+import io.kittenfs.wire.DiskFault;
 import io.kittenfs.worker.WorkerMachine;
 import io.kittenfs.worker.WorkerServer;
 import io.kittenfs.worker.WorkerSettings;
@@ -54,6 +57,11 @@ public final class KittenServer implements Closeable {
     /** The worker with this directory does not run, but others do. Called on any thread. */
     default void goesOnWithout(Path worker, String reason) {}
 
+    /**
+     * The disk with this directory has another fault than before, or none. Called on any thread.
+     */
+    default void diskChanged(Path directory, Optional<DiskFault> fault) {}
+
     /** The same thing has kept the server from being ready for some seconds. */
     default void waits(String obstacle) {}
 
@@ -68,9 +76,7 @@ public final class KittenServer implements Closeable {
     this.machine = machine;
     this.clock = clock;
     this.listener = listener;
-    this.workers =
-        new ServerWorkers(
-            settings.workers().size(), machine, clock, listener, () -> end.complete(null));
+    this.workers = new ServerWorkers(settings, machine, clock, listener, () -> end.complete(null));
   }
 
   /**
@@ -118,7 +124,7 @@ public final class KittenServer implements Closeable {
   private void requireSupportedPeers() {
     for (WorkerSettings worker : settings.workers()) {
       try {
-        if (hasJoined(worker)) {
+        if (workers.diskOf(worker).map(DiskSet.Disk::isUsable).orElse(true) && hasJoined(worker)) {
           WorkerServer.requireSupportedPeers(worker, ServerWorkers.directory(worker), machine);
           return;
         }
@@ -140,8 +146,15 @@ public final class KittenServer implements Closeable {
     MasterServer started =
         ofMaster.register(
             MasterServer.start(
-                settings.master().orElseThrow(), clock, machine.base(), machine.local()));
+                settings.master().orElseThrow(),
+                clock,
+                machine.base(),
+                machine.local(),
+                settings.disks().map(FailoverDatabase.Places.class::cast)));
     master = Optional.of(started);
+    if (settings.disks().isPresent()) {
+      settings.disks().get().saveHome();
+    }
     return started;
   }
 
@@ -156,16 +169,26 @@ public final class KittenServer implements Closeable {
   }
 
   private void startWorkers(List<WorkerSettings> all) throws IOException {
-    List<WorkerSettings> joined = all.stream().filter(KittenServer::hasJoined).toList();
+    List<WorkerSettings> joined = all.stream().filter(this::hasJoined).toList();
     List<WorkerSettings> fresh = all.stream().filter(worker -> !joined.contains(worker)).toList();
-    workers.start(joined);
+    startAndAwaitOne(joined);
     if (joined.isEmpty() || fresh.isEmpty() || await(this::whyClusterIsUnknown)) {
-      workers.start(fresh);
-      boolean unused = await(workers::whyNoneRuns);
+      startAndAwaitOne(fresh);
     }
   }
 
-  private static boolean hasJoined(WorkerSettings worker) {
+  private void startAndAwaitOne(List<WorkerSettings> some) throws IOException {
+    workers.start(some);
+    if (await(workers::whyNoneRuns)) {
+      workers.requireOne();
+    }
+  }
+
+  private boolean hasJoined(WorkerSettings worker) {
+    if (settings.disks().isPresent()) {
+      // Its disk may be missing, or hang.
+      return workers.diskOf(worker).flatMap(DiskSet.Disk::worker).isPresent();
+    }
     try {
       return WorkerIdentity.hasJoined(ServerWorkers.directory(worker));
     } catch (IOException e) {

@@ -141,7 +141,15 @@ record NodeSettings(
     OF_SINGLE_NODE.forEach(flag -> variables.remove(EnvironmentDefaults.variable(flag)));
     variables.remove(NodeProtection.SECRET);
     variables.put(NodeProtection.INSECURE, Boolean.toString(protection.trustsNetwork()));
+    if (disks.areSeveral()
+        && EnvironmentDefaults.read(variables, "KITTEN_ENGINE")
+            .orElse("auto")
+            .equalsIgnoreCase("auto")) {
+      // With the native one, a bad disk could end the process, and take the others along.
+      variables.put("KITTEN_ENGINE", "java");
+    }
     // A known port, for firewalls.
+
     if (placement.hasList()
         && flags.home().workers(0).size() == 1
         && EnvironmentDefaults.read(variables, "KITTEN_RAFT_PORT").isEmpty()) {
@@ -166,7 +174,8 @@ record NodeSettings(
     return new ServerSettings(
         founds ? ServerSettings.Order.AFTER_FOUNDING : ServerSettings.Order.MASTER_FIRST,
         Optional.of(master),
-        workers(flags.isOpen() ? place.port() + 1 : 0, list.orElse("")));
+        workers(flags.isOpen() ? place.port() + 1 : 0, list.orElse("")),
+        disks.set());
   }
 
   /** A new store waits for all its disks. */
@@ -191,7 +200,7 @@ record NodeSettings(
             ? Optional.of(
                 master(flags.home().masters(placement.masterPort()).get(0), "--join=" + master))
             : Optional.empty();
-    return new ServerSettings(ServerSettings.Order.WORKERS_FIRST, standby, workers);
+    return new ServerSettings(ServerSettings.Order.WORKERS_FIRST, standby, workers, disks.set());
   }
 
   private List<WorkerSettings> workers(int port, String masters) throws IOException {
@@ -203,7 +212,7 @@ record NodeSettings(
     int raftPort = worker(new Home.Node(disks.home(), port), masters, List.of()).raftPort();
     List<WorkerSettings> workers = new ArrayList<>();
     disks
-        .used()
+        .named()
         .forEach(
             (number, directory) -> {
               Path data = directory.resolve("worker");

@@ -169,7 +169,11 @@ public final class Serve implements Callable<Integer> {
       warnings.forEach(command.commandLine().getErr()::println);
     }
     if (plan.protection().hasTls()) {
-      NativeCrypto.install(plan.nodes().disks().home());
+      // A library on a bad disk could end the process.
+      Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
+      ServerDisks disks = plan.nodes().disks();
+      NativeCrypto.install(
+          disks.areSeveral() && Files.isWritable(temporary) ? temporary : disks.home());
     }
     if (plan.protection().issuesCertificate()) {
       CertificateRenewal.start(
@@ -220,7 +224,7 @@ public final class Serve implements Callable<Integer> {
         new KittenServer(settings, WorkerMachine.of(machine), InstantSource.system(), report);
     NodeProcess.closeAtExit(server);
     server.startNodes();
-    plan.nodes().disks().save();
+
     return server;
   }
 
@@ -243,13 +247,23 @@ public final class Serve implements Callable<Integer> {
       // Programs read it, and expect only JSON.
       command.commandLine().setOut(command.commandLine().getErr());
     }
-    List<Path> given = directories.isEmpty() ? List.of(Path.of("kittenfs-data")) : directories;
+    List<Path> typed = directories.isEmpty() ? List.of(Path.of("kittenfs-data")) : directories;
+    List<Path> given =
+        isMinio ? typed.stream().flatMap(name -> Ellipses.expand(name).stream()).toList() : typed;
     Capacities limits = Capacities.parse(capacities, given);
     ServerDisks disks = new ServerDisks(given, UUID::randomUUID, new SystemScheduler(), this::warn);
     Path directory = disks.home();
     if (isMinio) {
       replaceMinio(disks);
     }
+    if (!given.equals(typed)
+        && given.size() >= 3
+        && !disks.haveJoined()
+        && EnvironmentDefaults.read(environment, "KITTEN_REPLICAS").isEmpty()) {
+      // Under MinIO, such a store survives the loss of a disk.
+      environment.put("KITTEN_REPLICAS", "3");
+    }
+    disks.restoreProtection();
     if (consoleAddress != null) {
       warnings.add(
           "Warning: --console-address has no effect. The console is at /ui on the same port.");
@@ -273,9 +287,9 @@ public final class Serve implements Callable<Integer> {
     Home home = files.home();
     StartReport.Before before =
         new StartReport.Before(
-            new Home(directory).isNew(),
+            disks.areNew(),
             Files.exists(home.secret()),
-            home.hasJoined(),
+            disks.haveJoined() || home.hasJoined(),
             !files.hasSecret());
     NodeProtection protection = NodeProtection.decide(files.facts());
     NodeFlags flags = files.provide(protection);
@@ -295,7 +309,7 @@ public final class Serve implements Callable<Integer> {
   /** A store that exists keeps starting, with a warning. */
   private void replaceMinio(ServerDisks disks) throws IOException {
     Path directory = disks.home();
-    boolean isNew = new Home(directory).isNew();
+    boolean isNew = disks.areNew();
     if (isNew) {
       MinioVariables.refuseProtections(environment);
     }

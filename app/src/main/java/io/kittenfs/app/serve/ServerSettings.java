@@ -1,5 +1,6 @@
 package io.kittenfs.app.serve;
 
+import io.kittenfs.app.disks.DiskSet;
 import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.node.MasterSettings;
@@ -17,9 +18,13 @@ import java.util.stream.Stream;
  *
  * @param master may be empty only with {@link Order#WORKERS_FIRST}
  * @param workers at least one
+ * @param disks those of the workers, if the server has or had several
  */
 public record ServerSettings(
-    Order order, Optional<MasterSettings> master, List<WorkerSettings> workers) {
+    Order order,
+    Optional<MasterSettings> master,
+    List<WorkerSettings> workers,
+    Optional<DiskSet> disks) {
   /** The order in which the nodes start. */
   public enum Order {
     /** The workers ask this master before those in their settings. */
@@ -35,6 +40,12 @@ public record ServerSettings(
     if (workers.isEmpty() || (master.isEmpty() && order != Order.WORKERS_FIRST)) {
       throw new IllegalArgumentException("A server needs a worker, and a master unless it joins.");
     }
+  }
+
+  /** A server whose directories are no set of disks. */
+  public ServerSettings(
+      Order order, Optional<MasterSettings> master, List<WorkerSettings> workers) {
+    this(order, master, workers, Optional.empty());
   }
 
   /** The ports of its nodes, as far as they are chosen. */

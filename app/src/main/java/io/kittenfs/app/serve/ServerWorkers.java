@@ -1,27 +1,26 @@
 package io.kittenfs.app.serve;
 
 import com.google.common.base.Throwables;
+import com.google.common.collect.Iterables;
 import com.google.common.io.Closer;
+import io.kittenfs.app.disks.DiskSet;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.tasks.Scheduler;
-import io.kittenfs.tasks.TaskFailures;
+import io.kittenfs.wire.DiskFault;
 import io.kittenfs.worker.DataDirectory;
+import io.kittenfs.worker.ServerDisk;
 import io.kittenfs.worker.WorkerMachine;
 import io.kittenfs.worker.WorkerServer;
 import io.kittenfs.worker.WorkerSettings;
-import io.kittenfs.worker.registration.WorkerIdentity;
+import io.kittenfs.worker.WorkerSupervisor;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -36,157 +35,142 @@ final class ServerWorkers implements Closeable {
   private static final Duration SLOW_DISK = Duration.ofSeconds(10);
 
   private final int count;
+  private final Optional<DiskSet> disks;
   private final WorkerMachine machine;
   private final InstantSource clock;
   private final KittenServer.Listener listener;
   private final Runnable whenNoneIsLeft;
-  private final List<WorkerServer> workers = new CopyOnWriteArrayList<>();
-  private final Closer registrations = Closer.create();
-  private final Closer ofWorkers = Closer.create();
+  private final List<WorkerSupervisor> workers = new CopyOnWriteArrayList<>();
 
-  /** How many workers have failed to start, or had to stop. */
-  private final AtomicInteger lost = new AtomicInteger();
+  /** How many workers a master has refused for good. */
+  private final AtomicInteger refused = new AtomicInteger();
 
   /** Guarded by this. */
   private boolean isClosed;
 
   /**
-   * @param count how many workers the server should have
    * @param whenNoneIsLeft runs when a master has refused the last one
    */
   ServerWorkers(
-      int count,
+      ServerSettings settings,
       WorkerMachine machine,
       InstantSource clock,
       KittenServer.Listener listener,
       Runnable whenNoneIsLeft) {
-    this.count = count;
+    this.count = settings.workers().size();
+    this.disks = settings.disks();
     this.machine = machine;
     this.clock = clock;
     this.listener = listener;
     this.whenNoneIsLeft = whenNoneIsLeft;
+    disks.ifPresent(set -> machine.local().addDisks(set::absent));
   }
 
-  /** Starts these in turn. It fails only for a mistake in the command, or if none is left. */
+  /** Starts these in turn. One of several fails it only by a mistake in the command. */
   void start(List<WorkerSettings> some) throws IOException {
-    for (WorkerSettings worker : some) {
-      if (count == 1) {
-        startWorker(worker);
-      } else {
-        startWithoutLongWait(worker);
+    for (WorkerSettings settings : some) {
+      Watched watched = new Watched(settings);
+      WorkerSupervisor worker = watched.worker;
+      if (!add(worker)) {
+        return;
       }
-    }
-  }
-
-  private void startWithoutLongWait(WorkerSettings worker) throws IOException {
-    Scheduler scheduler = machine.base().scheduler();
-    CompletableFuture<Void> start =
-        CompletableFuture.runAsync(() -> tryToStart(worker), scheduler.threads("start"));
-    if (!scheduler.awaitUninterruptibly(start, SLOW_DISK)) {
-      listener.goesOnWithout(directory(worker), "It is still opening, and joins when it is open.");
-    } else if (start.isCompletedExceptionally()) {
-      throwFailure(start);
-    }
-  }
-
-  private static void throwFailure(CompletableFuture<Void> failed) throws IOException {
-    Throwable cause = failed.handle((none, failure) -> failure.getCause()).join();
-    if (cause instanceof UncheckedIOException failure) {
-      throw failure.getCause();
-    }
-    Throwables.throwIfUnchecked(cause);
-  }
-
-  private void tryToStart(WorkerSettings worker) {
-    try {
-      startWorker(worker);
-    } catch (IOException e) {
-      if (!goesOnWithout(worker, e.toString())) {
-        throw new UncheckedIOException(e);
+      if (count == 1 && disks.isEmpty()) {
+        worker.start(/* checksPeers= */ false);
+        continue;
       }
-    } catch (KittenException e) {
-      // A port or a directory that another process has is a mistake in the command.
-      if (e.code() == ErrorCode.CONFLICT || !goesOnWithout(worker, e.getMessage())) {
+      worker.startSoon();
+      if (!machine.base().scheduler().awaitUninterruptibly(worker.firstStart(), SLOW_DISK)) {
+        listener.goesOnWithout(
+            directory(settings), "It is still opening, and joins when it is open.");
+      } else if (failureOf(worker) instanceof KittenException e && e.code() == ErrorCode.CONFLICT) {
+        // Another process has its port or its directory.
         throw e;
       }
     }
   }
 
-  private boolean goesOnWithout(WorkerSettings worker, String reason) {
-    boolean hasOthers = lost.incrementAndGet() < count;
-    if (hasOthers) {
-      listener.goesOnWithout(directory(worker), reason);
+  /** Passes on what happens to a worker. */
+  private final class Watched implements WorkerSupervisor.Listener {
+    private final Path data;
+    private final WorkerSupervisor worker;
+
+    Watched(WorkerSettings settings) {
+      this.data = directory(settings);
+      this.worker =
+          new WorkerSupervisor(
+              settings, diskOf(settings).map(ServerDisk.class::cast), clock, machine, this);
+      diskOf(settings).ifPresent(disk -> disk.watchWith(worker));
     }
-    return hasOthers;
+
+    @Override
+    public void mustStop(String reason) {
+      if (refused.incrementAndGet() < count) {
+        listener.goesOnWithout(data, worker.isRemoved() ? REMOVED : reason);
+      } else {
+        listener.mustStop(reason);
+        whenNoneIsLeft.run();
+      }
+    }
+
+    @Override
+    public void changed(Path directory, Optional<DiskFault> fault) {
+      listener.diskChanged(directory, fault);
+    }
+  }
+
+  /** Null unless its first start has failed. */
+  private static Throwable failureOf(WorkerSupervisor worker) {
+    return worker.firstStart().handle((none, failure) -> failure).getNow(null);
   }
 
   static Path directory(WorkerSettings worker) {
     return ((DataDirectory.OneDirectory) worker.data()).path();
   }
 
-  private void startWorker(WorkerSettings worker) throws IOException {
-    CompletableFuture<String> refusal = new CompletableFuture<>();
-    WorkerServer started = WorkerServer.startInServer(worker, clock, refusal::complete, machine);
-    if (add(started)) {
-      Future<?> unused = refusal.thenAccept(reason -> mustStop(worker, started, reason));
-    } else {
-      started.close();
-    }
+  /** Empty unless the server has several. */
+  Optional<DiskSet.Disk> diskOf(WorkerSettings worker) {
+    return disks.map(set -> set.at(directory(worker).getParent()));
   }
 
   /** Returns false if the server was closed meanwhile. */
-  private synchronized boolean add(WorkerServer started) {
-    if (isClosed) {
-      return false;
-    }
-    ofWorkers.register(started);
-    registrations.register(started::deregister);
-    return workers.add(started);
-  }
-
-  private void mustStop(WorkerSettings worker, WorkerServer refused, String reason) {
-    if (!goesOnWithout(worker, WorkerIdentity.isOfRemoved(directory(worker)) ? REMOVED : reason)) {
-      listener.mustStop(reason);
-      whenNoneIsLeft.run();
-      return;
-    }
-    workers.remove(refused);
-    machine
-        .base()
-        .scheduler()
-        .threads("stop")
-        .execute(() -> TaskFailures.logging(() -> stop(refused)));
-  }
-
-  private static void stop(WorkerServer worker) {
-    try {
-      worker.close();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  private synchronized boolean add(WorkerSupervisor worker) {
+    return !isClosed && workers.add(worker);
   }
 
   List<WorkerServer> running() {
-    return List.copyOf(workers);
+    return workers.stream().flatMap(worker -> worker.running().stream()).toList();
   }
 
-  /** Empty when one runs, or none will. */
+  /** Empty when one runs, or all have tried. */
   Optional<String> whyNoneRuns() {
-    return workers.isEmpty() && lost.get() < count
+    return running().isEmpty() && !workers.stream().allMatch(worker -> worker.firstStart().isDone())
         ? Optional.of("No disk has opened yet.")
         : Optional.empty();
   }
 
+  /** Throws the failure of the last one if all have failed, however long that has taken. */
+  void requireOne() throws IOException {
+    if (workers.size() == count
+        && running().isEmpty()
+        && workers.stream().allMatch(worker -> failureOf(worker) != null)) {
+      Throwable failure = failureOf(Iterables.getLast(workers));
+      Throwables.throwIfInstanceOf(failure, IOException.class);
+      Throwables.throwIfUnchecked(failure);
+    }
+  }
+
   /** Reports their stop to the master. A worker that opens later is closed at once. */
-  void deregister() throws IOException {
+  void deregister() {
     synchronized (this) {
       isClosed = true;
     }
-    registrations.close();
+    workers.forEach(WorkerSupervisor::deregister);
   }
 
   @Override
   public void close() throws IOException {
-    ofWorkers.close();
+    try (Closer all = Closer.create()) {
+      workers.forEach(all::register);
+    }
   }
 }

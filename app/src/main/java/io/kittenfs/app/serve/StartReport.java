@@ -9,6 +9,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.master.standby.Role;
 import io.kittenfs.model.ChosenKeys;
 import io.kittenfs.model.NodeUrl;
+import io.kittenfs.wire.DiskFault;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -68,6 +69,8 @@ final class StartReport implements KittenServer.Listener {
     FirstSteps steps = new FirstSteps(out, nodes);
     if (list.isPresent()) {
       steps.printCopies(server.view(), url);
+    } else if (nodes.disks().named().size() > 1) {
+      printDisks(server.view().copies(), nodes.disks().named().size());
     }
     Optional<ChosenKeys> root = S3Options.root(nodes.variables());
     if (root.isPresent()) {
@@ -90,6 +93,17 @@ final class StartReport implements KittenServer.Listener {
       steps.printJoin(list.orElse(url), before.generatesSecret());
     }
     out.println(HOW_TO_STOP);
+  }
+
+  private void printDisks(int copies, int disks) {
+    if (copies > 1 && disks >= copies) {
+      out.printf("It keeps %d copies of each object, so any one disk may fail.%n%n", copies);
+    } else {
+      errors.println(
+          "Warning: each object has one copy, so a lost disk loses its share of every bucket. To survive that, "
+              + (disks < 3 ? "add a third disk, and " : "")
+              + "run: kittenfs cluster copies 3");
+    }
   }
 
   /** For a server that this master of another machine has accepted. */
@@ -117,6 +131,14 @@ final class StartReport implements KittenServer.Listener {
   @Override
   public void goesOnWithout(Path worker, String reason) {
     errors.println("Warning: " + worker + " is not in use; the other disks serve. " + reason);
+  }
+
+  @Override
+  public void diskChanged(Path directory, Optional<DiskFault> fault) {
+    errors.println(
+        fault
+            .map(it -> "Warning: " + it.text() + " " + it.remedy())
+            .orElse("The disk " + directory + " works again."));
   }
 
   @Override

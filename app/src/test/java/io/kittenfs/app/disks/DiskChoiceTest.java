@@ -28,14 +28,14 @@ class DiskChoiceTest {
 
   private static FoundDisk empty(Path path, boolean isReplacement) {
     return new FoundDisk(
-        path, Optional.empty(), Optional.empty(), false, false, false, isReplacement, "");
+        path, Optional.empty(), Optional.empty(), false, false, false, isReplacement, true, "");
   }
 
   private static FoundDisk withData(Path path, DiskList list, UUID cluster, int index) {
     WorkerIdentity.Saved worker =
         new WorkerIdentity.Saved(index, new ClusterView(cluster, 1, index + 1, List.of()));
     return new FoundDisk(
-        path, Optional.ofNullable(list), Optional.of(worker), true, true, false, false, "");
+        path, Optional.ofNullable(list), Optional.of(worker), true, true, false, false, true, "");
   }
 
   @Test
@@ -93,7 +93,7 @@ class DiskChoiceTest {
 
       assertThat(choice.missing().stream().map(it -> Path.of(it.path())))
           .containsExactlyInAnyOrderElementsOf(unmounted);
-      assertThat(choice.warnings()).hasSameSizeAs(unmounted);
+      assertThat(choice.warnings()).isEmpty();
       assertThat(choice.used()).hasSize(paths.size() - unmounted.size());
       for (DiskList.Entry entry : choice.used()) {
         assertThat(numbers.computeIfAbsent(Path.of(entry.path()), first -> entry.number()))

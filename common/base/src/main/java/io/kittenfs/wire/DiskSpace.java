@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.kittenfs.model.SpaceUse;
+import java.util.List;
 
 /**
  * The state of the disk with a worker's directory.
@@ -24,6 +25,7 @@ import io.kittenfs.model.SpaceUse;
  * @param cautiousLagMs how far the cautious clock, which the disk keeps, is behind the wall clock;
  *     not written when it is 0
  * @param load null, and not written, if the worker does not report it
+ * @param faults of all disks in the worker's process; not written when there are none
  */
 public record DiskSpace(
     long free,
@@ -43,10 +45,16 @@ public record DiskSpace(
         boolean encrypted,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
         long cautiousLagMs,
-    @JsonInclude(JsonInclude.Include.NON_NULL) DiskLoad load) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) DiskLoad load,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DiskFault> faults) {
+  /** Copies the list. */
+  public DiskSpace {
+    faults = faults == null ? List.of() : List.copyOf(faults);
+  }
+
   /** A disk without faults. */
   public DiskSpace(long free, long total, boolean nearlyFull, boolean full) {
-    this(free, total, nearlyFull, 0, full, false, null, 0, false, null, false, 0, null);
+    this(free, total, nearlyFull, 0, full, false, null, 0, false, null, false, 0, null, null);
   }
 
   /** This state with these faults. */
@@ -64,7 +72,8 @@ public record DiskSpace(
         cache,
         encrypted,
         cautiousLagMs,
-        load);
+        load,
+        faults);
   }
 
   /** This state with what a worker reports beside it. */
@@ -74,7 +83,8 @@ public record DiskSpace(
       CacheStats counts,
       boolean hasStalled,
       boolean isEncrypted,
-      long lagMillis) {
+      long lagMillis,
+      List<DiskFault> ofProcess) {
     return new DiskSpace(
         free,
         total,
@@ -88,6 +98,7 @@ public record DiskSpace(
         counts,
         isEncrypted,
         lagMillis,
-        shares);
+        shares,
+        ofProcess);
   }
 }

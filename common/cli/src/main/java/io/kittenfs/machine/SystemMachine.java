@@ -5,6 +5,7 @@ import io.kittenfs.http.server.ListeningPort;
 import io.kittenfs.http.server.Port;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.leveldb.EngineChoice;
+import io.kittenfs.leveldb.MappingRisks;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.tls.NodeTls;
@@ -14,8 +15,10 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
+import org.slf4j.LoggerFactory;
 
 /** The real machine. */
 public final class SystemMachine implements Machine {
@@ -61,6 +64,9 @@ public final class SystemMachine implements Machine {
 
   @Override
   public Engine engine(EngineChoice choice, Path data) throws IOException {
-    return Engine.choose(choice, data.resolve("native"));
+    Optional<String> risk = choice == EngineChoice.AUTO ? MappingRisks.of(data) : Optional.empty();
+    risk.ifPresent(
+        why -> LoggerFactory.getLogger(Engine.class).info("Using LevelDB in Java: {}", why));
+    return Engine.choose(risk.isPresent() ? EngineChoice.JAVA : choice, data.resolve("native"));
   }
 }

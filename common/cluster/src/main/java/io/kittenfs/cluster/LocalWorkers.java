@@ -4,12 +4,14 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ValueSource;
+import io.kittenfs.wire.DiskFault;
 import java.io.Closeable;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * The workers that run in this process. All nodes of {@code kittenfs serve} share them; a master by
@@ -17,6 +19,23 @@ import java.util.function.Predicate;
  */
 public final class LocalWorkers {
   private final List<LocalWorker> workers = new CopyOnWriteArrayList<>();
+
+  private final List<Supplier<List<DiskFault>>> disks = new CopyOnWriteArrayList<>();
+
+  /** Adds a source of {@link #diskFaults}, which must not wait. */
+  public void addDisks(Supplier<List<DiskFault>> faults) {
+    disks.add(faults);
+  }
+
+  /** The faults of all disks of this process, whether or not their workers run. */
+  public List<DiskFault> diskFaults() {
+    return disks.stream().flatMap(faults -> faults.get().stream()).toList();
+  }
+
+  /** How many run. */
+  public int count() {
+    return workers.size();
+  }
 
   /** Adds a worker until the result is closed. */
   public Closeable add(LocalWorker worker) {

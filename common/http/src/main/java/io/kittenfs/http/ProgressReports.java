@@ -9,6 +9,7 @@ import java.io.OutputStream;
 import java.nio.channels.ReadableByteChannel;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -17,12 +18,20 @@ import java.util.function.BooleanSupplier;
  * limit but that on silence.
  *
  * <p>There is progress while bytes of the body are read, while the route waits for further nodes,
- * and from the end of the body until the answer. A disk that hangs before that end means silence.
+ * and from the end of the body until the answer. Both waits have a bound, after which a disk that
+ * hangs means silence.
  */
 public final class ProgressReports extends ForwardingExchange implements AutoCloseable {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
+  /**
+   * A wait for further nodes may take one more report for so many bytes, as on the slowest line.
+   */
+  private static final int BYTES_PER_REPORT = 4096;
+
   private final Scheduler scheduler;
+  private final long maxReports;
+  private final AtomicLong bytesRead = new AtomicLong();
   private final BooleanSupplier isPassingOn;
 
   /** A report would keep the connection from its idle timeout while the sender is silent. */
@@ -35,14 +44,19 @@ public final class ProgressReports extends ForwardingExchange implements AutoClo
   private Scheduler.Timer timer = () -> {};
   private CompletableFuture<?> sending = CompletableFuture.completedFuture(null);
   private boolean isOver;
+  private long diskReports;
+  private long passingReports;
 
   /**
    * Close it before anything else answers the request.
    *
    * @param isPassingOn whether this node sends data on, which a limit on silence ends, too
+   * @param maxWait how long the route may wait for its own disk after the last byte
    */
-  public ProgressReports(Exchange exchange, Scheduler scheduler, BooleanSupplier isPassingOn) {
+  public ProgressReports(
+      Exchange exchange, Scheduler scheduler, BooleanSupplier isPassingOn, Duration maxWait) {
     super(exchange);
+    this.maxReports = maxWait.dividedBy(INTERVAL);
     this.isPassingOn = isPassingOn;
     this.scheduler = scheduler;
   }
@@ -64,7 +78,9 @@ public final class ProgressReports extends ForwardingExchange implements AutoClo
       @Override
       public int read(byte[] bytes, int offset, int length) throws IOException {
         waitsForSender = true;
-        return noted(super.read(bytes, offset, length));
+        int count = super.read(bytes, offset, length);
+        bytesRead.addAndGet(Math.max(0, count));
+        return noted(count);
       }
     };
   }
@@ -83,13 +99,18 @@ public final class ProgressReports extends ForwardingExchange implements AutoClo
 
   private synchronized void report() {
     if (!isOver) {
-      boolean isWorking = !waitsForSender && (hasReadAll || isPassingOn.getAsBoolean());
-      if ((hasRead || isWorking) && sending.isDone()) {
+      if ((hasRead || (!waitsForSender && mayWaitLonger())) && sending.isDone()) {
         hasRead = false;
         sending = sendProcessing();
       }
       schedule();
     }
+  }
+
+  private boolean mayWaitLonger() {
+    return (isPassingOn.getAsBoolean()
+            && passingReports++ < maxReports + bytesRead.get() / BYTES_PER_REPORT)
+        || (hasReadAll && diskReports++ < maxReports);
   }
 
   @Override

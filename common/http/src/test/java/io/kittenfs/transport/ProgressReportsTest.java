@@ -1,7 +1,10 @@
 package io.kittenfs.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.io.ByteStreams;
+import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.ProgressReports;
@@ -17,11 +20,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import org.eclipse.jetty.client.Request;
 import org.eclipse.jetty.http.HttpHeader;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -50,7 +55,8 @@ class ProgressReportsTest {
   void onBothWaysIntoANode(String path, boolean asksFirst) throws IOException {
     Route route =
         exchange -> {
-          try (ProgressReports reporting = new ProgressReports(exchange, scheduler, () -> false)) {
+          try (ProgressReports reporting =
+              new ProgressReports(exchange, scheduler, () -> false, Duration.ofHours(1))) {
             answer(reporting);
           }
         };
@@ -76,6 +82,43 @@ class ProgressReportsTest {
       byte[] answer = client.http().call(request, Timeouts.TRANSFER, new CancellableCalls());
 
       assertThat(new String(answer, StandardCharsets.UTF_8)).isEqualToIgnoringWhitespace("200000");
+    }
+  }
+
+  @Test
+  void aRouteThatHangsFallsSilent() throws IOException {
+    Semaphore disk = new Semaphore(0);
+    Route route =
+        exchange -> {
+          try (ProgressReports reporting =
+              new ProgressReports(exchange, scheduler, () -> true, Duration.ZERO)) {
+            ByteStreams.exhaust(reporting.body());
+            disk.acquireUninterruptibly();
+          }
+        };
+    try (NodeClient client = TestClients.of(Optional::empty);
+        HttpService server =
+            HttpService.start(
+                LoopbackSettings.anyPort(),
+                () -> NodeIdentity.ofWorker(worker, Optional.empty()),
+                routes -> routes.put("/local/route", route))) {
+      Request request =
+          client
+              .http()
+              .request(
+                  NodeAddress.of(NodeUrl.parse(server.url()), worker),
+                  "PUT",
+                  RequestTarget.of("/local/route"))
+              .body(new StreamedBody(-1, out -> out.write(1)));
+
+      assertThatThrownBy(
+              () ->
+                  client
+                      .http()
+                      .call(
+                          request, Timeouts.idle(Duration.ofMillis(1500)), new CancellableCalls()))
+          .isInstanceOf(KittenException.class);
+      disk.release();
     }
   }
 }

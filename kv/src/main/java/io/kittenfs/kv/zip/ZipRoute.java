@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /**
  * Answers {@code GET /kv:zip?prefix=FOLDER/}, where each {@code name=} selects a file or a folder
@@ -37,7 +38,8 @@ import java.util.TreeSet;
  *
  * @param temporary a directory for temporary files
  */
-public record ZipRoute(ClusterKeys keys, AccessControl control, Bulkheads limits, Path temporary) {
+public record ZipRoute(
+    ClusterKeys keys, AccessControl control, Bulkheads limits, Supplier<Path> temporary) {
   public static final String PATH = "/kv:zip";
 
   public void addTo(Routes routes) {
@@ -128,7 +130,7 @@ public record ZipRoute(ClusterKeys keys, AccessControl control, Bulkheads limits
       Exchange exchange, String folder, List<String> selection, Iterator<KeyOutcome> files)
       throws IOException {
     ZipNames names = new ZipNames();
-    try (ZipWriter zip = new ZipWriter(exchange.output(), temporary)) {
+    try (ZipWriter zip = new ZipWriter(exchange.output(), temporary.get())) {
       ValueQueue queue =
           new ValueQueue(
               keys,

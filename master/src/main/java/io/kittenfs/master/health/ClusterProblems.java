@@ -43,12 +43,14 @@ public final class ClusterProblems {
   private final ClusterFacts facts;
   private final ConnectionFaults connections;
   private final BrokenLinks links;
+  private final DiskProblems faults;
   private final List<ClusterProblem> found = new ArrayList<>();
 
   private ClusterProblems(ClusterFacts facts, ConnectionFaults connections) {
     this.facts = facts;
     this.connections = connections;
     this.links = new BrokenLinks(facts);
+    this.faults = new DiskProblems(facts);
   }
 
   /** All current problems, the worst first; empty when there are none. */
@@ -62,12 +64,14 @@ public final class ClusterProblems {
                     "other-cluster",
                     "A node of another cluster, at " + address + ", takes this master for its own.",
                     "If this machine replaces one of that cluster, it has founded a new one by mistake:"
+                        + " save what was stored since with `kittenfs backup`,"
                         + " stop it, move its data away except the secret, and start it again."
                         + " Otherwise correct the --join or --master of that node."));
     Readiness.problem(facts)
         .or(problems.links::unserved)
         .or(() -> Readiness.stalledWrites(facts))
         .ifPresent(why -> problems.add("not-ready", why, problems.remedyOfUnready()));
+    problems.found.addAll(problems.faults.all());
     facts.statuses().forEach(problems::check);
     MissingReplicas.of(facts).ifPresent(problems::addMissingCopies);
     facts.snapshot().view().groups().forEach(problems::compare);
@@ -81,6 +85,19 @@ public final class ClusterProblems {
 
   private void add(String type, String text, String remedy) {
     found.add(new ClusterProblem(type, text, remedy));
+  }
+
+  /** Adds a problem that may lie with a worker's disk, and names that. */
+  private void addAt(int worker, String type, String text, String remedy) {
+    add(
+        type,
+        text
+            + facts
+                .member(worker)
+                .flatMap(MemberFacts::load)
+                .map(load -> " Its directory is " + load.directory() + ".")
+                .orElse(""),
+        remedy);
   }
 
   private void addMissingCopies(String text) {
@@ -105,6 +122,10 @@ public final class ClusterProblems {
   private String remedyOfUnready() {
     if (facts.members().isEmpty()) {
       return "Start a worker with --master.";
+    }
+    if (!faults.isEmpty()
+        || facts.members().keySet().stream().anyMatch(worker -> facts.lostSlots(worker) > 0)) {
+      return "Solve the problems of the disks first.";
     }
     if (facts.members().values().stream().anyMatch(this::isStray)) {
       return "Workers run, and may serve these keys, but do not report to this master. " + REDIRECT;
@@ -191,6 +212,15 @@ public final class ClusterProblems {
   private void check(WorkerStatus worker) {
     int index = worker.index();
     MemberFacts known = facts.members().get(index);
+    if (faults.explains(index) && known.state() != MemberState.UP) {
+      if (isDown(known)) {
+        add(
+            "worker-down",
+            "Worker %d is down because of its disk.".formatted(index),
+            "Solve that problem.");
+      }
+      return;
+    }
     if (facts.snapshot().isReplaced(index) && !facts.groupsWith(index).isEmpty()) {
       add(
           "worker-down",
@@ -206,7 +236,8 @@ public final class ClusterProblems {
               .formatted(index, worker.url()),
           REDIRECT);
     } else if (isDown(known)) {
-      add(
+      addAt(
+          index,
           "worker-down",
           "Worker %d at %s is down%s."
               .formatted(
@@ -240,15 +271,24 @@ public final class ClusterProblems {
       links.to(known).ifPresent(found::add);
     }
     links.toRaftPort(known).ifPresent(found::add);
-    if (!known.isPending() && !known.takesSlots()) {
+    if (facts.lostSlots(index) > 0) {
+      addAt(
+          index,
+          "slots-lost",
+          "Worker %d lacks %d of its slots.".formatted(index, facts.lostSlots(index)),
+          "Stop it, and put the folder cluster/%d back. To give up their keys instead, send POST /rebalance?accept_loss=true, and run `kittenfs restore --missing BACKUP`."
+              .formatted(index));
+    }
+    if (!known.isPending() && !known.takesSlots() && !faults.explains(index)) {
       add(
           "store-closed",
           "Worker " + index + " has closed its store.",
           "Restart the worker to open it.");
     }
     List<GroupReport> stopped = known.stoppedCopies();
-    if (!stopped.isEmpty()) {
-      add(
+    if (!stopped.isEmpty() && !faults.explains(index)) {
+      addAt(
+          index,
           "copies-stopped",
           "Worker %d has stopped its copies of these groups: %s. %s"
               .formatted(
@@ -319,21 +359,24 @@ public final class ClusterProblems {
 
   private void check(int index, DiskSpace disk) {
     if (disk.stalled()) {
-      add(
+      addAt(
+          index,
           "disk-slow",
           "A write has waited more than five seconds for the disk of worker " + index + ".",
           "Check the load and the health of that disk. If it stays slow, run `kittenfs cluster drain %d`."
               .formatted(index));
     }
-    if (disk.failed()) {
-      add(
+    if (disk.failed() && !faults.explains(index)) {
+      addAt(
+          index,
           "disk-failed",
           "The disk of worker " + index + " failed, so the worker refuses writes.",
           "Its log shows the cause. Repair the disk, then restart the worker. If the log names"
               + " corruption, replace the disk.");
     }
-    if (disk.nearlyFull()) {
-      add(
+    if (disk.nearlyFull() && (!faults.explains(index) || disk.free() < MEBIBYTE)) {
+      addAt(
+          index,
           "disk-nearly-full",
           "The disk of worker "
               + index
@@ -362,7 +405,8 @@ public final class ClusterProblems {
           "If its clock is wrong, set it. If it is right, as after the machine was off, run `kittenfs confirm-time` there, with today's date.");
     }
     if (disk.corrupt() > 0) {
-      add(
+      addAt(
+          index,
           "values-damaged",
           disk.corrupt()
               + " values on the disk of worker "

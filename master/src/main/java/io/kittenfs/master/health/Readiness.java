@@ -48,6 +48,14 @@ public final class Readiness {
               + SlotTable.SLOTS
               + " slots have no owner yet. The master assigns them once enough workers are ready.");
     }
+    int lost = facts.members().keySet().stream().mapToInt(facts::lostSlots).sum();
+    if (lost > 0) {
+      return Optional.of(
+          lost
+              + " of "
+              + SlotTable.SLOTS
+              + " slots are missing from the disks of their workers, and so are their keys.");
+    }
     return about(
             group -> !facts.isReached(group),
             "cannot be reached, nor can their keys: no worker answers for %s.")

@@ -134,6 +134,21 @@ public record ClusterFacts(
         .sum();
   }
 
+  /** How many slots of its solo group a worker does not find on its disk. */
+  public int lostSlots(int worker) {
+    return (int)
+        member(worker).filter(MemberFacts::takesSlots).stream()
+            .flatMap(known -> known.last().slots().lost().stream())
+            .flatMap(SlotRange::each)
+            .mapToInt(SlotRange::from)
+            .filter(
+                slot ->
+                    table().group(slot) == worker
+                        && !snapshot.slots().isClaimed(slot)
+                        && !snapshot.slots().isAssigned(slot))
+            .count();
+  }
+
   /** The last report of a worker on its copy of this replicated group; empty before the first. */
   public Optional<GroupReport> reportOf(int worker, int group) {
     return member(worker).flatMap(known -> known.reportOf(group));

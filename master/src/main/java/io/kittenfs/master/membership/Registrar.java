@@ -1,5 +1,6 @@
 package io.kittenfs.master.membership;
 
+import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.master.registry.Clear;
 import io.kittenfs.master.registry.Register;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -32,6 +34,7 @@ public final class Registrar {
   private final MasterTimes times;
   private final InstantSource clock;
   private final Supplier<UUID> newUuid;
+  private final Predicate<RegistrySnapshot> isLost;
   private volatile Instant lastJoin;
 
   /**
@@ -50,6 +53,7 @@ public final class Registrar {
    * @param times how long no new index is assigned while the registry is empty
    * @param newCluster whether an empty registry means that the cluster never had a worker, so that
    *     indices are assigned at once
+   * @param isLost whether the registry has lost its cluster, so that no index is assigned
    * @param newUuid creates the ids of clusters
    */
   public Registrar(
@@ -59,7 +63,9 @@ public final class Registrar {
       InstantSource clock,
       MasterTimes times,
       boolean newCluster,
+      Predicate<RegistrySnapshot> isLost,
       Supplier<UUID> newUuid) {
+    this.isLost = isLost;
     this.registry = registry;
     this.directory = directory;
     this.persister = persister;
@@ -119,7 +125,8 @@ public final class Registrar {
   }
 
   private Register registration(Heartbeat heartbeat, String silent) {
-    return new Register(heartbeat, silent, isGraceOver(), newUuid.get());
+    return new Register(
+        heartbeat, silent, isGraceOver() && !isLost.test(registry.snapshot()), newUuid.get());
   }
 
   private void hear(RegisterOutcome outcome, Heartbeat heartbeat) {
@@ -153,6 +160,11 @@ public final class Registrar {
    * @throws KittenException CONFLICT when no index is left
    */
   public Optional<Integer> reserve(String url) {
+    if (isLost.test(registry.snapshot())) {
+      throw new KittenException(
+          ErrorCode.UNAVAILABLE,
+          "This master has lost its registry. Start a worker of its cluster first.");
+    }
     if (!isGraceOver()) {
       return Optional.empty();
     }

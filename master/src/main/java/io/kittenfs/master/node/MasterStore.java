@@ -1,10 +1,12 @@
 package io.kittenfs.master.node;
 
+import com.google.common.collect.Streams;
 import io.kittenfs.api.ClusterProblem;
 import io.kittenfs.api.ClusterStatus;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.SpaceGuard;
+import io.kittenfs.leveldb.DamagedDatabaseException;
 import io.kittenfs.leveldb.Database;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.log.LocalLog;
@@ -47,6 +49,7 @@ import io.kittenfs.transport.NodeClient;
 import io.kittenfs.wire.ClusterView;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -59,7 +62,6 @@ import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -71,6 +73,7 @@ public final class MasterStore implements Closeable {
   private static final Logger LOGGER = LoggerFactory.getLogger(MasterStore.class);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
+  private final MasterDirectory files;
   private final Database database;
   private final LocalLog log;
   private final InstantSource clock;
@@ -99,6 +102,7 @@ public final class MasterStore implements Closeable {
   private MasterStore(Dependencies parts, Database database, LocalLog log) {
     MasterSettings settings = parts.settings();
     MasterTimes times = settings.times();
+    this.files = new MasterDirectory(settings);
     this.database = database;
     this.log = log;
     this.clock = parts.clock();
@@ -133,6 +137,7 @@ public final class MasterStore implements Closeable {
             parts.clock(),
             times,
             settings.newCluster(),
+            files::hasLost,
             parts.newUuid());
     Orders orders = new Orders(registry, liveness, parts.scheduler());
     MemberPlan members =
@@ -255,8 +260,7 @@ public final class MasterStore implements Closeable {
    * @throws KittenException UNAVAILABLE when another process has it open
    */
   static MasterStore open(Dependencies parts) throws IOException {
-    Database database =
-        Registry.openDatabase(parts.settings().data().resolve("registry"), parts.engine());
+    Database database = openRegistry(parts);
     try {
       LocalLog log =
           new LocalLog(
@@ -269,6 +273,20 @@ public final class MasterStore implements Closeable {
     } catch (RuntimeException e) {
       database.close();
       throw e;
+    }
+  }
+
+  private static Database openRegistry(Dependencies parts) throws IOException {
+    Path directory = parts.settings().data().resolve("registry");
+    try {
+      return Registry.openDatabase(directory, parts.engine());
+    } catch (DamagedDatabaseException e) {
+      throw new IOException(
+          "Move "
+              + directory
+              + " away, and start again: the master then learns its cluster from the workers. "
+              + e.getMessage(),
+          e);
     }
   }
 
@@ -369,7 +387,8 @@ public final class MasterStore implements Closeable {
   }
 
   private List<ClusterProblem> problems(ClusterFacts now) {
-    return Stream.concat(
+    return Streams.concat(
+            files.problem(registry).stream(),
             ClusterProblems.of(now, connections).stream(),
             MasterProblems.of(election, now, flags).stream())
         .toList();
@@ -393,6 +412,7 @@ public final class MasterStore implements Closeable {
   }
 
   private Duration step() {
+    files.note(registry.snapshot());
     warnOfCopies();
     if (election.role().answersItself()) {
       saveFigures();

@@ -86,6 +86,41 @@ final class Disks {
     return load(worker).map(DiskLoad::slotBytes).orElse(0L);
   }
 
+  /**
+   * How many bytes the other disks lack, at least, for the data of this worker and of those that
+   * are being drained. Not positive if that may fit.
+   */
+  long missingWithout(int worker) {
+    if (!facts.members().values().stream().allMatch(it -> it.load().isPresent())) {
+      return 0;
+    }
+    Map<List<String>, Double> rooms = new HashMap<>();
+    for (int other : sizes.keySet()) {
+      if (other != worker && facts.slotsOn(other) < SlotTable.SLOTS) {
+        rooms.merge(fileSystem(other), Math.max(0, room(other)), Math::max);
+      }
+    }
+    // Data that stays on its file system needs no room.
+    double leaving =
+        facts.members().keySet().stream()
+            .filter(
+                it ->
+                    (it == worker || !has(it))
+                        && facts.slotsOn(it) > 0
+                        && !rooms.containsKey(fileSystem(it)))
+            .mapToDouble(this::used)
+            .sum();
+    return rooms.isEmpty()
+        ? 0
+        : (long) (leaving - rooms.values().stream().mapToDouble(Double::doubleValue).sum());
+  }
+
+  private List<String> fileSystem(int worker) {
+    return List.of(
+        facts.members().get(worker).member().address().url().host(),
+        load(worker).orElseThrow().disk());
+  }
+
   /** Whether a disk that is up and has data should be relieved. */
   boolean isAnyTight() {
     return sizes.keySet().stream().anyMatch(this::needsRelief);

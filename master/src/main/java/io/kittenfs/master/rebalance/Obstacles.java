@@ -214,7 +214,7 @@ public final class Obstacles {
   static Optional<String> toDrainOf(ClusterFacts facts, int index) {
     int slots = facts.status(index).slots();
     if (!facts.groupsWith(index).isEmpty()) {
-      return toOtherCopies(facts, index);
+      return toOtherCopies(facts, index).or(() -> toRoom(facts, index));
     }
     MemberFacts worker = facts.members().get(index);
     if (slots == 0 || worker.isPending()) {
@@ -226,7 +226,18 @@ public final class Obstacles {
     }
     RegistrySnapshot now = facts.snapshot();
     boolean lost = !now.slots().unclaimed().allMatch(now.slots()::isAssigned);
-    return lost && facts.pending().isEmpty() ? toAnyMove(facts) : Optional.empty();
+    return lost && facts.pending().isEmpty() ? toAnyMove(facts) : toRoom(facts, index);
+  }
+
+  /** Why the data of a worker cannot fit on the other disks; empty if it may. */
+  private static Optional<String> toRoom(ClusterFacts facts, int index) {
+    long missing =
+        facts.members().get(index).member().draining() ? 0 : new Disks(facts).missingWithout(index);
+    return missing <= 0
+        ? Optional.empty()
+        : Optional.of(
+            "The other disks lack at least %d MiB for the data of worker %d. Add a disk, or delete objects. Nothing was moved."
+                .formatted(1 + (missing >> 20), index));
   }
 
   /**

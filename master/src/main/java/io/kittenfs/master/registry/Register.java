@@ -2,9 +2,11 @@ package io.kittenfs.master.registry;
 
 import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeIdentity;
+import io.kittenfs.wire.DiskFault;
 import io.kittenfs.wire.GroupReport;
 import io.kittenfs.wire.Heartbeat;
 import io.kittenfs.wire.RejectionReason;
+import java.util.Objects;
 import java.util.UUID;
 
 /**
@@ -59,15 +61,25 @@ public record Register(
         .answer(new RegisterOutcome.Registered(index));
   }
 
-  /** Marks the members of replicated groups whose address this new worker has. */
+  /** Marks the members of replicated groups whose address or place this new worker has. */
   private RegistrySnapshot markReplaced(RegistrySnapshot now) {
     RegistrySnapshot after = now;
     for (Member worker : now.workers()) {
-      if (worker.url().equals(heartbeat.url()) && worker.voting().isPresent()) {
+      if ((worker.url().equals(heartbeat.url()) || isDiskReplaced(worker))
+          && worker.voting().isPresent()) {
         after = after.with(now.requireWorker(worker.index()).asReplaced());
       }
     }
     return after;
+  }
+
+  private boolean isDiskReplaced(Member worker) {
+    return heartbeat.disk() != null
+        && heartbeat.disk().faults().stream()
+            .anyMatch(
+                fault ->
+                    fault.cause() == DiskFault.Cause.REPLACED
+                        && Objects.equals(fault.worker(), worker.index()));
   }
 
   /** Only giving an index is a decision. */

@@ -189,7 +189,8 @@ public final class ClusterFactsFixture {
     DiskLoad load = new DiskLoad("data", "disk", 0, bytes, new TreeMap<>());
     disks.put(
         index,
-        new DiskSpace(bytes, 1000, false, 0, false, false, null, 10, false, null, false, 0, load));
+        new DiskSpace(
+            bytes, 1000, false, 0, false, false, null, 10, false, null, false, 0, load, null));
   }
 
   /** The current state of the registry. */

@@ -3,6 +3,7 @@ package io.kittenfs.worker.cache;
 import com.google.common.hash.HashCode;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.files.Directories;
 import io.kittenfs.http.NonBlockingChannel;
 import io.kittenfs.http.request.ByteRange;
 import io.kittenfs.keys.Value;
@@ -111,6 +112,7 @@ final class CachedFile {
    */
   boolean fill(Supplier<Optional<Value>> owner) {
     try (Value value = owner.get().orElseThrow(() -> new IOException("the value has changed"))) {
+      Directories.require(path.getParent().getParent());
       Files.createDirectories(path.getParent());
       try (GrowingBlob file = new GrowingBlob(path, id, version.size())) {
         copy(value, file);

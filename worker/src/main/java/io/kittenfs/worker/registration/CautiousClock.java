@@ -1,5 +1,6 @@
 package io.kittenfs.worker.registration;
 
+import io.kittenfs.files.PinnedDirectory;
 import io.kittenfs.files.SyncedFile;
 import io.kittenfs.tasks.Job;
 import io.kittenfs.tasks.Scheduler;
@@ -38,6 +39,7 @@ public final class CautiousClock implements Closeable {
   private static final Duration SAVE_PAUSE = Duration.ofMinutes(10);
 
   private final Path data;
+  private final PinnedDirectory disk;
   private final LongSupplier firstTime;
   private final Scheduler scheduler;
   private final Job job;
@@ -55,6 +57,7 @@ public final class CautiousClock implements Closeable {
    */
   public CautiousClock(Path data, LongSupplier firstTime, Scheduler scheduler) throws IOException {
     this.data = data;
+    this.disk = new PinnedDirectory(data);
     this.firstTime = firstTime;
     this.scheduler = scheduler;
     this.job = new TaskQueue(scheduler, "cautious-clock").job(PAUSE, this::run);
@@ -114,6 +117,7 @@ public final class CautiousClock implements Closeable {
   }
 
   private void save() throws IOException {
+    disk.require();
     long now = millis();
     SyncedFile.replace(
         data.resolve(SAVED),

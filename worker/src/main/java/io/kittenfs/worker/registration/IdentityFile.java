@@ -1,5 +1,6 @@
 package io.kittenfs.worker.registration;
 
+import io.kittenfs.files.PinnedDirectory;
 import io.kittenfs.files.SyncedFile;
 import io.kittenfs.wire.Releases;
 import io.kittenfs.wire.WireJson;
@@ -19,6 +20,9 @@ final class IdentityFile {
 
   private final Path directory;
 
+  /** Null before the first save. */
+  private PinnedDirectory disk;
+
   IdentityFile(Path directory) {
     this.directory = directory;
   }
@@ -31,6 +35,13 @@ final class IdentityFile {
   Optional<Identity> load() throws IOException {
     Optional<byte[]> content = SyncedFile.read(directory.resolve(NAME));
     if (content.isEmpty()) {
+      if (Files.exists(directory.resolve("own"))) {
+        throw new IOException(
+            directory
+                + " has data, but its "
+                + NAME
+                + " is missing. Restore it from a backup of the directory.");
+      }
       return Optional.empty();
     }
     Identity identity;
@@ -84,7 +95,10 @@ final class IdentityFile {
 
   /** Replaces the identity, durably when this returns. */
   void save(Identity identity) throws IOException {
-    Files.createDirectories(directory);
+    if (disk == null) {
+      disk = new PinnedDirectory(Files.createDirectories(directory));
+    }
+    disk.require();
     SyncedFile.replace(directory.resolve(NAME), WireJson.write(identity));
   }
 }

@@ -208,6 +208,8 @@ public final class Registration implements Closeable {
       masters.failed(master);
       return new RegistrationStatus(
           e.isSomebodyElse() ? State.REFUSED : State.UNREACHABLE, e.getMessage());
+    } catch (KittenException e) {
+      return new RegistrationStatus(State.UNREACHABLE, e.getMessage());
     } catch (RuntimeException | Error e) {
       // Errors, too: nothing may end the heartbeats.
       LOGGER.warn("A heartbeat failed", e);

@@ -45,6 +45,9 @@ public final class WorkerIdentity {
   private final String process;
   private volatile Identity identity;
 
+  /** Guarded by this. */
+  private boolean hasFailedToSave;
+
   /** The last view that was received, even if it could not be saved. */
   private volatile ClusterView received;
 
@@ -207,6 +210,11 @@ public final class WorkerIdentity {
     return new IdentityFile(directory).load().map(known -> new Saved(known.index(), known.view()));
   }
 
+  /** The permanent id of the worker in a directory; empty if it has none. */
+  public static Optional<UUID> uuidIn(Path directory) throws IOException {
+    return new IdentityFile(directory).load().map(Identity::uuid);
+  }
+
   /** The tokens of the cluster, as last received. */
   public List<AccessToken> tokens() {
     return received.tokens();
@@ -334,12 +342,16 @@ public final class WorkerIdentity {
     try {
       file.save(changed);
     } catch (IOException e) {
-      LOGGER.error("The identity of this worker could not be saved", e);
+      if (!hasFailedToSave) {
+        LOGGER.error("The identity of this worker could not be saved", e);
+      }
+      hasFailedToSave = true;
       throw new KittenException(
           ErrorCode.OUTCOME_UNKNOWN,
           "The worker's disk failed; its index may or may not have been saved. Repeat the request.",
           e);
     }
+    hasFailedToSave = false;
     identity = changed;
   }
 }

@@ -23,6 +23,7 @@ import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.Traffic;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -93,12 +94,13 @@ public final class Routes {
   }
 
   /** The same for routes that tell the calling node of their {@link ProgressReports progress}. */
-  public Routes reportingProgress(Scheduler scheduler, BooleanSupplier isPassingOn) {
+  public Routes reportingProgress(
+      Scheduler scheduler, BooleanSupplier isPassingOn, Duration maxWait) {
     return wrappedBy(
         route ->
             exchange -> {
               try (ProgressReports reporting =
-                  new ProgressReports(exchange, scheduler, isPassingOn)) {
+                  new ProgressReports(exchange, scheduler, isPassingOn, maxWait)) {
                 route.handle(reporting);
               }
             });

@@ -3,6 +3,7 @@ package io.kittenfs.worker.groups.lifecycle;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Whether the disk has space for copies of replicated groups: too little when less than half of
@@ -16,6 +17,7 @@ public final class ReplicaSpace {
   private final LongSupplier deadBytes;
   private final long size;
   private final long minFree;
+  private final Supplier<Optional<String>> fault;
   private volatile boolean isEnough = true;
 
   /** Free bytes at the last check. */
@@ -26,8 +28,15 @@ public final class ReplicaSpace {
    * @param deadBytes returns the bytes that open stores are about to free
    * @param size of the disk, in bytes
    * @param minFree free bytes below which writes are refused; 0 for never
+   * @param fault returns why the disk takes no copies, however much is free
    */
-  public ReplicaSpace(LongSupplier usableBytes, LongSupplier deadBytes, long size, long minFree) {
+  public ReplicaSpace(
+      LongSupplier usableBytes,
+      LongSupplier deadBytes,
+      long size,
+      long minFree,
+      Supplier<Optional<String>> fault) {
+    this.fault = fault;
     this.size = size;
     this.usableBytes = usableBytes;
     this.deadBytes = deadBytes;
@@ -48,7 +57,7 @@ public final class ReplicaSpace {
     }
     // Closed copies free nothing, so they stay open a little longer while they have dead rows.
     long closesBelow = Math.max(minFree / 4, minFree / 2 - deadBytes.getAsLong());
-    isEnough = free >= (wasEnough ? closesBelow : enoughAgain());
+    isEnough = fault.get().isEmpty() && free >= (wasEnough ? closesBelow : enoughAgain());
     return isEnough != wasEnough;
   }
 
@@ -68,7 +77,7 @@ public final class ReplicaSpace {
 
   /** A message that says why copies may not take part, and what to do; empty while they may. */
   Optional<String> problem() {
-    return isEnough ? Optional.empty() : Optional.of(sentence());
+    return isEnough ? Optional.empty() : Optional.of(fault.get().orElseGet(this::sentence));
   }
 
   private String sentence() {

@@ -40,6 +40,7 @@ public record GroupFile(Group group, PeerId peer, long incarnation, boolean begu
 
   /** Replaces the file, durably when this returns. */
   void save(Path directory) throws IOException {
+    Directories.require(directory.getParent().getParent());
     Directories.create(directory);
     SyncedFile.replace(directory.resolve(NAME), WireJson.write(this));
   }

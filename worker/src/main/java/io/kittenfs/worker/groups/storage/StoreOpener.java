@@ -1,5 +1,6 @@
 package io.kittenfs.worker.groups.storage;
 
+import io.kittenfs.files.Directories;
 import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.log.CommitObserver;
@@ -108,6 +109,7 @@ public record StoreOpener(
       Supplier<Optional<String>> objection,
       BlobPeers peers)
       throws IOException {
+    Directories.require(data);
     StoreClock time =
         new StoreClock(
             clock,

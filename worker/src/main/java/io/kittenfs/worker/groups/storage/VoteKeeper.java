@@ -75,6 +75,7 @@ public final class VoteKeeper {
    * @throws IOException when it cannot be read
    */
   public Found poll() throws IOException {
+    Directories.require(data);
     int worker = identity.index().orElseThrow();
     Optional<Member.Vote> kept = identity.vote();
     Optional<Member.Vote> beside = besideLogs();
@@ -167,6 +168,7 @@ public final class VoteKeeper {
     for (OnDisk copy : found.copies()) {
       copy.file().startedAs(vote.incarnation()).save(copy.directory());
     }
+    Directories.require(data);
     Directories.create(votes());
     SyncedFile.replace(votes().resolve(NAME), WireJson.write(vote));
     identity.keepVote(vote);

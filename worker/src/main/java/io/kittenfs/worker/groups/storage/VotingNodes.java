@@ -1,5 +1,6 @@
 package io.kittenfs.worker.groups.storage;
 
+import com.google.common.net.InetAddresses;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeUrl;
@@ -15,6 +16,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +27,7 @@ import org.slf4j.LoggerFactory;
  * @param host address to listen on for the other members
  * @param port port to listen on; 0 for that of the last start, or any free one
  * @param trustsNetwork whether the members may connect without TLS beyond loopback
+ * @param isOneServer whether all members are in this process, so that loopback will do
  * @param logKept maximum bytes of each log that are kept for members that are away
  * @param tls for connections between the members, if it is turned on
  * @param stores opens the stores of copies
@@ -35,6 +38,7 @@ public record VotingNodes(
     String host,
     int port,
     boolean trustsNetwork,
+    BooleanSupplier isOneServer,
     WorkerIdentity identity,
     long logKept,
     ConsensusLibrary library,
@@ -47,6 +51,7 @@ public record VotingNodes(
   private static final Duration MIN_ELECTION_TIMEOUT = Duration.ofMillis(1500);
   private static final Duration MAX_ELECTION_TIMEOUT = Duration.ofSeconds(2);
 
+  private static final String LOOPBACK = "127.0.0.1";
   private static final Logger LOGGER = LoggerFactory.getLogger(VotingNodes.class);
 
   /**
@@ -58,7 +63,7 @@ public record VotingNodes(
    * @param lastPort the port of the last start; 0 when there was none
    */
   public ConsensusNode start(PeerId self, Path logs, int lastPort) throws IOException {
-    if (!tls.isServed() && !trustsNetwork && !InetAddress.getByName(host).isLoopbackAddress()) {
+    if (isExposed() && !isOneServer.getAsBoolean()) {
       throw new IOException(
           "--host "
               + host
@@ -82,11 +87,17 @@ public record VotingNodes(
     }
   }
 
+  /** Whether other machines could connect to its host without protection. */
+  private boolean isExposed() throws IOException {
+    return !tls.isServed() && !trustsNetwork && !InetAddress.getByName(host).isLoopbackAddress();
+  }
+
   private ConsensusNode listenAt(PeerId self, Path logs, int at) throws IOException {
+    boolean usesLoopback = isExposed();
     return library.listen(
         new RatisSettings(
             logs,
-            host,
+            usesLoopback ? LOOPBACK : host,
             at,
             self,
             MIN_ELECTION_TIMEOUT,
@@ -94,7 +105,13 @@ public record VotingNodes(
             RatisSettings.Compaction.keeping(logKept),
             tls,
             () -> stores.space().isFull()),
-        this::address,
+        peer ->
+            address(peer)
+                .map(
+                    it ->
+                        usesLoopback
+                            ? new InetSocketAddress(InetAddresses.forString(LOOPBACK), it.getPort())
+                            : it),
         stores.scheduler());
   }
 

@@ -79,7 +79,7 @@ class ReplicaOrdersTest {
             new ReplicaStorage(directories, node, null, new Member.Vote(SELF, node.port(), 1)),
             replicas,
             ReplicaOrdersTest::closed,
-            new ReplicaSpace(() -> 0, () -> 0, 0, 0),
+            new ReplicaSpace(() -> 0, () -> 0, 0, 0, Optional::empty),
             () -> {});
   }
 

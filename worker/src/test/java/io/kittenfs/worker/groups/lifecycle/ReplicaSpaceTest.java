@@ -2,6 +2,7 @@ package io.kittenfs.worker.groups.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -10,7 +11,8 @@ class ReplicaSpaceTest {
   private static final long MIN_FREE = 400 << 20;
 
   private final AtomicLong free = new AtomicLong(MIN_FREE);
-  private final ReplicaSpace space = new ReplicaSpace(free::get, () -> 0, 0, MIN_FREE);
+  private final ReplicaSpace space =
+      new ReplicaSpace(free::get, () -> 0, 0, MIN_FREE, Optional::empty);
 
   private void assertUnchangedAt(long bytes) {
     boolean before = space.isEnough();
@@ -73,14 +75,15 @@ class ReplicaSpaceTest {
 
   @Test
   void withoutAFloorThereIsAlwaysEnough() {
-    ReplicaSpace always = new ReplicaSpace(() -> 0, () -> 0, 0, 0);
+    ReplicaSpace always = new ReplicaSpace(() -> 0, () -> 0, 0, 0, Optional::empty);
     assertThat(always.poll(() -> false)).isFalse();
     assertThat(always.isEnough()).isTrue();
   }
 
   @Test
   void copiesWithDeadRowsStayOpenDownToAQuarter() {
-    ReplicaSpace reclaiming = new ReplicaSpace(free::get, () -> MIN_FREE, 0, MIN_FREE);
+    ReplicaSpace reclaiming =
+        new ReplicaSpace(free::get, () -> MIN_FREE, 0, MIN_FREE, Optional::empty);
     free.set(MIN_FREE / 4);
     assertThat(reclaiming.poll(() -> false)).isFalse();
     free.decrementAndGet();

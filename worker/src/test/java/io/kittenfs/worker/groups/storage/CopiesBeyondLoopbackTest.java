@@ -27,6 +27,7 @@ class CopiesBeyondLoopbackTest {
         "0.0.0.0",
         0,
         trustsNetwork,
+        () -> false,
         null,
         1 << 30,
         ConsensusLibrary.RATIS,

@@ -1,0 +1,259 @@
+package io.kittenfs.app.disks;
+
+import io.kittenfs.files.Directories;
+import io.kittenfs.files.PrivateDirectory;
+import io.kittenfs.files.TrialWrite;
+import io.kittenfs.leveldb.FailoverDatabase;
+import io.kittenfs.tasks.Openable;
+import io.kittenfs.wire.DiskFault;
+import io.kittenfs.wire.DiskFault.Cause;
+import io.kittenfs.worker.DiskHealth;
+import io.kittenfs.worker.ServerDisk;
+import io.kittenfs.worker.WorkerSupervisor;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The disks of a running server that has several, and which of them has the master's data. It keeps
+ * their {@link DiskList}s up to date. Thread-safe.
+ */
+public final class DiskSet implements FailoverDatabase.Places {
+  private static final Logger LOGGER = LoggerFactory.getLogger(DiskSet.class);
+
+  private final UUID server;
+  private final Supplier<UUID> newId;
+  private final SharedFiles shared;
+
+  /** Those in the command, whether or not they are mounted. */
+  private final List<Disk> disks;
+
+  /** Those that have data, but are not in the command. */
+  private final List<DiskList.Entry> unnamed;
+
+  private final List<DiskList.Entry> replaced;
+
+  private volatile Disk home;
+
+  /** Rises under the lock of this, together with the change. */
+  private final AtomicLong generation;
+
+  DiskSet(DiskChoice choice, List<DiskList.Entry> named, SharedFiles shared, Supplier<UUID> newId) {
+    this.server = choice.server();
+    this.newId = newId;
+    this.shared = shared;
+    this.disks =
+        named.stream().map(entry -> new Disk(entry, choice.used().contains(entry))).toList();
+    this.unnamed = choice.missing().stream().filter(entry -> !named.contains(entry)).toList();
+    this.replaced = new CopyOnWriteArrayList<>(choice.replaced());
+    this.home = at(Path.of(choice.home().path()));
+    this.generation = new AtomicLong(choice.generation() + 1);
+  }
+
+  /** The disk with this directory. */
+  public Disk at(Path path) {
+    return disks.stream().filter(disk -> disk.path().equals(path)).findFirst().orElseThrow();
+  }
+
+  /** The faults of the disks that get no worker. */
+  public List<DiskFault> absent() {
+    return Stream.concat(
+            unnamed.stream().map(DiskSet::ofUnnamed),
+            replaced.stream()
+                .map(
+                    entry -> new DiskFault(entry.worker(), entry.path(), Cause.REPLACED, "", true)))
+        .filter(fault -> fault.worker() != null)
+        .toList();
+  }
+
+  static DiskFault ofUnnamed(DiskList.Entry entry) {
+    return new DiskFault(
+        entry.worker(),
+        entry.path(),
+        Cause.MISSING,
+        "Unless it has moved to another machine, name it in the command, and restart.",
+        true);
+  }
+
+  /** One of them. */
+  public final class Disk implements ServerDisk {
+    private volatile DiskList.Entry entry;
+    private volatile Optional<WorkerSupervisor> supervisor = Optional.empty();
+
+    /** Whether it was mounted when it was last looked at. */
+    private volatile boolean wasMounted;
+
+    /** The generation of the list on it; 0 before this process has written one. */
+    private volatile long written;
+
+    private Disk(DiskList.Entry entry, boolean wasMounted) {
+      this.entry = entry;
+      this.wasMounted = wasMounted;
+    }
+
+    /** Sets what knows its faults. */
+    public void watchWith(WorkerSupervisor own) {
+      supervisor = Optional.of(own);
+    }
+
+    private Optional<Cause> fault() {
+      return supervisor
+          .flatMap(WorkerSupervisor::fault)
+          .map(DiskFault::cause)
+          .filter(cause -> cause != Cause.OPENING);
+    }
+
+    /** Whether it is mounted, in the cluster, and has no known fault. */
+    public boolean isUsable() {
+      return wasMounted
+          && fault().isEmpty()
+          && supervisor.filter(WorkerSupervisor::isRemoved).isEmpty();
+    }
+
+    @Override
+    public Path path() {
+      return Path.of(entry.path());
+    }
+
+    @Override
+    public Optional<Integer> worker() {
+      return Optional.ofNullable(entry.worker());
+    }
+
+    @Override
+    public boolean isMounted() throws IOException {
+      FoundDisk found = FoundDisk.at(path());
+      if (found.isEmpty() && found.isReplacement() && (entry.worker() != null || !wasMounted)) {
+        shared.copyTo(path());
+        replaced.add(entry);
+        change(new DiskList.Entry(newId.get(), entry.number(), entry.path(), null));
+        written = 0;
+        wasMounted = true;
+      } else if (found.is(entry) && found.isEmpty() && entry.worker() != null) {
+        throw new IOException("Its folder worker is missing or empty");
+      } else {
+        wasMounted = found.is(entry) || (wasMounted && entry.worker() == null && written == 0);
+      }
+      return wasMounted;
+    }
+
+    private void change(DiskList.Entry next) {
+      synchronized (DiskSet.this) {
+        entry = next;
+        generation.incrementAndGet();
+      }
+    }
+
+    @Override
+    public void update(Optional<Integer> worker) throws IOException {
+      if (worker.isPresent() && entry.worker() == null) {
+        change(new DiskList.Entry(entry.id(), entry.number(), entry.path(), worker.get()));
+      }
+      if (written != generation.get() && isMounted()) {
+        write(listFor(this));
+      }
+    }
+
+    /** Only the threads of this disk wait for each other here. */
+    private synchronized void write(DiskList list) throws IOException {
+      if (list.generation() > written) {
+        if (written == 0) {
+          shared.copyTo(path());
+        }
+        list.write(path());
+        Files.deleteIfExists(path().resolve(ReplaceDisk.MARKER));
+        written = list.generation();
+      }
+    }
+
+    @Override
+    public List<Path> others() {
+      return disks.stream()
+          .filter(
+              other ->
+                  !other.equals(this)
+                      && other.wasMounted
+                      && other
+                          .fault()
+                          .filter(cause -> cause == Cause.FROZEN || cause == Cause.MISSING)
+                          .isEmpty())
+          .sorted(Comparator.comparing(other -> !other.isUsable()))
+          .map(Disk::path)
+          .toList();
+    }
+  }
+
+  private synchronized DiskList listFor(Disk disk) {
+    return new DiskList(
+        server,
+        disk.entry.id(),
+        generation.get(),
+        home.entry.id(),
+        Stream.concat(disks.stream().map(each -> each.entry), unnamed.stream()).toList());
+  }
+
+  /** Records where the master's data are. Call it when the master has locked them. */
+  public void saveHome() throws IOException {
+    Disk now = home;
+    now.write(listFor(now));
+  }
+
+  @Override
+  public Path current() {
+    return home.path().resolve("master/registry");
+  }
+
+  @Override
+  public boolean hasFault() {
+    return !home.isUsable() || !Files.isDirectory(current());
+  }
+
+  @Override
+  public boolean move(Openable.Use<Path> filler) {
+    Disk before = home;
+    for (Disk disk : disks) {
+      try {
+        if (!disk.equals(before) && disk.isUsable() && disk.isMounted()) {
+          TrialWrite.run(disk.path(), DiskHealth.MIN_BYTES);
+          setMasterAside(disk.path());
+          Path master = disk.path().resolve("master");
+          Directories.create(master);
+          PrivateDirectory.restrict(master);
+          Directories.create(master.resolve("registry"));
+          filler.use(master.resolve("registry"));
+          setHome(disk);
+          saveHome();
+          return true;
+        }
+      } catch (IOException | RuntimeException e) {
+        setHome(before);
+        LOGGER.warn("The master's data cannot move to {}: {}", disk.path(), e.toString());
+      }
+    }
+    return false;
+  }
+
+  private synchronized void setHome(Disk disk) {
+    home = disk;
+    generation.incrementAndGet();
+  }
+
+  /** The master's data from an earlier time would bring deleted tokens back. */
+  static void setMasterAside(Path disk) throws IOException {
+    if (Files.exists(disk.resolve("master"))) {
+      Files.move(
+          disk.resolve("master"),
+          Files.createTempDirectory(disk, "former-master-").resolve("master"));
+    }
+  }
+}

@@ -1,0 +1,59 @@
+package io.kittenfs.app.disks;
+
+import io.kittenfs.app.home.Home;
+import io.kittenfs.app.home.PrivateFile;
+import io.kittenfs.files.Directories;
+import io.kittenfs.files.SyncedFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The secret and the certificates, which each disk of a server has. Otherwise one of them could
+ * later start without protection. Immutable.
+ */
+final class SharedFiles {
+  /** By their path below a disk. */
+  private final Map<Path, byte[]> contents = new LinkedHashMap<>();
+
+  /** Reads those of a disk. */
+  SharedFiles(Path disk) throws IOException {
+    Home from = new Home(disk);
+    List<Path> files = new ArrayList<>(List.of(from.secret(), from.tokensRequired()));
+    if (Files.isDirectory(from.tls())) {
+      try (Stream<Path> certificates = Files.list(from.tls())) {
+        certificates.filter(Files::isRegularFile).forEach(files::add);
+      }
+    }
+    for (Path file : files) {
+      SyncedFile.read(file).ifPresent(content -> contents.put(disk.relativize(file), content));
+    }
+  }
+
+  /** Writes those that differ. */
+  void copyTo(Path disk) throws IOException {
+    Directories.create(disk);
+    for (Map.Entry<Path, byte[]> file : contents.entrySet()) {
+      Path copy = disk.resolve(file.getKey());
+      if (!Arrays.equals(file.getValue(), SyncedFile.read(copy).orElse(null))) {
+        PrivateFile.write(copy, file.getValue());
+      }
+    }
+  }
+
+  /** Gives a disk this secret if its own is missing, or only the beginning of it. */
+  void repairSecretOf(Path disk) throws IOException {
+    Path file = new Home(disk).secret();
+    byte[] whole = contents.getOrDefault(file.getFileName(), new byte[0]);
+    byte[] own = SyncedFile.read(file).orElse(new byte[0]);
+    if (Arrays.mismatch(own, whole) == own.length) {
+      PrivateFile.write(file, whole);
+    }
+  }
+}

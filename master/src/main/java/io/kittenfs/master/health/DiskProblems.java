@@ -1,0 +1,97 @@
+package io.kittenfs.master.health;
+
+import io.kittenfs.api.ClusterProblem;
+import io.kittenfs.master.membership.ClusterFacts;
+import io.kittenfs.master.membership.MemberFacts;
+import io.kittenfs.wire.DiskFault;
+import io.kittenfs.wire.DiskFault.Cause;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * The faults of disks that workers report, and their remedies. Those that keep the data come first.
+ */
+final class DiskProblems {
+  private final ClusterFacts facts;
+  private final List<DiskFault> faults;
+
+  DiskProblems(ClusterFacts facts) {
+    this.facts = facts;
+    Map<List<?>, DiskFault> byDisk = new LinkedHashMap<>();
+    // A later report replaces an earlier one.
+    facts.members().values().stream()
+        .filter(worker -> worker.disk() != null)
+        .sorted(
+            Comparator.comparing(
+                worker -> worker.lastKnown().lastSeen(),
+                Comparator.nullsFirst(Comparator.naturalOrder())))
+        .forEach(
+            reporter ->
+                reporter.disk().faults().stream()
+                    .filter(fault -> counts(reporter, fault))
+                    .forEach(
+                        fault ->
+                            byDisk.put(Arrays.asList(fault.worker(), fault.directory()), fault)));
+    this.faults =
+        byDisk.values().stream().sorted(Comparator.comparing(DiskFault::directory)).toList();
+  }
+
+  /** A worker that is up speaks for itself: its disk may have moved to another machine. */
+  private boolean counts(MemberFacts reporter, DiskFault fault) {
+    return Objects.equals(fault.worker(), reporter.index())
+        || (!facts.isDown(reporter.index())
+            && (fault.worker() == null
+                || (facts.member(fault.worker()).isPresent() && !facts.isUp(fault.worker()))));
+  }
+
+  /** Whether a fault explains what else is wrong with this worker. */
+  boolean explains(int worker) {
+    return faults.stream().anyMatch(fault -> Objects.equals(fault.worker(), worker));
+  }
+
+  boolean isEmpty() {
+    return faults.isEmpty();
+  }
+
+  List<ClusterProblem> all() {
+    return faults.stream()
+        .map(
+            fault ->
+                new ClusterProblem(
+                    "disk-" + fault.cause().wireName().replace('_', '-'),
+                    fault.text(),
+                    (fault.remedy() + further(fault)).strip()))
+        .toList();
+  }
+
+  private String further(DiskFault fault) {
+    if (fault.worker() == null || fault.cause() == Cause.OPENING) {
+      return "";
+    }
+    int worker = fault.worker();
+    boolean hasOnlyCopy = facts.table().count(worker) > 0 || !facts.isReplicated();
+    if (fault.cause() == Cause.REPLACED) {
+      return hasOnlyCopy
+          ? "To give up its keys, run `kittenfs cluster rm %d --discard`. Then bring them back with `kittenfs restore --missing BACKUP`."
+              .formatted(worker)
+          : "The new one gets its copies by itself; with --auto-rebalance=false, run `kittenfs cluster drain %d`."
+              .formatted(worker);
+    }
+    boolean isReadable = fault.cause().lacksRoom() || fault.cause() == Cause.READ_ONLY;
+    if (isReadable && hasOnlyCopy) {
+      return (fault.hasOthers() && facts.isUp(worker)
+              ? " Or move its data to the other disks, and give it up: `kittenfs cluster rm %d`."
+                  .formatted(worker)
+              : "")
+          + (fault.cause().lacksRoom() ? " Deleting objects helps, too." : "");
+    }
+    return (fault.hasOthers()
+            ? " If it is lost, mount an empty disk there, and run `kittenfs replace-disk` with its path."
+            : " If it is lost, start KittenFS there on an empty disk.")
+        + (hasOnlyCopy ? " Only a backup has its objects then." : "");
+  }
+}

@@ -1,0 +1,72 @@
+package io.kittenfs.master.node;
+
+import io.kittenfs.api.ClusterProblem;
+import io.kittenfs.files.SyncedFile;
+import io.kittenfs.master.registry.Registry;
+import io.kittenfs.master.registry.RegistrySnapshot;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The directory of a master, around its registry. Thread-safe. */
+final class MasterDirectory {
+  private static final Logger LOGGER = LoggerFactory.getLogger(MasterDirectory.class);
+
+  private final Path path;
+
+  /** Exists once the registry has had a cluster, and so tells a lost registry from a new one. */
+  private final Path mark;
+
+  private final boolean hadCluster;
+  private volatile boolean isMarked;
+
+  MasterDirectory(MasterSettings settings) {
+    this.path = settings.data();
+    this.mark = path.resolve("had-cluster");
+    this.isMarked = Files.exists(mark);
+    this.hadCluster = isMarked && !settings.newCluster();
+  }
+
+  /** Whether only a worker of the old cluster may fill the registry. */
+  boolean hasLost(RegistrySnapshot now) {
+    return hadCluster && now.view().cluster() == null;
+  }
+
+  /** Notes that the registry has a cluster. It tries once for each opening. */
+  void note(RegistrySnapshot now) {
+    if (!isMarked && now.view().cluster() != null) {
+      isMarked = true;
+      try {
+        SyncedFile.write(
+            mark, "Without its registry, this master waits for the workers of its cluster.\n");
+      } catch (IOException e) {
+        LOGGER.warn("{} cannot be written: {}", mark, e.toString());
+      }
+    }
+  }
+
+  Optional<ClusterProblem> problem(Registry registry) {
+    if (!registry.isWritable()) {
+      return Optional.of(
+          new ClusterProblem(
+              "master-disk",
+              "The disk of "
+                  + path.toAbsolutePath()
+                  + " is full or has failed, so tokens, workers and groups cannot change.",
+              "Make room on that disk, or repair it. The master then goes on by itself."));
+    }
+    return Optional.of(
+            new ClusterProblem(
+                "registry-lost",
+                "The master has lost its registry in "
+                    + path.toAbsolutePath()
+                    + ", and takes no new workers.",
+                "Start a worker of its cluster, from which it learns everything. To found a new cluster without the old keys, delete "
+                    + mark.toAbsolutePath()
+                    + ", and restart the master."))
+        .filter(any -> hasLost(registry.snapshot()));
+  }
+}

@@ -1,0 +1,441 @@
+package io.kittenfs.worker;
+
+import com.google.common.base.CharMatcher;
+import com.google.common.base.Throwables;
+import com.google.common.collect.Comparators;
+import com.google.common.primitives.Longs;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.files.Directories;
+import io.kittenfs.files.PinnedDirectory;
+import io.kittenfs.files.TrialWrite;
+import io.kittenfs.tasks.Job;
+import io.kittenfs.tasks.TaskFailures;
+import io.kittenfs.tasks.TaskQueue;
+import io.kittenfs.wire.ClusterView;
+import io.kittenfs.wire.DiskFault;
+import io.kittenfs.wire.DiskFault.Cause;
+import io.kittenfs.worker.DiskHealth.Finding;
+import io.kittenfs.worker.registration.WorkerIdentity;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs a worker as far as its disk allows. It stops the worker when the disk is gone, and starts it
+ * when the disk is back. While the disk can only be read, the worker runs in an {@link Overlay} if
+ * it has the only copy of keys. Thread-safe.
+ */
+public final class WorkerSupervisor implements Closeable {
+  private static final Logger LOGGER = LoggerFactory.getLogger(WorkerSupervisor.class);
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+  private static final int RETRY_ROUNDS = 60;
+  private static final Duration MAX_PAUSE = Duration.ofSeconds(16);
+  private static final Duration SLOW_START = Duration.ofSeconds(10);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
+
+  private final WorkerSettings settings;
+  private final Optional<ServerDisk> disk;
+  private final InstantSource clock;
+  private final WorkerMachine machine;
+  private final Listener listener;
+  private final DiskHealth health;
+  private final TaskQueue queue;
+  private final Job job;
+
+  /** The room that ends a fault. */
+  private final int openingBytes;
+
+  private final AtomicReference<WorkerServer> running = new AtomicReference<>();
+  private final CompletableFuture<Void> firstStart = new CompletableFuture<>();
+
+  /** Null until a pool has chosen it. */
+  private volatile Path data;
+
+  private volatile Optional<Integer> index = Optional.empty();
+  private volatile Optional<Overlay> overlay = Optional.empty();
+  private volatile OptionalLong openingSince = OptionalLong.empty();
+  private volatile OptionalLong stoppingSince = OptionalLong.empty();
+  private volatile boolean isRemoved;
+
+  // After the first start, only the queue uses these.
+  private PinnedDirectory pinned;
+  private UUID uuid;
+  private Optional<DiskFault> reported = Optional.empty();
+  private Duration pause = INTERVAL;
+  private boolean isRefused;
+
+  /** Whether the running worker has met a fault, which explains a failed store. */
+  private boolean hadFault;
+
+  /**
+   * A store that has failed without one is opened again after a minute, and then ever more seldom.
+   */
+  private long roundsUntilRestart = RETRY_ROUNDS;
+
+  private long failedRounds;
+  private long roundsUntilMerge;
+
+  /** Receives what happens to the worker, on any thread. */
+  public interface Listener {
+    /** A master has refused it for good. */
+    void mustStop(String reason);
+
+    /** Its disk has another fault than before, or none. */
+    default void changed(Path directory, Optional<DiskFault> fault) {
+      fault.ifPresentOrElse(
+          it -> LOGGER.warn("{} {}", it.text(), it.remedy()),
+          () -> LOGGER.info("The disk {} works again", directory));
+    }
+  }
+
+  /**
+   * Starts nothing yet.
+   *
+   * @param disk empty unless its server has several
+   */
+  public WorkerSupervisor(
+      WorkerSettings settings,
+      Optional<ServerDisk> disk,
+      InstantSource clock,
+      WorkerMachine machine,
+      Listener listener) {
+    this.settings = settings;
+    this.disk = disk;
+    this.clock = clock;
+    this.machine = machine;
+    this.listener = listener;
+    this.data = settings.data() instanceof DataDirectory.OneDirectory one ? one.path() : null;
+    this.openingBytes =
+        (int)
+            Longs.constrainToRange(
+                settings.minFree() / 2, 2L * DiskHealth.MIN_BYTES, DiskHealth.OPENING_BYTES);
+    this.queue = new TaskQueue(machine.base().scheduler(), "disk-watch");
+    this.job = queue.job(INTERVAL, this::step);
+    this.health = new DiskHealth(machine.fileSystems(), this::now, job::wake);
+    machine.local().addDisks(() -> fault().stream().toList());
+  }
+
+  private long now() {
+    return machine.base().scheduler().nanoTime();
+  }
+
+  /**
+   * Starts the only worker of a process, and throws as {@link WorkerServer#start} does.
+   *
+   * @param checksPeers false if the caller has called {@link WorkerServer#requireSupportedPeers}
+   */
+  public void start(boolean checksPeers) throws IOException {
+    open(settings, checksPeers);
+    firstStart.complete(null);
+    job.start(INTERVAL);
+  }
+
+  /**
+   * Begins to start one of several workers. A failure becomes its {@link #fault}, and it tries
+   * again.
+   */
+  public void startSoon() {
+    job.start();
+  }
+
+  /** The outcome of the first attempt. */
+  public CompletableFuture<Void> firstStart() {
+    return firstStart;
+  }
+
+  /** The worker, while it runs. */
+  public Optional<WorkerServer> running() {
+    return Optional.ofNullable(running.get());
+  }
+
+  /** Whether it was removed from its cluster. */
+  public boolean isRemoved() {
+    return isRemoved;
+  }
+
+  /** The present fault of its disk. Does not wait. */
+  public Optional<DiskFault> fault() {
+    if (data == null || isRemoved) {
+      return Optional.empty();
+    }
+    boolean isSlow = lasts(openingSince, SLOW_START);
+    String served =
+        overlay
+            .filter(any -> running().isPresent())
+            .map(it -> " Its objects can be read, with the help of " + it.path() + ".")
+            .orElse(
+                lasts(stoppingSince, CLOSE_TIMEOUT)
+                    ? " Its worker does not stop, so restart KittenFS afterwards."
+                    : "");
+    return health
+        .fault()
+        .or(() -> Optional.of(new Finding(Cause.OPENING)).filter(any -> isSlow))
+        .map(
+            found ->
+                new DiskFault(
+                    worker().orElse(null),
+                    directory().toString(),
+                    found.cause(),
+                    (found.detail() + served).strip(),
+                    disk.isPresent()));
+  }
+
+  private boolean lasts(OptionalLong since, Duration limit) {
+    return since.isPresent() && now() - since.getAsLong() > limit.toNanos();
+  }
+
+  private Optional<Integer> worker() {
+    return disk.isPresent() ? disk.get().worker() : index;
+  }
+
+  private Path directory() {
+    return disk.map(ServerDisk::path).orElseGet(() -> data.toAbsolutePath().normalize());
+  }
+
+  private Duration step() throws IOException {
+    if (isRefused) {
+      return Job.UNTIL_WOKEN;
+    }
+    WorkerServer worker = running.get();
+    if (worker != null && health.timed(() -> mustRestart(worker))) {
+      stop();
+    }
+    Optional<Exception> failure =
+        running().isPresent() || queue.isStopped() ? Optional.empty() : tryToStart();
+    pause =
+        failure.isPresent() && health.is(Cause.REFUSED)
+            ? Comparators.min(pause.multipliedBy(2), MAX_PAUSE)
+            : INTERVAL;
+    updateDisk();
+    report();
+    failure.ifPresentOrElse(firstStart::completeExceptionally, () -> firstStart.complete(null));
+    return pause;
+  }
+
+  private boolean mustRestart(WorkerServer worker) {
+    if (!pinned.isInPlace()) {
+      health.set(new Finding(Cause.MISSING));
+      return true;
+    }
+    if (overlay.isPresent()) {
+      return roundsUntilMerge-- <= 0
+          && overlay.get().fitsBack(openingBytes)
+          && health.tryWrite(data, openingBytes).isEmpty();
+    }
+    boolean hasFailed = worker.hasFailed();
+    if (hasFailed) {
+      health.suspect();
+    }
+    Optional<Finding> fault = health.poll(data, openingBytes);
+    hadFault |= health.fault().isPresent();
+    if (fault.isPresent()) {
+      return needsOverlay(worker.view());
+    }
+    if (hasFailed && !hadFault && ++failedRounds >= roundsUntilRestart) {
+      roundsUntilRestart *= 3;
+      return true;
+    }
+    return hasFailed && hadFault;
+  }
+
+  private boolean needsOverlay(ClusterView view) {
+    return !health.is(Cause.MISSING, Cause.REFUSED)
+        && !overlays().isEmpty()
+        && (view.copies() == 1 || view.slots().count(worker().orElseThrow()) > 0);
+  }
+
+  /** The places for an overlay, the best first. */
+  private List<Overlay> overlays() {
+    return disk.stream()
+        .flatMap(own -> own.others().stream())
+        .flatMap(other -> worker().map(number -> Overlay.on(other, number, data)).stream())
+        .toList();
+  }
+
+  /** Returns why the worker does not run. */
+  private Optional<Exception> tryToStart() {
+    try {
+      if (!health.timed(this::isMounted)) {
+        health.set(new Finding(Cause.MISSING));
+      } else if (prepare()) {
+        open(settings.withData(overlay.map(Overlay::path).orElse(data)), false);
+        return Optional.empty();
+      }
+      DiskFault fault = fault().orElseThrow();
+      return Optional.of(
+          new KittenException(ErrorCode.UNAVAILABLE, fault.text() + " " + fault.remedy()));
+    } catch (IOException | RuntimeException e) {
+      LOGGER.debug("The worker of {} has not started", data, e);
+      boolean isReadError = Throwables.getCausalChain(e).toString().contains("Input/output error");
+      String message =
+          e instanceof FileSystemException || e.getMessage() == null
+              ? e.toString()
+              : e.getMessage();
+      health.set(
+          new Finding(
+              isReadError ? Cause.FAILED : Cause.REFUSED,
+              CharMatcher.is('.').trimTrailingFrom(message) + "."));
+      return Optional.of(e);
+    }
+  }
+
+  private boolean isMounted() throws IOException {
+    if (disk.isPresent()) {
+      return disk.get().isMounted();
+    }
+    return uuid == null || WorkerIdentity.uuidIn(data).equals(Optional.of(uuid));
+  }
+
+  /** Creates or merges the overlay, as the disk demands. Returns whether the worker can run. */
+  private boolean prepare() throws IOException {
+    Optional<WorkerIdentity.Saved> saved = WorkerIdentity.saved(data);
+    if (saved.isEmpty()) {
+      Directories.create(data);
+    }
+    overlay = overlays().stream().filter(Overlay::exists).findFirst();
+    if (overlay.isPresent()) {
+      overlay.get().attach();
+    }
+    StartCheck.check(overlay.map(Overlay::path).orElse(data));
+    boolean isWritable = health.timed(() -> health.tryWrite(data, openingBytes)).isEmpty();
+    if (overlay.isPresent() && isWritable) {
+      merge(overlay.get());
+    } else if (overlay.isEmpty()
+        && !isWritable
+        && saved.filter(it -> needsOverlay(it.view())).isPresent()) {
+      Overlay created = overlays().get(0);
+      created.create();
+      created.attach();
+      overlay = Optional.of(created);
+    }
+    return isWritable || overlay.isPresent();
+  }
+
+  /** If the disk takes only a part of it, the worker goes on in the overlay. */
+  private void merge(Overlay changes) {
+    try {
+      changes.merge();
+    } catch (IOException e) {
+      health.set(
+          TrialWrite.isOutOfSpace(e)
+              ? new Finding(Cause.FULL)
+              : new Finding(Cause.FAILED, e.getMessage() + "."));
+      roundsUntilMerge = RETRY_ROUNDS;
+    }
+    overlay = overlay.filter(Overlay::exists);
+  }
+
+  private void open(WorkerSettings there, boolean checksPeers) throws IOException {
+    openingSince = OptionalLong.of(now());
+    try {
+      WorkerServer started =
+          WorkerServer.start(
+              there,
+              clock,
+              reason -> queue.execute(() -> refused(reason)),
+              machine,
+              new WorkerServer.Supervision(
+                  health, overlay.map(Overlay::data), checksPeers, this::locked));
+      uuid = started.identity().uuid();
+      index = started.identity().index();
+      running.set(started);
+    } finally {
+      openingSince = OptionalLong.empty();
+    }
+    hadFault = false;
+    if (queue.isStopped()) {
+      stop();
+    } else if (overlay.isEmpty()) {
+      health.takeSpareInodes(data);
+    }
+  }
+
+  private void locked(Path directory) throws IOException {
+    pinned = new PinnedDirectory(directory);
+    data = directory;
+  }
+
+  private void stop() {
+    stoppingSince = OptionalLong.of(now());
+    try (WorkerServer worker = running.getAndSet(null)) {
+      if (worker != null) {
+        worker.deregister();
+      }
+    } catch (IOException | RuntimeException e) {
+      LOGGER.info("The worker of {} did not stop cleanly: {}", data, e.toString());
+    } finally {
+      stoppingSince = OptionalLong.empty();
+    }
+  }
+
+  private void refused(String reason) {
+    isRefused = true;
+    isRemoved = WorkerIdentity.isOfRemoved(overlay.map(Overlay::path).orElse(data));
+    health.set(new Finding(Cause.REFUSED, reason));
+    // On another thread, because it may close this.
+    machine.base().scheduler().threads("refused").execute(() -> listener.mustStop(reason));
+    stop();
+    if (isRemoved && overlay.isPresent()) {
+      TaskFailures.logging(overlay.get()::remove);
+    }
+  }
+
+  private void updateDisk() {
+    running().ifPresent(worker -> index = worker.identity().index());
+    if (disk.isPresent() && running().isPresent() && health.fault().isEmpty()) {
+      try {
+        boolean unused =
+            health.timed(
+                () -> {
+                  disk.get().update(index);
+                  return true;
+                });
+      } catch (IOException e) {
+        LOGGER.debug("The list of disks cannot be written", e);
+        health.suspect();
+      }
+    }
+  }
+
+  private void report() {
+    Optional<DiskFault> fault = fault();
+    if (!fault.map(DiskFault::cause).equals(reported.map(DiskFault::cause))) {
+      listener.changed(directory(), fault);
+    }
+    reported = fault;
+  }
+
+  /**
+   * Starts the worker no more, and tells the master that it stops. Its stores stay open until
+   * {@link #close}.
+   */
+  public void deregister() {
+    queue.stop();
+    running().ifPresent(WorkerServer::deregister);
+  }
+
+  /** Idempotent. */
+  @Override
+  public void close() throws IOException {
+    queue.close(health.is(Cause.FROZEN) ? Duration.ZERO : CLOSE_TIMEOUT);
+    try (WorkerServer worker = running.get()) {
+      if (worker != null) {
+        updateDisk();
+      }
+    } finally {
+      running.set(null);
+    }
+  }
+}
