@@ -1,5 +1,6 @@
 package io.kittenfs.raft;
 
+import com.google.common.base.Throwables;
 import io.kittenfs.log.LogPosition;
 import io.kittenfs.model.Configuration;
 import io.kittenfs.model.Group;
@@ -245,6 +246,11 @@ final class TimedConsensus implements Consensus {
       raft.apply();
     }
     if (raft.failure() != null) {
+      if (Throwables.getRootCause(raft.failure()) instanceof IOException) {
+        // The disk has failed.
+        close();
+        return;
+      }
       throw new IllegalStateException("an entry was not applied", raft.failure());
     }
     while (raft.tellNews()) {

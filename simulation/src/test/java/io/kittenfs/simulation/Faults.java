@@ -2,6 +2,7 @@ package io.kittenfs.simulation;
 
 import io.kittenfs.fixture.BitRot;
 import io.kittenfs.fixture.FilesBelow;
+import io.kittenfs.model.WireName;
 import io.kittenfs.simulation.checks.Reply;
 import java.time.Duration;
 import java.util.HashSet;
@@ -64,6 +65,10 @@ final class Faults {
   /** Causes the first fault: mostly one that needs a calm cluster, which is rare later. */
   void first() {
     Host worker = any(cluster.workers());
+    if (random.nextInt(6) == 0) {
+      breakDisk(worker);
+      return;
+    }
     switch (random.nextInt(hasStandbys ? 10 : 5)) {
       case 0, 1 -> loseDisk(worker);
       case 2 -> damageValue(worker);
@@ -101,7 +106,13 @@ final class Faults {
       case 11 -> changeCopies();
       case 12 -> loseDisk(any(cluster.masters()));
       case 13, 14 -> stop(node);
-      case 15 -> fillDisk(worker);
+      case 15 -> {
+        if (random.nextBoolean()) {
+          fillDisk(worker);
+        } else {
+          breakDisk(worker);
+        }
+      }
       case 16 -> damageValue(worker);
       case 18, 19 -> halfCut(worker).begin(anyCut(), length());
       case 20 -> {
@@ -306,6 +317,18 @@ final class Faults {
     happened.accept("full disks");
     host.disk().fill();
     cluster.test().after(length, host.disk()::enlarge);
+  }
+
+  /** Only one at a time: copies that all have read errors could not repair each other. */
+  private void breakDisk(Host host) {
+    if (host.isServing() && isCalm() && down.add(host)) {
+      SimulatedDisk.Fault[] faults = SimulatedDisk.Fault.values();
+      SimulatedDisk.Fault fault = faults[random.nextInt(faults.length)];
+      Duration length = lasting(simulator.between(1000, 20_000));
+      happened.accept("bad disks: " + WireName.of(fault));
+      cluster.breakDisk(host, fault, length);
+      cluster.test().after(length, () -> down.remove(host));
+    }
   }
 
   /** Instead of a lost disk, so that the value keeps one good copy. */

@@ -29,6 +29,7 @@ public final class SimulatedClient implements KeySender {
   private static final Timeouts TIMEOUT = Timeouts.within(Duration.ofSeconds(15));
 
   private final NodeHttp http;
+  private int badDisks;
 
   /** Until when refused requests for keys are repeated. */
   private long patientUntil = Long.MIN_VALUE;
@@ -66,7 +67,7 @@ public final class SimulatedClient implements KeySender {
           node,
           key,
           request,
-          response.status(),
+          statusOf(response),
           response.header("ETag"),
           response.body().readAllBytes());
     } catch (IOException e) {
@@ -163,7 +164,7 @@ public final class SimulatedClient implements KeySender {
   private Reply exchange(org.eclipse.jetty.client.Request request, Timeouts timeouts) {
     try (NodeStream response = http.send(request, timeouts)) {
       return new Reply(
-          response.status(),
+          statusOf(response),
           new String(response.body().readAllBytes(), StandardCharsets.UTF_8),
           response::header);
     } catch (IOException e) {
@@ -174,5 +175,17 @@ public final class SimulatedClient implements KeySender {
   @Override
   public void pause(Duration length) {
     http.scheduler().sleepUninterruptibly(length);
+  }
+
+  /**
+   * Counts a disk that begins or ceases to fail requests. Meanwhile a 500 is taken for an unknown
+   * outcome.
+   */
+  void countBadDisks(int change) {
+    badDisks += change;
+  }
+
+  private int statusOf(NodeStream response) {
+    return response.status() == 500 && badDisks > 0 ? 504 : response.status();
   }
 }

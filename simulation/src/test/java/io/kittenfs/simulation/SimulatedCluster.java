@@ -20,8 +20,8 @@ import io.kittenfs.raft.FakeLibrary;
 import io.kittenfs.simulation.checks.Reply;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.worker.WorkerMachine;
-import io.kittenfs.worker.WorkerServer;
 import io.kittenfs.worker.WorkerSettings;
+import io.kittenfs.worker.WorkerSupervisor;
 import io.kittenfs.worker.moves.MoveStep;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.io.Closeable;
@@ -196,11 +196,15 @@ public final class SimulatedCluster {
 
   private Closeable startWorker(Host host, Machine machine, Map<String, String> variables)
       throws IOException {
-    return WorkerServer.start(
-        workerSettings(host, variables),
-        host.clock(),
-        reason -> refused(host, reason),
-        workerMachine(host, machine));
+    WorkerSupervisor worker =
+        new WorkerSupervisor(
+            workerSettings(host, variables),
+            Optional.empty(),
+            host.clock(),
+            workerMachine(host, machine),
+            reason -> refused(host, reason));
+    worker.start(/* checksPeers= */ true);
+    return worker;
   }
 
   private Closeable startServer(
@@ -291,6 +295,25 @@ public final class SimulatedCluster {
     note("the logs of " + worker + " stall for " + length.toMillis() + " ms");
     consensus.delaySyncs(worker.raftPort(), Duration.ofSeconds(8));
     test().after(length, () -> consensus.delaySyncs(worker.raftPort(), Duration.ZERO));
+  }
+
+  /** Lets the disk of a running worker go bad for a time. */
+  void breakDisk(Host worker, SimulatedDisk.Fault fault, Duration length) {
+    note("the disk of %s is %s for %d ms".formatted(worker, fault, length.toMillis()));
+    simulator
+        .journal()
+        .allowErrors(
+            worker + ": ERROR",
+            "The database failed",
+            "could not write the value",
+            "file cannot be read");
+    worker.disk().cause(fault);
+    if (fault == SimulatedDisk.Fault.FROZEN) {
+      stallLogs(worker, length);
+    }
+    test().after(length, worker.disk()::repair);
+    client.countBadDisks(1);
+    test().after(length.plusSeconds(10), () -> client.countBadDisks(-1));
   }
 
   /** Adds a line to the journal. */

@@ -1,5 +1,8 @@
 package io.kittenfs.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kittenfs.files.TrialWrite;
 import io.kittenfs.fixture.FilesBelow;
 import io.kittenfs.leveldb.Changes;
 import io.kittenfs.leveldb.Engine;
@@ -17,6 +20,7 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
@@ -43,6 +47,31 @@ final class SimulatedDisk implements FileSystems {
   private long total = 1L << 40;
   private Duration writeDelay = Duration.ZERO;
 
+  private Optional<Fault> fault = Optional.empty();
+
+  /** The process that has opened it last. */
+  private SimulatedProcess user;
+
+  /**
+   * How a disk goes bad. Its databases and the checks of its worker notice that; other files only
+   * an unmount.
+   */
+  enum Fault {
+    FULL(TrialWrite.NO_SPACE),
+    NO_INODES(TrialWrite.NO_SPACE),
+    READ_ONLY("Read-only file system"),
+    READ_ERROR("Input/output error"),
+    UNMOUNTED(null),
+    FROZEN(null);
+
+    /** Null if writes do not fail. */
+    private final String error;
+
+    Fault(String error) {
+      this.error = error;
+    }
+  }
+
   /**
    * @param parent of the data directory
    */
@@ -68,7 +97,7 @@ final class SimulatedDisk implements FileSystems {
 
   @Override
   public long free(Path directory) {
-    return usableBytes();
+    return has(Fault.FULL) ? 0 : usableBytes();
   }
 
   @Override
@@ -95,6 +124,57 @@ final class SimulatedDisk implements FileSystems {
   /** Leaves no free byte. */
   void fill() {
     resize(0);
+  }
+
+  /** Begins a fault, which lasts until {@link #repair} or the end of the process. */
+  void cause(Fault kind) {
+    repair();
+    fault = Optional.of(kind);
+    if (kind == Fault.UNMOUNTED) {
+      move(data(), parent.resolve("unmounted"));
+    }
+  }
+
+  void repair() {
+    if (has(Fault.UNMOUNTED)) {
+      assertThat(data()).as("what was written to the mount point").doesNotExist();
+      move(parent.resolve("unmounted"), data());
+    }
+    fault = Optional.empty();
+  }
+
+  private static void move(Path from, Path to) {
+    try {
+      Files.move(from, to);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private boolean has(Fault kind) {
+    return fault.equals(Optional.of(kind));
+  }
+
+  private void requireWritable() throws IOException {
+    if (fault.isPresent() && fault.get().error != null) {
+      throw new IOException(fault.get().error);
+    }
+  }
+
+  @Override
+  public void tryWrite(Path directory, int bytes) throws IOException {
+    tryOpen(directory);
+  }
+
+  @Override
+  public void tryOpen(Path file) throws IOException {
+    while (has(Fault.FROZEN)) {
+      user.sleepUninterruptibly(Duration.ofMillis(100));
+    }
+    if (has(Fault.FULL)) {
+      throw new TrialWrite.FullException(null);
+    }
+    requireWritable();
   }
 
   /** Ends the limit on its size. */
@@ -132,6 +212,7 @@ final class SimulatedDisk implements FileSystems {
 
   /** The engine of one process, which fails once that has crashed. */
   Engine engineOf(SimulatedProcess process) {
+    user = process;
     return new Engine() {
       @Override
       public String name() {
@@ -141,6 +222,7 @@ final class SimulatedDisk implements FileSystems {
       @Override
       public EngineDatabase open(Path directory) throws IOException {
         process.requireAlive();
+        requireWritable();
         if (!Files.exists(directory.resolve(NAME))) {
           Files.writeString(directory.resolve(NAME), Integer.toString(databases++));
         }
@@ -164,6 +246,7 @@ final class SimulatedDisk implements FileSystems {
     @Override
     public boolean write(Changes writes, boolean sync) throws IOException {
       process.requireAlive();
+      requireWritable();
       if (!writeDelay.isZero()) {
         process.freeze(writeDelay);
       }
@@ -173,6 +256,9 @@ final class SimulatedDisk implements FileSystems {
 
     @Override
     public byte[] get(byte[] key) {
+      if (has(Fault.READ_ERROR)) {
+        throw new UncheckedIOException(new IOException(Fault.READ_ERROR.error));
+      }
       process.costs().readRow();
       return super.get(key);
     }
@@ -246,6 +332,7 @@ final class SimulatedDisk implements FileSystems {
    * of that process change nothing.
    */
   void afterCrash(boolean losesPower, Random random) {
+    repair();
     try {
       memory.cutPowerAfter(Long.MAX_VALUE, () -> {});
       if (losesPower) {

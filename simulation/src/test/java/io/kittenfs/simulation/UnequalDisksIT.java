@@ -6,6 +6,7 @@ import com.google.common.base.Splitter;
 import io.kittenfs.fixture.Effort;
 import io.kittenfs.master.rebalance.RebalanceRules;
 import io.kittenfs.model.SlotTable;
+import io.kittenfs.simulation.checks.Reply;
 import io.kittenfs.simulation.clients.RandomRequests;
 import io.kittenfs.simulation.clients.Tolerance;
 import io.kittenfs.simulation.history.History;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -201,6 +203,61 @@ class UnequalDisksIT {
           assertThat(test.slotsOn(0)).isEqualTo(SlotTable.SLOTS / 2);
           test.assertStoredOn(0);
         });
+  }
+
+  @Test
+  void aRemovalThatCannotFitMovesNothing() throws IOException {
+    Scenario.play(
+        directory,
+        1,
+        0,
+        test -> {
+          List.of(2_000_000, 2_000_000, 6_000_000).forEach(size -> add(test, "a", size));
+          test.awaitRest();
+          IntStream.range(0, 60).forEach(key -> test.put("file" + key, Scenario.LARGE));
+          test.awaitRest();
+          int slots = test.slotsOn(2);
+
+          Reply refusal = test.ask("POST", "/workers/2/drain");
+
+          assertThat(refusal.status()).isEqualTo(409);
+          assertThat(refusal.text()).contains("The other disks lack");
+          test.awaitRest();
+          assertThat(test.slotsOn(2)).isEqualTo(slots);
+          test.order("POST", "/workers/0/drain");
+          test.await("a drained worker", () -> test.slotsOn(0) == 0);
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void reliefAmongTightDisksComesToRest(int copies) throws IOException {
+    for (long seed : Effort.seeds(2).toArray()) {
+      play(
+          seed,
+          copies,
+          test -> {
+            Random random = test.cluster().simulator().random();
+            IntStream.range(0, 4).forEach(it -> add(test, "machine-" + it, 10_000_000));
+            test.awaitRest();
+            IntStream.range(0, 150 / copies).forEach(key -> test.put("file" + key, Scenario.LARGE));
+            test.awaitRest();
+            for (Host worker : test.cluster().workers()) {
+              worker
+                  .disk()
+                  .resize(
+                      10_000_000 - worker.disk().usableBytes() + random.nextInt(20_000, 600_000));
+            }
+            test.pause(Duration.ofMinutes(2));
+            String map = test.ask("GET", "/map").text();
+
+            test.pause(Duration.ofMinutes(1));
+
+            assertThat(test.ask("GET", "/map").text()).isEqualTo(map);
+            assertThat(test.cluster().workers())
+                .noneMatch(worker -> worker.disk().usableBytes() < SimulatedDisk.MIN_FREE);
+          });
+    }
   }
 
   @Test

@@ -1,6 +1,8 @@
 package io.kittenfs.e2e.torture;
 
+import com.google.common.collect.ObjectArrays;
 import io.kittenfs.files.RunningFile;
+import io.kittenfs.files.TrialWrite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +24,6 @@ final class Disk implements AutoCloseable {
 
   private final Path image;
   private final Path root;
-  private boolean wasFull;
 
   private Disk(Path image, Path root) {
     this.image = image;
@@ -37,7 +38,7 @@ final class Disk implements AutoCloseable {
             Files.createDirectory(directory.resolve(name + "-disk")));
     Commands.run("truncate", "-s", Long.toString(SIZE), disk.image.toString());
     // No blocks are reserved for root, because nodes may run as another user.
-    Commands.run("mkfs.ext4", "-q", "-m", "0", disk.image.toString());
+    Commands.run("mkfs.ext4", "-q", "-m", "0", "-N", "40000", disk.image.toString());
     disk.mount();
     return disk;
   }
@@ -54,10 +55,22 @@ final class Disk implements AutoCloseable {
 
   /** Loses everything that was not synced. The disk must not be in use. */
   void losePower() throws IOException {
-    Path left = image.resolveSibling(image.getFileName() + ".left");
-    Commands.run("cp", "--sparse=always", image.toString(), left.toString());
+    keepSynced();
+    reconnect();
+  }
+
+  private Path left() {
+    return image.resolveSibling(image.getFileName() + ".left");
+  }
+
+  private void keepSynced() throws IOException {
+    Commands.run("cp", "--sparse=always", image.toString(), left().toString());
+  }
+
+  /** Mounts what had reached the device. The disk must not be in use. */
+  void reconnect() throws IOException {
     Commands.run("umount", root.toString());
-    Files.move(left, image, StandardCopyOption.REPLACE_EXISTING);
+    Files.move(left(), image, StandardCopyOption.REPLACE_EXISTING);
     mount();
     beginAnotherBoot();
   }
@@ -75,7 +88,7 @@ final class Disk implements AutoCloseable {
 
   /** Uses up all free space, to the last byte. */
   void fill() throws IOException {
-    wasFull = true;
+
     long most = freeBytes() - REST;
     Commands.run("fallocate", "-l", Long.toString(most), filler().toString());
     // fallocate is fast, but leaves some blocks. dd uses them up, so it fails in the end.
@@ -93,14 +106,51 @@ final class Disk implements AutoCloseable {
     return Files.getFileStore(root).getUsableSpace();
   }
 
-  /** Whether the disk has ever been full. */
-  boolean wasFull() {
-    return wasFull;
+  /** Uses up all inodes. */
+  void fillInodes() throws IOException {
+    Files.createDirectory(filler());
+    try {
+      for (int file = 0; ; file++) {
+        Files.createFile(filler().resolve(Integer.toString(file)));
+      }
+    } catch (IOException e) {
+      if (!TrialWrite.isOutOfSpace(e)) {
+        throw e;
+      }
+    }
+  }
+
+  /** Runs a command with the mount point as its last argument. */
+  void run(String... command) throws IOException {
+    Commands.run(ObjectArrays.concat(command, root.toString()));
+  }
+
+  /** Hides it behind a read-only mount, because it cannot be remounted while files are open. */
+  void hideReadOnly() throws IOException {
+    run("mount", "-o", "bind,ro", root.toString());
+  }
+
+  /** Mounts it after a lazy unmount. */
+  void mountAgain() throws IOException {
+    if (root.toFile().list().length > 0) {
+      throw new AssertionError("something was written to the mount point " + root);
+    }
+    mount();
+  }
+
+  /**
+   * Lets all reads and writes of the device fail, until {@link #reconnect}. Nothing may write
+   * meanwhile.
+   */
+  void disconnect() throws IOException {
+    keepSynced();
+    Commands.run("truncate", "-s", "0", image.toString());
+    run("sh", "-c", "losetup --set-capacity \"$(findmnt -n -o SOURCE \"$0\")\"");
   }
 
   /** Frees the space, even if the power is lost next. */
   void free() throws IOException {
-    Files.deleteIfExists(filler());
+    Commands.run("rm", "-rf", filler().toString());
     Files.deleteIfExists(Path.of(filler() + "2"));
     Commands.run("sync", "--file-system", root.toString());
   }

@@ -78,15 +78,6 @@ final class Machines implements AutoCloseable {
     return Optional.ofNullable(disks.get(node.name()));
   }
 
-  /**
-   * Whether the process of a node may end by itself: only after its disk was full, even if some
-   * time ago. LevelDB writes to memory-mapped files, and the system ends a process that does so
-   * without free space.
-   */
-  boolean mayEnd(Node node) {
-    return disk(node).filter(Disk::wasFull).isPresent();
-  }
-
   @Override
   public void close() throws IOException {
     try (Closer all = Closer.create()) {

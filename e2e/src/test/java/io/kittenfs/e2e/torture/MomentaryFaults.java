@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -36,6 +37,7 @@ final class MomentaryFaults {
   private final boolean hasTakeover;
   private final Random random;
   private Node acting;
+  private Optional<Runnable> unreadable = Optional.empty();
   private final Deque<Supplier<Fault>> ofNodes = new ArrayDeque<>();
   private final Deque<Supplier<Fault>> betweenNodes = new ArrayDeque<>();
 
@@ -51,7 +53,7 @@ final class MomentaryFaults {
 
   /** The next faults: either one, or a fault of nodes together with one of the network. */
   List<Fault> next() throws IOException, InterruptedException {
-    cluster.startEnded();
+    cluster.requireAlive();
     acting = cluster.actingMaster();
     return switch (random.nextInt(3)) {
       case 0 -> List.of(next(ofNodes, ofNodes()));
@@ -90,7 +92,13 @@ final class MomentaryFaults {
               () -> untilTakeover(freeze(acting))));
     }
     if (machines.haveDisks()) {
-      kinds.addAll(List.of(this::losePower, this::losePowerEverywhere, this::fillDisk));
+      kinds.addAll(List.of(this::losePower, this::losePowerEverywhere));
+      unreadable.ifPresent(
+          before -> {
+            Node node = anyMaster();
+            DiskFaults.of(node, machines.disk(node).orElseThrow(), before)
+                .forEach(fault -> kinds.add(() -> fault));
+          });
     }
     if (machines.haveSlowDisks()) {
       kinds.add(
@@ -220,17 +228,9 @@ final class MomentaryFaults {
     return new Fault("SIGSTOP", List.of(node), node::suspend, node::resume);
   }
 
-  private Fault fillDisk() {
-    Node node = anyMaster();
-    Disk disk = machines.disk(node).orElseThrow();
-    return new Fault(
-        "full disk",
-        List.of(node),
-        disk::fill,
-        () -> {
-          disk.free();
-          cluster.restartIfCrashed(node);
-        });
+  /** Adds the {@link DiskFaults}, with this action. */
+  void breakDisks(Runnable before) {
+    unreadable = Optional.of(before);
   }
 
   private List<String> allBut(Node one) {

@@ -76,7 +76,12 @@ final class Round {
       progress.accept("starting a cluster " + (hasTls ? "with" : "without") + " TLS");
       // With pauses, moves would not be finished when the load ends.
       cluster.start(
-          copies, List.of("--replace-after=10s", "--move-pause=0s", "--max-groups=" + maxGroups));
+          copies,
+          List.of(
+              "--replace-after=10s",
+              "--move-pause=0s",
+              "--max-groups=" + maxGroups,
+              "--engine=" + (breaksDisks() ? "java" : "auto")));
       history = new History();
       play(cluster, machines, random, faults);
     } catch (Exception | AssertionError e) {
@@ -84,6 +89,11 @@ final class Round {
     }
     return new RoundResult(
         seed, copies, nodes, incidents, history.operations(), violations(), problems);
+  }
+
+  /** These rounds have the engine of a server with several disks, which no disk can crash. */
+  private boolean breaksDisks() {
+    return means.disks() && Math.floorMod(seed, 3) > 0;
   }
 
   /**
@@ -108,6 +118,9 @@ final class Round {
         reservations.start();
       }
       MomentaryFaults momentary = new MomentaryFaults(cluster, machines, copies, random);
+      if (breaksDisks()) {
+        momentary.breakDisks(traffic::expectDamage);
+      }
       LastingFaults changes =
           new LastingFaults(cluster, machines.network(), copies, traffic::expectDamage, random);
       Optional<SmallValues> filling =
@@ -231,7 +244,7 @@ final class Round {
 
   private static boolean isReady(Servers cluster) throws InterruptedException {
     try {
-      cluster.startEnded();
+      cluster.requireAlive();
       return cluster.isReady();
     } catch (IOException | RuntimeException e) {
       return false;

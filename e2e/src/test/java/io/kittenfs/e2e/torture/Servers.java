@@ -168,31 +168,12 @@ final class Servers implements RunningCluster {
     return master().send("GET", "/ready").statusCode() == 200;
   }
 
-  /**
-   * Restarts servers that ended by themselves, as a service manager does. Fails if one had no
-   * reason.
-   */
-  void startEnded() throws IOException {
+  /** Fails if a server has ended by itself, or Java has announced its crash. */
+  void requireAlive() throws IOException {
     for (Node server : masters) {
-      if (!server.isAlive()) {
-        if (!machines.mayEnd(server)) {
-          throw new AssertionError(server.name() + " ended by itself, with " + server.exitCode());
-        }
-        server.start();
+      if (!server.isAlive() || server.log().contains(", pid=" + server.pid() + ", tid=")) {
+        throw new AssertionError(server.name() + " has ended by itself");
       }
-    }
-  }
-
-  /**
-   * A disk that another program fills at once may crash the native LevelDB. The JVM then announces
-   * its report, and runs on while it writes that.
-   */
-  void restartIfCrashed(Node server) throws IOException {
-    if (server.log().contains(", pid=" + server.pid() + ", tid=")) {
-      await(server.name() + " has ended").until(() -> !server.isAlive());
-    }
-    if (!server.isAlive()) {
-      server.start();
     }
   }
 }

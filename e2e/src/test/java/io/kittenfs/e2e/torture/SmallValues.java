@@ -86,7 +86,7 @@ final class SmallValues {
         .ignoreExceptions()
         .until(
             () -> {
-              cluster.startEnded();
+              cluster.requireAlive();
               return cluster.isAtRest();
             });
     for (Node worker : cluster.workers()) {

@@ -1,0 +1,89 @@
+package io.kittenfs.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import io.kittenfs.model.WireName;
+import io.kittenfs.simulation.checks.Reply;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Each fault of a disk is named with its directory, harms no other disk, and ends without an
+ * operator.
+ */
+class BadDisksIT {
+  @TempDir private Path directory;
+
+  static Stream<Arguments> faultsAndCopies() {
+    return Stream.of(SimulatedDisk.Fault.values())
+        .flatMap(fault -> Stream.of(Arguments.of(fault, 1), Arguments.of(fault, 3)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("faultsAndCopies")
+  void whileItLastsAndAfterwards(SimulatedDisk.Fault fault, int copies) throws IOException {
+    String problem =
+        switch (fault) {
+          case UNMOUNTED -> "disk-missing";
+          case READ_ERROR -> "disk-failed";
+          default -> "disk-" + WireName.of(fault).replace('_', '-');
+        };
+    Scenario.play(
+        directory,
+        copies,
+        3,
+        test -> {
+          test.fill("before");
+          String own = test.keyOf(1);
+          String other = test.keyOf(0);
+          test.cluster().breakDisk(test.worker(1), fault, Duration.ofHours(1));
+          Reply unused = test.client().put(test.cluster().master(), own, "unknown");
+          test.await(problem, () -> test.problems().contains(problem));
+
+          assertThat(test.ask("GET", "/problems").text())
+              .contains(test.worker(1).disk().data().toString());
+          test.pause(Duration.ofSeconds(20));
+          assertThat(test.ask("GET", "/ready").status()).isEqualTo(copies == 1 ? 503 : 200);
+          test.put(copies == 1 ? other : own, Scenario.LARGE);
+
+          test.worker(1).disk().repair();
+          test.cluster().stallLogs(test.worker(1), Duration.ZERO);
+          test.await("health", () -> test.problems().isEmpty());
+          test.put(own, "after");
+          test.assertStoredOn(1);
+        });
+  }
+
+  @Test
+  void aMasterThatHasLostItsRegistryFoundsNoCluster() throws IOException {
+    Scenario.play(
+        directory,
+        1,
+        1,
+        test -> {
+          test.fill("old");
+          Host master = test.cluster().master();
+          test.stop(0);
+          test.cluster().stop(master);
+          MoreFiles.deleteRecursively(
+              master.disk().data().resolve("registry"), RecursiveDeleteOption.ALLOW_INSECURE);
+          master.start();
+          test.cluster().addWorker();
+          test.pause(Duration.ofMinutes(1));
+
+          assertThat(test.problems()).contains("registry-lost", "not-ready");
+          test.start(0);
+          test.awaitRest();
+          test.assertStoredOn(0);
+        });
+  }
+}
