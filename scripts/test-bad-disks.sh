@@ -261,6 +261,8 @@ case_alone() {
 case_flipped_bit() {
   format one
   begin_another one/data
+  # So that the damaged page has only values, and nothing that a start needs.
+  ask '/kv/other/[1-500]' -Z -X PUT -d "$(printf %01000d 0)" >/dev/null
   ask /kv/victim -X PUT -d the-value-that-is-damaged >/dev/null
   # A start writes the log to a table.
   stop && start && await "health" is_healthy && stop

@@ -73,7 +73,7 @@ public final class Database implements Closeable {
       database.resident.load(cursor);
     } catch (RuntimeException e) {
       try (database) {
-        throw new DamagedDatabaseException(e);
+        throw new DamagedDatabaseException(directory, e);
       }
     }
     return database;

@@ -51,7 +51,7 @@ final class LevelDbDirectory implements EngineDatabase {
     this.running = new RunningFile(directory, bootId);
     this.afterPowerLoss = running.indicatesPowerLoss();
     new LogRecovery(directory, running).run();
-    this.db = openDb(opener);
+    this.db = openDb(directory, opener);
     try {
       running.begin();
       this.follower = new LogFollower(directory);
@@ -61,15 +61,15 @@ final class LevelDbDirectory implements EngineDatabase {
     }
   }
 
-  private static DB openDb(Opener opener) throws IOException {
+  private static DB openDb(Path directory, Opener opener) throws IOException {
     try {
       return opener.open();
     } catch (DBException e) {
-      throw new DamagedDatabaseException(e);
+      throw new DamagedDatabaseException(directory, e);
     } catch (IOException e) {
       // The native library begins its message about inconsistent files with this word.
       if (String.valueOf(e.getMessage()).startsWith("Corruption")) {
-        throw new DamagedDatabaseException(e);
+        throw new DamagedDatabaseException(directory, e);
       }
       throw e;
     }
