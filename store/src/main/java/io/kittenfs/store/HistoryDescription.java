@@ -161,7 +161,8 @@ record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioni
         isLatest,
         !entry.isForUndo() && !metadata.hasId(),
         entry.layer() == Layer.HELD || origin.is(Origin.Trait.HELD),
-        origin.born() == 0 && entry.layer() != Layer.VALUES
+        // Without versions, a restore keeps this time, and otherwise the id.
+        origin.born() == 0 && (entry.layer() != Layer.VALUES || versioning.get() == Versioning.OFF)
             ? metadata.modified()
             : Metadata.timeOf(metadata.id()),
         hasEnded
