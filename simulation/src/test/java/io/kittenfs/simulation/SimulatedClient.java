@@ -143,7 +143,10 @@ public final class SimulatedClient implements KeySender {
     return exchange(
         body.isEmpty() && !method.equals("PUT")
             ? request
-            : request.body(new BytesRequestContent(body.getBytes(StandardCharsets.UTF_8))),
+            : request.body(
+                new BytesRequestContent(
+                    body.isEmpty() ? null : "application/octet-stream",
+                    body.getBytes(StandardCharsets.UTF_8))),
         headers);
   }
 

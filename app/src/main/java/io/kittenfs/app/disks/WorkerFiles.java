@@ -36,7 +36,8 @@ final class WorkerFiles {
 
   /** Writes a file for a worker, in one step. */
   static void write(Path file, String content) throws IOException {
-    Path next = file.resolveSibling(file.getFileName() + ".next");
+    // Commands for several disks of one server may run at once.
+    Path next = Files.createTempFile(file.getParent(), file.getFileName().toString(), ".next");
     SyncedFile.write(next, content);
     // With sudo, the worker is another user, whom the umask may exclude.
     next.toFile().setReadable(true, /* ownerOnly= */ false);
