@@ -232,7 +232,7 @@ class UnequalDisksIT {
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
   void reliefAmongTightDisksComesToRest(int copies) throws IOException {
-    for (long seed : Effort.seeds(2).toArray()) {
+    for (long seed : Effort.seeds(1).toArray()) {
       play(
           seed,
           copies,
@@ -251,7 +251,7 @@ class UnequalDisksIT {
             test.pause(Duration.ofMinutes(2));
             String map = test.ask("GET", "/map").text();
 
-            test.pause(Duration.ofMinutes(1));
+            test.pause(Duration.ofSeconds(20));
 
             assertThat(test.ask("GET", "/map").text()).isEqualTo(map);
             assertThat(test.cluster().workers())

@@ -121,7 +121,11 @@ class IncompleteDisksIT {
         Stream.concat(
                 IntStream.range(0, Math.max(2, copies))
                     .mapToObj(it -> directory.resolve("disks/" + it).toString()),
-                Stream.of("--port=" + port, "--replicas=" + copies, "--min-free=1MB"))
+                Stream.of(
+                    "--port=" + port,
+                    "--replicas=" + copies,
+                    "--min-free=1MB",
+                    "--replace-after=10s"))
             .toArray(String[]::new));
     Serve.Plan plan = line.<Serve>getCommand().plan();
     ServerSettings settings =
@@ -163,9 +167,12 @@ class IncompleteDisksIT {
     KittenServer server = start(Map.of());
     try (server) {
       String problems =
-          await().until(this::problems, it -> it.equals("[]") || it.contains(disk().toString()));
+          await()
+              .until(
+                  this::problems,
+                  it -> it.equals("[]") || (copies == 1 && it.contains(disk().toString())));
       assertThat(client.send("GET", "/kv").status()).isEqualTo(401);
-      isRepaired = (copies > 1 || problems.equals("[]")) && readsAll();
+      isRepaired = problems.equals("[]") && readsAll();
       if (problems.contains("disk-refused")) {
         assertThat(listing(disk().resolve("worker"))).isEqualTo(before);
       } else if (!isRepaired) {
