@@ -410,6 +410,7 @@ class PackageArrowsTest {
         .from("app.home", "worker.registration", "cli", "files", "tasks", "model")
         .from(
             "app.disks",
+            "app.client",
             "leveldb",
             "app.home",
             "worker",
@@ -421,6 +422,7 @@ class PackageArrowsTest {
             "error")
         .from(
             "app.client",
+            "master.health",
             "master.routes",
             "client",
             "client.internal",

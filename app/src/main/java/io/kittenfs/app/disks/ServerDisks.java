@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -56,7 +57,7 @@ public final class ServerDisks {
   private final Optional<DiskChoice> choice;
 
   /** The directories that are used, by the number of their disk. */
-  private final SortedMap<Integer, Path> used = new TreeMap<>();
+  private final NavigableMap<Integer, Path> used = new TreeMap<>();
 
   private interface Task<T> {
     T at(Path directory) throws IOException;
