@@ -121,9 +121,7 @@ class SuitesTest {
   }
 
   @Test
-  void theGuideForContributorsHasARowForEachSuite() throws IOException {
-    assertThat(Repository.ROOT.resolve("CONTRIBUTING.md"))
-        .content()
-        .contains(suites().stream().map(suite -> "\n| `" + name(suite) + "`").toList());
+  void eachSuiteSaysWhatItTests() throws IOException {
+    assertThat(suites()).allSatisfy(suite -> assertThat(suite).content().startsWith("# "));
   }
 }

@@ -13,5 +13,18 @@
  *
  * <p><b>The price:</b> if writes overlap but their clients do not write again, a write can take
  * twice as long.
+ *
+ * <h2>When a leader fails</h2>
+ *
+ * <p>If its process ends, its connections close and its port refuses new ones. The member with the
+ * longest log then stands for election at once; a pre-vote, which changes nothing, shows which one
+ * that is. If a leader is merely silent, members wait 1.5 to 2 s. Shorter times would need more
+ * messages at rest: with 200 to 400 ms, a worker in three groups used 3 to 5 % of a core. Safety
+ * does not depend on when an election is held.
+ *
+ * <p>The log decides the fate of a write whose leader failed. If it was not appended, another
+ * leader gets it. If it was committed, it is acknowledged. If a later leader has overwritten it,
+ * the answer is a 503, and if its fate is unknown after five seconds, a 504. An entry names the
+ * term for which it was made, and is ignored in any other.
  */
 package io.kittenfs.raft;

@@ -1,7 +1,7 @@
 /**
  * A whole cluster in virtual time: the real master, workers and stores, on simulated threads,
  * network and databases. A seed decides everything, so each run can be repeated. Begin with {@code
- * RandomRun}; docs/design/simulation.md has the design and its limits.
+ * RandomRun}; docs/design/simulation.md has the design.
  *
  * <h2>A random run</h2>
  *
@@ -45,5 +45,24 @@
  *
  * <p>{@code Scenario} runs steps that are written by hand, as in {@code RecoveryIT}. They can also
  * change records, remove files and set clocks.
+ *
+ * <h2>Limits</h2>
+ *
+ * <p>{@code scripts/torture.sh} covers most of what the simulation cannot:
+ *
+ * <ul>
+ *   <li>Ratis, LevelDB, Jetty, TLS and the shortcut for repeated reads do not run.
+ *   <li>A closed port drops only HTTP, and a slow disk stalls either its whole process or only the
+ *       logs that it leads.
+ *   <li>Tasks change only where they wait, so races between two statements do not show.
+ *   <li>Files outside the databases lose nothing with the power. Only large values take space. On a
+ *       bad disk, the databases and the worker's checks fail, but other files only when it is
+ *       unmounted. Each process has one worker, so overlays are tested by {@code
+ *       scripts/test-bad-disks.sh}.
+ *   <li>Clocks differ by less than half a second. Only at the end of a random run, without other
+ *       faults, that of one machine is wrong by days ({@code WrongClocks}).
+ *   <li>A disk is lost or damaged only while all copies are complete, and no worker joins a single
+ *       master that has just lost its disk.
+ * </ul>
  */
 package io.kittenfs.simulation;

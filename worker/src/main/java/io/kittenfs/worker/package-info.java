@@ -1,2 +1,19 @@
-/** The worker: its wiring, its routes and its command line. */
+/**
+ * The worker: its wiring, its routes and its command line.
+ *
+ * <h2>Bad disks</h2>
+ *
+ * <p>A {@code WorkerSupervisor} runs each worker. Every second it checks, without writing, that the
+ * path still leads to the disk and that a file opens for writing. Only after a sign of a fault does
+ * it try a write. Each heartbeat has the faults of all disks of its process, because the worker of
+ * a bad one may not run.
+ *
+ * <p>Opening a database and giving a slot away both need durable writes. So for a disk that can
+ * only be read, an ordinary worker runs in an {@code Overlay} on another disk, and the store needs
+ * no read-only mode. The registry is small, so {@code FailoverDatabase} writes it anew elsewhere.
+ *
+ * <p>The engine in C++ cannot be kept from a SIGBUS, and the one in Java maps nothing. Choosing
+ * between them by the risk is simpler than guarding each access, and keeps the speed of a single
+ * disk.
+ */
 package io.kittenfs.worker;

@@ -38,5 +38,31 @@
  * PartAssembly}), and one that cannot link them receives the value as one file. The owner computes
  * the SHA-256 of the whole in the background as parts arrive ({@code UploadDigests}), and the
  * completion reads only the parts that are not hashed yet.
+ *
+ * <h2>With three copies</h2>
+ *
+ * <p>Files of values over 64 KiB travel beside the log. The leader sends the file to the other
+ * members while it still receives it. All sync side by side, and it proposes the record once a
+ * majority has the file on disk. A copy that applies a record without its file fetches it from any
+ * other; until then it counts as {@code missing_blobs}. In the log, each value would be written
+ * twice, and small writes would wait behind it. Ratis' DataStream was rejected: one dead member
+ * fails every upload.
+ *
+ * <ul>
+ *   <li>A refused write removes its files again. If the fate of a write is unknown, its files stay
+ *       and the search for orphans decides.
+ *   <li>A member removes an orphan only when it has as many commands as the leader by then.
+ *   <li><b>No member is sent bytes that it has</b> ({@code ValueSource}). One that passes a
+ *       client's value on to the leader keeps it, and gives it the leader's name if the digests
+ *       agree. For a copy, each member reads its own file.
+ *   <li>If such a short cut or the first stream fails, the whole file follows. It begins with
+ *       {@code Expect: 100-continue}, so that the 507 of a full disk is not lost.
+ *   <li><b>Only silence ends a transfer</b>, after 30 seconds. A sender cannot see progress through
+ *       the buffers of a slow line, so the receiver reports it each second with a {@code 102
+ *       Processing} ({@code ProgressReports}).
+ *   <li><b>On a full line, the majority comes first</b> ({@code BlobFanOut}). The leader then sends
+ *       to one member, and the third fetches the file from that one. The client is held back to the
+ *       speed of the line, so it never waits long for its answer.
+ * </ul>
  */
 package io.kittenfs.store.blob;
