@@ -258,6 +258,22 @@ case_alone() {
   recovers
 }
 
+case_rescued() {
+  format old && format new
+  begin_another old
+  stop
+  cause_read_only old
+  flags=(old new)
+  start
+  await "reads" reads_all
+  await "second worker" ask /workers/1
+  await "removal" kittenfs cluster rm 0
+  stop
+  flags=(new)
+  start
+  recovers
+}
+
 case_flipped_bit() {
   format one
   begin_another one/data
@@ -305,7 +321,7 @@ finish() {
   ext4:3) cases=full,no_inodes,read_only,unmounted,read_error,frozen ;;
   btrfs:1) cases=full,read_only,unmounted,read_error,frozen,flipped_bit,subvolumes ;;
   btrfs:3) cases=full,read_only,unmounted,read_error,frozen,replaced ;;
-  tmpfs:1) cases=full,no_inodes,read_only,unmounted,alone ;;
+  tmpfs:1) cases=full,no_inodes,read_only,unmounted,alone,rescued ;;
   tmpfs:3) cases=full,no_inodes,read_only,unmounted,replaced ;;
 esac
 
