@@ -88,9 +88,7 @@ class QuotasTest {
     assertThat(
             List.of(
                 app.basic("PUT", "/kv/" + key, value),
-                app.basic("PUT", "/kv/" + key, "", "Kitten-Copy-From: " + bucket + "/a"),
-                app.basic("POST", "/kv:undo/" + bucket + "/gone", ""),
-                app.basic("POST", "/kv:undo?prefix=" + bucket + "/", "")))
+                app.basic("PUT", "/kv/" + key, "", "Kitten-Copy-From: " + bucket + "/a")))
         .allSatisfy(
             reply ->
                 assertThat(reply.status() + reply.text())
@@ -103,6 +101,10 @@ class QuotasTest {
                     "{\"put\": \"%s\", \"value\": \"%s\"}".formatted(key, value))
                 .text())
         .contains("\"status\":507");
+
+    // Going back needs no room.
+    assertThat(app.basic("POST", "/kv:undo/" + bucket + "/gone", "").status()).isEqualTo(200);
+    assertThat(app.s3("DELETE", "/" + bucket + "/gone", "").status()).isEqualTo(204);
 
     store("a", 1_000);
     assertThat(app.s3("DELETE", "/" + bucket + "/a", "").status()).isEqualTo(204);
