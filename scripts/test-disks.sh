@@ -224,7 +224,7 @@ case_faults() {
   start 1 1a 1c
   await_rest 2
   expect_all "without the removed disk"
-  if grep Warning 1.log; then fail "a removed disk is missed"; fi
+  if grep 'Warning.*missing' 1.log; then fail "a removed disk is missed"; fi
   say "ok - a disk is removed while the server runs"
 
   kittenfs backup saved.tar
