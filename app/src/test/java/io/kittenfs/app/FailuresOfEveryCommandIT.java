@@ -58,6 +58,7 @@ class FailuresOfEveryCommandIT {
           "mirror kv:a/ kv:b/",
           "bucket create new",
           "bucket set old --quota 1GB",
+          "bucket lock old",
           "bucket rm old",
           "token create new",
           "token rm old",
