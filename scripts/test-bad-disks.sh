@@ -216,6 +216,21 @@ case_emptied() {
   recovers
 }
 
+# The directory alone would bring back what was deleted or moved meanwhile.
+case_overlay_away() {
+  local host
+  cause_read_only d2
+  await "overlay" eval "[ \$(grep -l 'overlay_on.*-' d[13]/disks.json | wc -l) = 2 ]"
+  host=$(dirname d?/overlay-*)
+  stop
+  remedy_read_only d2 running
+  cause_unmounted "$host"
+  start
+  await "report" reports refused d2
+  remedy_unmounted "$host"
+  recovers
+}
+
 # Afterwards another disk fails, so the new one must have everything.
 case_replaced() {
   local disk
@@ -321,7 +336,7 @@ finish() {
   ext4:3) cases=full,no_inodes,read_only,unmounted,read_error,frozen ;;
   btrfs:1) cases=full,read_only,unmounted,read_error,frozen,flipped_bit,subvolumes ;;
   btrfs:3) cases=full,read_only,unmounted,read_error,frozen,replaced ;;
-  tmpfs:1) cases=full,no_inodes,read_only,unmounted,alone,rescued ;;
+  tmpfs:1) cases=full,no_inodes,read_only,unmounted,overlay_away,alone,rescued ;;
   tmpfs:3) cases=full,no_inodes,read_only,unmounted,replaced ;;
 esac
 

@@ -120,7 +120,10 @@ public final class DiskHealth implements SpaceGuard.Health {
    */
   public Optional<Finding> tryWrite(Path data, int bytes) {
     Optional<Finding> fault = attempt(data, bytes);
-    if (fault.filter(it -> it.cause() == Cause.NO_INODES).isPresent()) {
+    // In another language than English, a lack of inodes looks like any other failure.
+    if (fault
+        .filter(it -> it.cause() == Cause.NO_INODES || it.cause() == Cause.FAILED)
+        .isPresent()) {
       lacksInodes = true;
       SpareInodes.release(data);
       fault = attempt(data, bytes);
@@ -139,7 +142,7 @@ public final class DiskHealth implements SpaceGuard.Health {
     }
   }
 
-  private static Finding explain(IOException failure) {
+  static Finding explain(IOException failure) {
     if (TrialWrite.isOutOfSpace(failure)) {
       return new Finding(
           failure instanceof TrialWrite.FullException ? Cause.FULL : Cause.NO_INODES);

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import io.kittenfs.files.Directories;
+import io.kittenfs.files.DirectoryLock;
 import io.kittenfs.files.PrivateDirectory;
 import io.kittenfs.leveldb.DatabaseFiles;
 import java.io.File;
@@ -102,7 +103,10 @@ record Overlay(Path path, Path data) {
 
   /** Copies its own files back, and removes it. After a failure it is still whole. */
   void merge() throws IOException {
-    copyBack(path, data);
+    try (DirectoryLock from = DirectoryLock.acquire(path);
+        DirectoryLock to = DirectoryLock.acquire(data)) {
+      copyBack(from.directory(), to.directory());
+    }
     remove();
   }
 

@@ -21,4 +21,12 @@ public interface ServerDisk {
 
   /** The other disks that are mounted and answer; those without a fault come first. */
   List<Path> others();
+
+  /**
+   * The disk with its worker's overlay, even if that disk is missing; empty once it is replaced.
+   */
+  Optional<Path> overlayHost();
+
+  /** Records that disk. Every disk that can be written saves it with its next {@link #update}. */
+  void setOverlayHost(Optional<Path> host);
 }

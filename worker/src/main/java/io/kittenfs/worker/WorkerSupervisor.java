@@ -304,7 +304,7 @@ public final class WorkerSupervisor implements Closeable {
     if (saved.isEmpty()) {
       Directories.create(data);
     }
-    overlay = overlays().stream().filter(Overlay::exists).findFirst();
+    overlay = findOverlay();
     if (overlay.isPresent()) {
       overlay.get().attach();
     }
@@ -320,7 +320,20 @@ public final class WorkerSupervisor implements Closeable {
       created.attach();
       overlay = Optional.of(created);
     }
+    disk.ifPresent(own -> own.setOverlayHost(overlay.map(it -> it.path().getParent())));
     return isWritable || overlay.isPresent();
+  }
+
+  /** Throws if an overlay is out of reach, because the directory alone is outdated. */
+  private Optional<Overlay> findOverlay() throws IOException {
+    Optional<Path> host = disk.flatMap(ServerDisk::overlayHost);
+    if (host.isPresent() && !disk.orElseThrow().others().contains(host.get())) {
+      throw new IOException(
+          "Its latest changes are on "
+              + host.get()
+              + ". Mount that disk; or replace it, which gives those changes up");
+    }
+    return overlays().stream().filter(Overlay::exists).findFirst();
   }
 
   /** If the disk takes only a part of it, the worker goes on in the overlay. */
@@ -329,9 +342,7 @@ public final class WorkerSupervisor implements Closeable {
       changes.merge();
     } catch (IOException e) {
       health.set(
-          TrialWrite.isOutOfSpace(e)
-              ? new Finding(Cause.FULL)
-              : new Finding(Cause.FAILED, e.getMessage() + "."));
+          DiskHealth.explain(TrialWrite.isOutOfSpace(e) ? new TrialWrite.FullException(e) : e));
       roundsUntilMerge = RETRY_ROUNDS;
     }
     overlay = overlay.filter(Overlay::exists);

@@ -56,7 +56,9 @@ record DiskChoice(
                 + " empty it to use it as a new disk.");
       } else if (known.isPresent() && (!disk.isEmpty() || known.get().worker() == null)) {
         missing.remove(known.get());
-        used.add(entry(known.get().id(), known.get().number(), disk));
+        used.add(
+            entry(known.get().id(), known.get().number(), disk)
+                .withOverlayOn(known.get().overlayOn()));
       } else {
         unknown.add(disk);
       }
@@ -136,7 +138,7 @@ record DiskChoice(
   }
 
   private static DiskList.Entry entry(UUID id, int number, FoundDisk disk) {
-    return new DiskList.Entry(id, number, disk.path().toString(), disk.index().orElse(null));
+    return new DiskList.Entry(id, number, disk.path().toString(), disk.index().orElse(null), null);
   }
 
   private static boolean isRemoved(Integer worker, List<FoundDisk> found) {

@@ -27,8 +27,17 @@ record DiskList(UUID server, UUID self, long generation, UUID master, List<Entry
    * @param number decides its ports
    * @param path where it was last seen
    * @param worker the index of its worker; null while it has none
+   * @param overlayOn the id of the disk with that worker's overlay; null while there is none
    */
-  record Entry(UUID id, int number, String path, Integer worker) {}
+  record Entry(UUID id, int number, String path, Integer worker, UUID overlayOn) {
+    Entry withWorker(Integer index) {
+      return new Entry(id, number, path, index, overlayOn);
+    }
+
+    Entry withOverlayOn(UUID disk) {
+      return new Entry(id, number, path, worker, disk);
+    }
+  }
 
   DiskList {
     Objects.requireNonNull(server, "server");

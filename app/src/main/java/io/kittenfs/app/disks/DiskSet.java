@@ -136,7 +136,7 @@ public final class DiskSet implements FailoverDatabase.Places {
       if (found.isEmpty() && found.isReplacement() && (entry.worker() != null || !wasMounted)) {
         shared.copyTo(path());
         replaced.add(entry);
-        change(new DiskList.Entry(newId.get(), entry.number(), entry.path(), null));
+        change(new DiskList.Entry(newId.get(), entry.number(), entry.path(), null, null));
         written = 0;
         wasMounted = true;
       } else if (found.is(entry) && found.isEmpty() && entry.worker() != null) {
@@ -157,7 +157,7 @@ public final class DiskSet implements FailoverDatabase.Places {
     @Override
     public void update(Optional<Integer> worker) throws IOException {
       if (worker.isPresent() && entry.worker() == null) {
-        change(new DiskList.Entry(entry.id(), entry.number(), entry.path(), worker.get()));
+        change(entry.withWorker(worker.get()));
       }
       if (written != generation.get() && isMounted()) {
         write(listFor(this));
@@ -173,6 +173,21 @@ public final class DiskSet implements FailoverDatabase.Places {
         list.write(path());
         Files.deleteIfExists(path().resolve(ReplaceDisk.MARKER));
         written = list.generation();
+      }
+    }
+
+    @Override
+    public Optional<Path> overlayHost() {
+      return entries()
+          .filter(other -> other.id().equals(entry.overlayOn()))
+          .map(other -> Path.of(other.path()))
+          .findAny();
+    }
+
+    @Override
+    public void setOverlayHost(Optional<Path> host) {
+      if (!host.equals(overlayHost())) {
+        change(entry.withOverlayOn(host.map(path -> at(path).entry.id()).orElse(null)));
       }
     }
 
@@ -195,11 +210,11 @@ public final class DiskSet implements FailoverDatabase.Places {
 
   private synchronized DiskList listFor(Disk disk) {
     return new DiskList(
-        server,
-        disk.entry.id(),
-        generation.get(),
-        home.entry.id(),
-        Stream.concat(disks.stream().map(each -> each.entry), unnamed.stream()).toList());
+        server, disk.entry.id(), generation.get(), home.entry.id(), entries().toList());
+  }
+
+  private Stream<DiskList.Entry> entries() {
+    return Stream.concat(disks.stream().map(each -> each.entry), unnamed.stream());
   }
 
   /** Records where the master's data are. Call it when the master has locked them. */

@@ -118,11 +118,7 @@ class DiskChoiceTest {
     private void save(DiskChoice choice) {
       List<DiskList.Entry> used =
           choice.used().stream()
-              .map(
-                  it ->
-                      it.worker() != null
-                          ? it
-                          : new DiskList.Entry(it.id(), it.number(), it.path(), workers++))
+              .map(it -> it.worker() != null ? it : it.withWorker(workers++))
               .toList();
       List<DiskList.Entry> all = Stream.concat(used.stream(), choice.missing().stream()).toList();
       for (DiskList.Entry entry : used) {

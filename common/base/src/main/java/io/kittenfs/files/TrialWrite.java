@@ -35,7 +35,10 @@ public final class TrialWrite {
     try {
       SyncedFile.write(file, new byte[seemsFull ? bytes : BLOCK_BYTES]);
     } catch (IOException e) {
-      throw isOutOfSpace(e) && (seemsFull || Files.exists(file)) ? new FullException(e) : e;
+      boolean wasCreated = Files.exists(file);
+      throw (isOutOfSpace(e) ? seemsFull || wasCreated : seemsFull && wasCreated)
+          ? new FullException(e)
+          : e;
     } finally {
       removeFile(directory);
     }
