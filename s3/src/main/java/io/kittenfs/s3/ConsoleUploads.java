@@ -10,13 +10,10 @@ import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.PartKey;
-import io.kittenfs.s3.operations.Operation;
-import io.kittenfs.s3.operations.Permissions;
-import io.kittenfs.s3.protocol.Parameters;
 import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Signer;
 import io.kittenfs.s3.protocol.Target;
-import io.kittenfs.s3.uploads.MultipartUploads;
 import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
 import java.util.Set;
@@ -28,7 +25,7 @@ import java.util.Set;
  * threads.
  */
 record ConsoleUploads(
-    MultipartUploads uploads, AccessControl control, Permissions permissions, Bulkhead forwarding) {
+    Handlers handlers, AccessControl control, Permissions permissions, Bulkhead forwarding) {
   private static final String PATH = KvProtocol.CONSOLE_UPLOADS;
   private static final String UPLOAD = "uploadId";
   private static final String PART = "partNumber";
@@ -40,41 +37,40 @@ record ConsoleUploads(
   void addTo(Routes routes) {
     routes
         .openTo(Access.PER_KEY)
-        .postKey(PATH, (exchange, key) -> answer(exchange, key, Operation.BEGIN_UPLOAD))
+        .postKey(PATH, (exchange, key) -> answer(exchange, key, Operation.CREATE_MULTIPART_UPLOAD))
         .putKey(PATH, this::put, UPLOAD, PART)
-        .deleteKey(PATH, (exchange, key) -> answer(exchange, key, Operation.ABORT_UPLOAD), UPLOAD);
+        .deleteKey(
+            PATH,
+            (exchange, key) -> answer(exchange, key, Operation.ABORT_MULTIPART_UPLOAD),
+            UPLOAD);
   }
 
   private void put(Exchange exchange, Key key) throws IOException {
     answer(
         exchange,
         key,
-        exchange.query().get(PART).isPresent() ? Operation.PUT_PART : Operation.COMPLETE_UPLOAD);
+        exchange.query().get(PART).isPresent()
+            ? Operation.UPLOAD_PART
+            : Operation.COMPLETE_MULTIPART_UPLOAD);
   }
 
   private void answer(Exchange exchange, Key key, Operation operation) throws IOException {
     requirePlain(exchange, key);
-    Signer signer = control.tokenOf(exchange).map(Signer::ofBearer).orElse(Signer.ANYBODY);
+    S3Request request = new S3Request(exchange);
+    request.setSigner(control.tokenOf(exchange).map(Signer::ofBearer).orElse(Signer.ANYBODY));
     Target target = Target.ofAny(key);
     try {
-      Parameters parameters = Parameters.of(exchange);
-      permissions.require(exchange, signer, operation, target, parameters);
-      String id = parameters.text(UPLOAD);
+      permissions.require(request, operation, target);
       forwarding.run(
           () -> {
-            switch (operation) {
-              case BEGIN_UPLOAD -> {
-                exchange
-                    .header(SIZE)
-                    .map(Longs::tryParse)
-                    .filter(size -> size > 0)
-                    .ifPresent(size -> uploads.requireQuotaFor(target, size));
-                uploads.begin(exchange, signer, target);
-              }
-              case PUT_PART -> uploads.put(exchange, signer, target, id);
-              case COMPLETE_UPLOAD -> uploads.complete(exchange, signer, target, id);
-              default -> uploads.abort(exchange, target, id);
+            if (operation == Operation.CREATE_MULTIPART_UPLOAD) {
+              exchange
+                  .header(SIZE)
+                  .map(Longs::tryParse)
+                  .filter(size -> size > 0)
+                  .ifPresent(size -> handlers.uploads.requireQuotaFor(target, size));
             }
+            operation.handlerIn(handlers).answer(request, target);
           });
     } catch (S3Error e) {
       e.about(target).answer(exchange);

@@ -16,32 +16,14 @@ import io.kittenfs.keys.BucketDirectory;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.RuleChanges;
 import io.kittenfs.model.Key;
-import io.kittenfs.s3.operations.BucketList;
-import io.kittenfs.s3.operations.Buckets;
-import io.kittenfs.s3.operations.Deletions;
-import io.kittenfs.s3.operations.Descriptions;
-import io.kittenfs.s3.operations.Downloads;
-import io.kittenfs.s3.operations.Encryption;
-import io.kittenfs.s3.operations.FixedSettings;
-import io.kittenfs.s3.operations.Listings;
-import io.kittenfs.s3.operations.ObjectLocks;
-import io.kittenfs.s3.operations.ObjectNames;
 import io.kittenfs.s3.operations.ObjectRoutes;
-import io.kittenfs.s3.operations.Operation;
-import io.kittenfs.s3.operations.Permissions;
 import io.kittenfs.s3.operations.Unsupported;
-import io.kittenfs.s3.operations.VersionList;
-import io.kittenfs.s3.protocol.Parameters;
+import io.kittenfs.s3.operations.Versions;
 import io.kittenfs.s3.protocol.S3Error;
-import io.kittenfs.s3.protocol.Signer;
+import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Target;
-import io.kittenfs.s3.protocol.Xml;
-import io.kittenfs.s3.rules.BucketRules;
-import io.kittenfs.s3.rules.Expirations;
 import io.kittenfs.s3.signature.Signatures;
 import io.kittenfs.s3.uploads.FormUploads;
-import io.kittenfs.s3.uploads.MultipartUploads;
-import io.kittenfs.s3.uploads.UploadList;
 import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -53,66 +35,37 @@ import java.util.random.RandomGenerator;
 public final class S3Routes {
   private static final Target UNKNOWN = new Target("", "", false);
 
-  private final AccessControl control;
   private final HostNames names;
-  private final ObjectNames objectNames;
+  private final Handlers handlers;
   private final Permissions permissions;
-  private final BucketRules rules;
   private final Cors cors;
   private final Signatures signatures;
-  private final Downloads downloads;
-  private final ObjectRoutes objects;
-  private final ObjectLocks locks;
-  private final Encryption encryption;
-  private final Deletions deletions;
-  private final Buckets buckets;
-  private final BucketList bucketList;
-  private final Listings listings;
-  private final VersionList versions;
-  private final MultipartUploads uploads;
-  private final UploadList uploadList;
   private final FormUploads forms;
-  private final Descriptions descriptions;
-  private final Bulkhead forwarding;
-  private final Bulkhead lists;
+  private final Bulkheads limits;
 
   private S3Routes(
       Routes routes,
-      ClusterKeys keys,
-      RuleChanges changes,
+      Handlers handlers,
       Bulkheads limits,
       S3Settings settings,
-      InstantSource clock,
-      Scheduler scheduler,
-      RandomGenerator random) {
-    this.control = routes.control();
+      InstantSource clock) {
+    AccessControl control = routes.control();
     this.names = routes.hostNames();
-    this.objectNames = new ObjectNames(keys, settings);
+    this.handlers = handlers;
+    this.limits = limits;
     this.permissions = new Permissions(control, settings);
-    this.rules = new BucketRules(control, changes, settings.likeMinio());
-    this.signatures = new Signatures(control, clock);
+    this.signatures = new Signatures(control, Operation.PARAMETERS, clock);
     this.cors = new Cors(control, names);
-    BucketDirectory directory =
-        new BucketDirectory(keys, settings.buckets(), control::rules, changes);
-    this.buckets = new Buckets(directory, settings, names);
-    this.downloads = new Downloads(keys, buckets, settings, new Expirations(control));
-    this.objects = new ObjectRoutes(keys, objectNames, buckets, control, clock, scheduler);
-
-    this.locks = new ObjectLocks(keys, control, settings, clock);
-    this.encryption = new Encryption(keys);
-    this.deletions = new Deletions(keys, objectNames, control, scheduler);
-    this.bucketList = new BucketList(directory);
-    this.uploadList = new UploadList(keys);
-    this.listings = new Listings(keys);
-    this.versions = new VersionList(keys);
-    this.uploads =
-        new MultipartUploads(directory, objects, random, clock, scheduler, limits.cleanup());
-    this.descriptions = new Descriptions(keys, buckets, settings);
     this.forms =
         new FormUploads(
-            objects, locks, encryption, objectNames, buckets, signatures, control, clock);
-    this.forwarding = limits.forwarding();
-    this.lists = limits.lists();
+            handlers.objects,
+            handlers.locks,
+            handlers.encryption,
+            handlers.names,
+            handlers.buckets,
+            signatures,
+            control,
+            clock);
   }
 
   /**
@@ -130,9 +83,14 @@ public final class S3Routes {
       InstantSource clock,
       Scheduler scheduler,
       RandomGenerator random) {
-    S3Routes s3 = new S3Routes(routes, keys, rules, limits, settings, clock, scheduler, random);
+    BucketDirectory directory =
+        new BucketDirectory(keys, settings.buckets(), routes.control()::rules, rules);
+    Handlers handlers =
+        new Handlers(routes, directory, limits.cleanup(), settings, clock, scheduler, random);
+    S3Routes s3 = new S3Routes(routes, handlers, limits, settings, clock);
     routes.openTo(Access.EVERYBODY).aws(s3::tryAnswer, s3::answer);
-    new ConsoleUploads(s3.uploads, s3.control, s3.permissions, s3.forwarding).addTo(routes);
+    new ConsoleUploads(handlers, routes.control(), s3.permissions, limits.forwarding())
+        .addTo(routes);
   }
 
   /**
@@ -141,23 +99,23 @@ public final class S3Routes {
   private CompletableFuture<Boolean> tryAnswer(AsyncExchange exchange, Key unused, byte[] body)
       throws IOException {
     boolean isPut = exchange.method().equals("PUT");
+    S3Request request = new S3Request(exchange);
     Admitted admitted;
     Target target = UNKNOWN;
     try {
-      Parameters parameters = Parameters.of(exchange);
-      if (!parameters.arePlain()
+      if (!request.parameters().arePlain()
           || (isPut
-              ? ObjectRoutes.isCopy(exchange) || buckets.mustExist(exchange)
+              ? ObjectRoutes.isCopy(request) || handlers.buckets.mustExist(request)
               : body.length > 0)) {
         return NonBlockingRoute.NEEDS_THREAD;
       }
       begin(exchange);
       target = Target.of(exchange, names);
-      if (objectNames.isAmbiguous(target)) {
+      if (handlers.names.isAmbiguous(target)) {
         return NonBlockingRoute.NEEDS_THREAD;
       }
-      admitted = admit(exchange, parameters, target);
-      requireSupported(exchange, parameters, admitted);
+      admitted = admit(request, target);
+      requireSupported(request, admitted);
     } catch (S3Error | KittenException e) {
       return S3Error.ofEither(e).about(target).answerNow(exchange);
     }
@@ -168,8 +126,8 @@ public final class S3Routes {
     try {
       CompletableFuture<Boolean> answer =
           isPut
-              ? objects.tryPut(exchange, admitted.signer(), key)
-              : downloads.tryGet(exchange, target);
+              ? handlers.objects.tryPut(request, key)
+              : handlers.downloads.tryGet(exchange, request, target);
       return answer.exceptionallyCompose(
           failure -> afterFailure(exchange, admitted.target(), failure));
     } catch (S3Error e) {
@@ -189,36 +147,40 @@ public final class S3Routes {
   }
 
   /** A request that its sender may send. */
-  private record Admitted(Signer signer, Operation operation, Target target) {}
+  private record Admitted(Operation operation, Target target) {}
 
   private void begin(Exchange exchange) {
     exchange.header(S3Error.REQUEST_ID, exchange.requestId());
     cors.admit(exchange);
   }
 
-  private Admitted admit(Exchange exchange, Parameters parameters, Target named) {
-    Unsupported.refuseAdministration(exchange, named);
-    Signer signer = signatures.of(exchange, parameters, named);
+  private Admitted admit(S3Request request, Target named) {
+    Unsupported.refuseAdministration(request, named);
+    request.setSigner(signatures.of(request, named));
     Target target;
-    try (Bulkhead.Place place = forwarding.place()) {
-      if (objectNames.isAmbiguous(named)) {
+    try (Bulkhead.Place place = limits.forwarding().place()) {
+      if (handlers.names.isAmbiguous(named)) {
         place.take();
       }
-      target = objectNames.resolve(named);
+      target = handlers.names.resolve(named);
     }
-    Operation operation = Operation.of(exchange, parameters, target);
-    exchange.notes().about(operation.name(), target.bucket().isEmpty() ? "" : target.text());
-    permissions.require(exchange, signer, operation, target, parameters);
-    return new Admitted(signer, operation, target);
+    Operation operation = Operation.of(request, target);
+    request.notes().about(operation.name(), target.bucket().isEmpty() ? "" : target.text());
+    permissions.require(request, operation, target);
+    return new Admitted(operation, target);
   }
 
-  private void requireSupported(Exchange exchange, Parameters parameters, Admitted request) {
-    Unsupported.refuse(exchange, parameters, request.operation(), request.target());
-    if (request.target().isObject()) {
-      encryption.admit(exchange);
+  private void requireSupported(S3Request request, Admitted admitted) {
+    Operation operation = admitted.operation();
+    Unsupported.refuseFields(request);
+    if (!operation.takesVersion() && operation != Operation.UNSUPPORTED) {
+      Versions.requireNone(request);
     }
-    if (request.operation().describesObject()) {
-      locks.requirePossible(exchange, request.target());
+    if (admitted.target().isObject()) {
+      handlers.encryption.admit(request);
+    }
+    if (operation.describesObject()) {
+      handlers.locks.requirePossible(request, admitted.target());
     }
   }
 
@@ -231,73 +193,39 @@ public final class S3Routes {
         return;
       }
       target = Target.of(exchange, names);
-      if (FormUploads.isForm(exchange, target)) {
+      S3Request request = new S3Request(exchange);
+      if (FormUploads.isForm(request, target)) {
         Target bucket = target;
-        forwarding.run(() -> forms.store(exchange, bucket));
+        limits.forwarding().run(() -> forms.store(request, bucket));
       } else {
-        Parameters parameters = Parameters.of(exchange);
-        Admitted request = admit(exchange, parameters, target);
-        target = request.target();
-        (request.operation().isList() ? lists : forwarding)
-            .run(() -> answer(exchange, parameters, request));
+        Admitted admitted = admit(request, target);
+        target = admitted.target();
+        (admitted.operation().isList() ? limits.lists() : limits.forwarding())
+            .run(() -> answer(request, admitted));
       }
     } catch (S3Error | KittenException e) {
       S3Error.ofEither(e).about(target).answer(exchange);
     }
   }
 
-  private void answer(Exchange exchange, Parameters parameters, Admitted request)
-      throws IOException {
-    Signer signer = request.signer();
-    Target target = request.target();
-    Operation operation = request.operation();
-    // Any token gets this far with an unsupported request, and must not learn of other buckets.
+  private void answer(S3Request request, Admitted admitted) throws IOException {
+    Target target = admitted.target();
+    Operation operation = admitted.operation();
+    // Any token gets this far with some operations, and must not learn of other buckets.
     boolean mayKnow =
-        signer
-            .token()
-            .map(token -> Permissions.isVisible(token, target.bucket() + "/"))
-            .orElse(true);
-    if ((mayKnow || operation != Operation.UNSUPPORTED)
+        operation.need() != Operation.Need.TOKEN
+            || request
+                .signer()
+                .token()
+                .map(token -> token.isForAnyOf(target.bucket() + "/"))
+                .orElse(true);
+    if (mayKnow
         && !target.bucket().isEmpty()
         && operation != Operation.CREATE_BUCKET
-        && operation != Operation.GET_OBJECT) {
-      buckets.require(exchange, target);
+        && !operation.isDownload()) {
+      handlers.buckets.require(request, target);
     }
-    requireSupported(exchange, parameters, request);
-    String upload = parameters.text("uploadId");
-    switch (operation) {
-      case LIST_BUCKETS -> bucketList.list(exchange, signer);
-      case HEAD_BUCKET -> exchange.status(200);
-      case CREATE_BUCKET -> buckets.create(exchange, signer, target, control);
-      case DELETE_BUCKET -> buckets.delete(exchange, signer, target);
-      case GET_LOCATION -> Xml.of("LocationConstraint").write(exchange, 200);
-      case VERSIONING -> buckets.versioning(exchange, signer, target, control);
-      case FIXED_SETTING -> FixedSettings.answer(exchange, signer);
-      case POLICY -> rules.policy(exchange, signer, target);
-      case LIFECYCLE -> rules.lifecycle(exchange, signer, target);
-      case CORS -> rules.cors(exchange, signer, target);
-      case BUCKET_TAGS -> rules.tags(exchange, signer, target);
-      case BUCKET_LOCK -> rules.lock(exchange, signer, target);
-      case ENCRYPTION -> encryption.ofBucket(exchange, signer);
-      case RETENTION -> locks.retention(exchange, signer, target);
-      case LEGAL_HOLD -> locks.legalHold(exchange, signer, target);
-      case LIST_OBJECTS -> listings.objects(exchange, target);
-      case LIST_VERSIONS -> versions.list(exchange, target);
-      case LIST_UPLOADS -> uploadList.list(exchange, target);
-      case DELETE_OBJECTS -> deletions.deleteListed(exchange, signer, target);
-      case ACL -> descriptions.acl(exchange, signer, target);
-      case GET_ATTRIBUTES -> descriptions.attributes(exchange, target);
-      case TAGS -> objects.tags(exchange, signer, target);
-      case GET_OBJECT -> downloads.get(exchange, target);
-      case PUT_OBJECT -> objects.put(exchange, signer, target.key());
-      case COPY_OBJECT -> objects.copy(exchange, signer, target);
-      case DELETE_OBJECT -> deletions.delete(exchange, signer, target);
-      case BEGIN_UPLOAD -> uploads.begin(exchange, signer, target);
-      case PUT_PART -> uploads.put(exchange, signer, target, upload);
-      case LIST_PARTS -> uploads.list(exchange, target, upload);
-      case COMPLETE_UPLOAD -> uploads.complete(exchange, signer, target, upload);
-      case ABORT_UPLOAD -> uploads.abort(exchange, target, upload);
-      case UNSUPPORTED -> throw S3Error.notImplemented("this " + exchange.method());
-    }
+    requireSupported(request, admitted);
+    operation.handlerIn(handlers).answer(request, target);
   }
 }

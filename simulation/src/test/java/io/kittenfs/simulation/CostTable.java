@@ -6,7 +6,7 @@ import com.google.common.io.Resources;
 import io.kittenfs.app.Main;
 import io.kittenfs.app.client.CommandContext;
 import io.kittenfs.kv.ApiDescription;
-import io.kittenfs.s3.operations.Operation;
+import io.kittenfs.s3.Operation;
 import io.kittenfs.simulation.CostMeter.Cost;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -8,8 +8,10 @@ import com.google.common.hash.HashCode;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.cluster.RemoteRules;
 import io.kittenfs.model.Digests;
+import io.kittenfs.s3.Operation;
 import io.kittenfs.simulation.checks.Reply;
 import io.kittenfs.simulation.checks.S3Requests;
+import io.kittenfs.simulation.checks.S3Sample;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -80,6 +82,7 @@ final class CostedOperations {
     addFolders();
     addVersions();
     addLocks();
+    addRestOfS3();
     addCommands();
     addJobs();
   }
@@ -104,9 +107,9 @@ final class CostedOperations {
   private void addObjects() {
     onObject("PUT_OBJECT", "PUT", "", VALUE);
     onObject("GET_OBJECT", "GET", "", "");
-    onObject("GET_ATTRIBUTES", "GET", "?attributes", "");
-    onObject("ACL", "GET", "?acl", "");
-    onObject("TAGS", "PUT", "?tagging", "<Tagging><TagSet></TagSet></Tagging>");
+    onObject("GET_OBJECT_ATTRIBUTES", "GET", "?attributes", "");
+    onObject("GET_OBJECT_ACL", "GET", "?acl", "");
+    onObject("PUT_OBJECT_TAGGING", "PUT", "?tagging", "<Tagging><TagSet></TagSet></Tagging>");
     onObject("DELETE_OBJECT", "DELETE", "", "");
     onKeys(
         "s3 COPY_OBJECT",
@@ -117,7 +120,7 @@ final class CostedOperations {
         "s3 DELETE_OBJECTS by size", elements, folder -> deleteObjects(folder, "<Size>4</Size>"));
     onKeys("s3 LIST_OBJECTS", elements, folder -> s3("GET", "/box?prefix=" + inBucket(folder), ""));
     onKeys(
-        "s3 LIST_VERSIONS",
+        "s3 LIST_OBJECT_VERSIONS",
         elements,
         folder -> s3("GET", "/box?versions&prefix=" + inBucket(folder), ""));
     onKeys(
@@ -137,29 +140,30 @@ final class CostedOperations {
   }
 
   private void addUploads() {
-    cases.put("s3 BEGIN_UPLOAD", folder -> () -> s3("POST", "/" + folder + "0?uploads", ""));
-    onUpload("PUT_PART", 1, upload -> s3("PUT", upload + "&partNumber=2", VALUE));
+    cases.put(
+        "s3 CREATE_MULTIPART_UPLOAD", folder -> () -> s3("POST", "/" + folder + "0?uploads", ""));
+    onUpload("UPLOAD_PART", 1, upload -> s3("PUT", upload + "&partNumber=2", VALUE));
     onUpload("LIST_PARTS", elements, upload -> s3("GET", upload, ""));
     onUpload("LIST_PARTS of a page", elements, upload -> s3("GET", upload + "&max-parts=5", ""));
-    onUpload("ABORT_UPLOAD", elements, upload -> s3("DELETE", upload, ""));
+    onUpload("ABORT_MULTIPART_UPLOAD", elements, upload -> s3("DELETE", upload, ""));
     String parts =
         each(
             number ->
                 "<Part><PartNumber>%d</PartNumber><ETag>%s</ETag><ChecksumCRC32>%s</ChecksumCRC32></Part>"
                     .formatted(number + 1, md5(VALUE), CRC32));
     onUpload(
-        "COMPLETE_UPLOAD",
+        "COMPLETE_MULTIPART_UPLOAD",
         elements,
         upload ->
             s3("POST", upload, "<CompleteMultipartUpload>" + parts + "</CompleteMultipartUpload>"));
     cases.put(
-        "s3 LIST_UPLOADS",
+        "s3 LIST_MULTIPART_UPLOADS",
         folder -> {
           batch(elements, number -> put(".s3/f%031x".formatted(number), folder + number));
           return () -> s3("GET", "/box?uploads&prefix=" + inBucket(folder), "").element("UploadId");
         });
     plain(
-        "s3 LIST_UPLOADS of a page",
+        "s3 LIST_MULTIPART_UPLOADS of a page",
         () -> s3("GET", "/other?uploads&max-uploads=5", "").element("UploadId"));
   }
 
@@ -173,13 +177,13 @@ final class CostedOperations {
     plain("s3 LIST_BUCKETS by prefix", () -> s3("GET", "/?prefix=box", ""));
     plain("s3 CREATE_BUCKET", () -> s3("PUT", "/fresh", ""));
     plain("s3 HEAD_BUCKET", () -> s3("HEAD", "/box", ""));
-    plain("s3 GET_LOCATION", () -> s3("GET", "/box?location", ""));
-    plain("s3 VERSIONING", () -> s3("GET", "/box?versioning", ""));
-    plain("s3 FIXED_SETTING", () -> s3("GET", "/box?notification", ""));
-    plain("s3 POLICY", () -> s3("DELETE", "/box?policy", ""));
-    plain("s3 LIFECYCLE", () -> s3("DELETE", "/box?lifecycle", ""));
-    plain("s3 CORS", () -> s3("DELETE", "/box?cors", ""));
-    plain("s3 BUCKET_TAGS", () -> s3("DELETE", "/box?tagging", ""));
+    plain("s3 GET_BUCKET_LOCATION", () -> s3("GET", "/box?location", ""));
+    plain("s3 GET_BUCKET_VERSIONING", () -> s3("GET", "/box?versioning", ""));
+    plain("s3 GET_BUCKET_NOTIFICATION", () -> s3("GET", "/box?notification", ""));
+    plain("s3 DELETE_BUCKET_POLICY", () -> s3("DELETE", "/box?policy", ""));
+    plain("s3 DELETE_BUCKET_LIFECYCLE", () -> s3("DELETE", "/box?lifecycle", ""));
+    plain("s3 DELETE_BUCKET_CORS", () -> s3("DELETE", "/box?cors", ""));
+    plain("s3 DELETE_BUCKET_TAGGING", () -> s3("DELETE", "/box?tagging", ""));
     plain("s3 DELETE_BUCKET", () -> s3("DELETE", "/fresh", ""));
     plain("GET /kv:buckets", () -> kv("GET", "/kv:buckets?limit=5", ""));
     plain("GET /kv:buckets/{name}", () -> kv("GET", "/kv:buckets/box", ""));
@@ -284,6 +288,30 @@ final class CostedOperations {
         });
   }
 
+  /** Each gets an object and an upload, in a bucket that no other case uses. */
+  private void addRestOfS3() {
+    for (Operation operation : Operation.values()) {
+      cases.putIfAbsent(
+          "s3 " + operation,
+          unused -> {
+            s3("PUT", "/rest/a", VALUE);
+            String upload = s3("POST", "/rest/a?uploads", "").element("UploadId");
+            S3Sample sample =
+                S3Sample.of(
+                    operation,
+                    new S3Sample.Subject(
+                        "rest/a", "", upload, "", test.cluster().clock().instant()));
+            return () ->
+                s3.send(
+                    master().url().toString(),
+                    sample.method(),
+                    sample.target(),
+                    sample.body(),
+                    sample.headers());
+          });
+    }
+  }
+
   private void addLocks() {
     cases.put(
         "POST /kv:protect",
@@ -296,12 +324,12 @@ final class CostedOperations {
                   .contains("\"newly_locked\":" + elements);
         });
     plain(
-        "s3 ENCRYPTION",
+        "s3 GET_BUCKET_ENCRYPTION",
         () -> s3.send(master().url().toString(), "GET", "/box?encryption", "", Map.of()));
-    onLocked("s3 BUCKET_LOCK", () -> s3("GET", "/bucket-1?object-lock", ""));
-    onLocked("s3 RETENTION", () -> s3("GET", "/bucket-1/locked?retention", ""));
+    onLocked("s3 GET_OBJECT_LOCK_CONFIGURATION", () -> s3("GET", "/bucket-1?object-lock", ""));
+    onLocked("s3 GET_OBJECT_RETENTION", () -> s3("GET", "/bucket-1/locked?retention", ""));
     onLocked(
-        "s3 LEGAL_HOLD",
+        "s3 PUT_OBJECT_LEGAL_HOLD",
         () ->
             s3("PUT", "/bucket-1/locked?legal-hold", "<LegalHold><Status>ON</Status></LegalHold>"));
     onLocked(

@@ -17,7 +17,7 @@ import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Usage;
 import io.kittenfs.model.VersionId;
-import io.kittenfs.s3.operations.Operation;
+import io.kittenfs.s3.Operation;
 import io.kittenfs.simulation.TokenUser.Target;
 import io.kittenfs.simulation.checks.Reply;
 import io.kittenfs.simulation.checks.S3Requests;
@@ -74,9 +74,9 @@ final class StoreLife {
           "POST /kv:undo",
           "DELETE /kv",
           "COPY_OBJECT",
-          "BUCKET_LOCK",
-          "VERSIONING",
-          "RETENTION");
+          "PUT_OBJECT_LOCK_CONFIGURATION",
+          "PUT_BUCKET_VERSIONING",
+          "PUT_OBJECT_RETENTION");
 
   private final Operator store;
   private final Scenario test;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import com.google.common.base.Ascii;
 import com.google.common.io.Resources;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.kv.ApiDescription;
 import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.Gap;
@@ -11,9 +12,10 @@ import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.model.Span;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.Versioning;
-import io.kittenfs.s3.operations.Operation;
+import io.kittenfs.s3.Operation;
 import io.kittenfs.simulation.checks.Reply;
 import io.kittenfs.simulation.checks.S3Requests;
+import io.kittenfs.simulation.checks.S3Sample;
 import io.kittenfs.wire.SavedSettings;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
@@ -23,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
@@ -108,14 +111,16 @@ final class TokenUser {
   }
 
   /** Sends a request of a route that {@link #routeNames} has, or of an {@link Operation}. */
-  void send(String name, Target target) {
+  @CanIgnoreReturnValue
+  Reply send(String name, Target target) {
     Optional<Route> route = routes.stream().filter(it -> it.name().equals(name)).findAny();
     String node =
         any(route.isEmpty() ? test.cluster().nodes() : route.get().nodesOf(test.cluster()))
             .url()
             .toString();
-    route.ifPresentOrElse(
-        it -> send(node, it, target), () -> send(node, Operation.valueOf(name), target));
+    return route.isPresent()
+        ? send(node, route.get(), target)
+        : send(node, Operation.valueOf(name), target);
   }
 
   /** A value that no other write has. Some need a file. */
@@ -148,12 +153,17 @@ final class TokenUser {
       default ->
           send(
               node,
-              any(List.of(Operation.DELETE_OBJECT, Operation.DELETE_OBJECTS, Operation.RETENTION)),
+              any(
+                  List.of(
+                      Operation.DELETE_OBJECT,
+                      Operation.DELETE_OBJECTS,
+                      Operation.PUT_OBJECT_RETENTION)),
               target);
     }
   }
 
-  private void send(String node, Route route, Target target) {
+  @CanIgnoreReturnValue
+  private Reply send(String node, Route route, Target target) {
     String query =
         route.parameters().stream()
             .filter(it -> it.path("required").asBoolean() || random.nextInt(3) == 0)
@@ -193,14 +203,13 @@ final class TokenUser {
                   ? newValue()
                   : "";
         };
-    Reply unused =
-        new SimulatedAccess(test.cluster())
-            .send(
-                node,
-                route.method(),
-                path + "?" + query,
-                body,
-                "Authorization: Bearer " + token.path("token").asText());
+    return new SimulatedAccess(test.cluster())
+        .send(
+            node,
+            route.method(),
+            path + "?" + query,
+            body,
+            "Authorization: Bearer " + token.path("token").asText());
   }
 
   private String value(Route route, JsonNode parameter, Target target) {
@@ -210,7 +219,7 @@ final class TokenUser {
     }
     return switch (parameter.path("name").asText()) {
       case "prefix" -> target.bucket() + "/";
-      // A new entry goes beside a real one.
+        // A new entry goes beside a real one.
       case "version" ->
           new VersionId(
                   VersionId.of(target.id()).value()
@@ -229,106 +238,39 @@ final class TokenUser {
     };
   }
 
-  private void send(String node, Operation operation, Target target) {
+  @CanIgnoreReturnValue
+  private Reply send(String node, Operation operation, Target target) {
     S3Requests s3 = new S3Requests(new SimulatedAccess(test.cluster()), token, clockError);
-    String bucket = "/" + target.bucket();
-    String object = "/" + target.key();
-    String version = "versionId=" + target.id();
-    Instant soon = now().plusSeconds(5);
-    List<String> request =
-        switch (operation) {
-          case DELETE_OBJECT ->
-              List.of("DELETE", object + any(List.of("", "?" + version, "?" + version)), "");
-          case DELETE_OBJECTS ->
-              List.of(
-                  "POST",
-                  bucket + "?delete",
-                  "<Delete><Object><Key>%s</Key><VersionId>%s</VersionId></Object></Delete>"
-                      .formatted(target.key().substring(bucket.length()), target.id()));
-          case RETENTION ->
-              List.of(
+    String upload = "none";
+    String etag = "none";
+    if (operation.parameter().equals("uploadId")) {
+      S3Requests.Response begun =
+          s3.send(node, "POST", "/" + target.key() + "?uploads", "", Map.of());
+      upload = begun.isDone() ? begun.element("UploadId") : upload;
+      etag =
+          s3.send(
+                  node,
                   "PUT",
-                  object + "?retention&" + version,
-                  random.nextBoolean()
-                      ? "<Retention/>"
-                      : "<Retention><Mode>GOVERNANCE</Mode><RetainUntilDate>%s</RetainUntilDate></Retention>"
-                          .formatted(soon));
-          case LEGAL_HOLD ->
-              List.of(
-                  "PUT",
-                  object + "?legal-hold&" + version,
-                  "<LegalHold><Status>ON</Status></LegalHold>");
-          case BUCKET_LOCK ->
-              List.of(
-                  "PUT",
-                  bucket + "?object-lock",
-                  "<ObjectLockConfiguration><ObjectLockEnabled>%s</ObjectLockEnabled></ObjectLockConfiguration>"
-                      .formatted(any(List.of("Enabled", "Disabled"))));
-          case VERSIONING ->
-              List.of(
-                  "PUT",
-                  bucket + "?versioning",
-                  "<VersioningConfiguration><Status>Suspended</Status></VersioningConfiguration>");
-          case LIFECYCLE ->
-              List.of(
-                  "PUT",
-                  bucket + "?lifecycle",
-                  "<LifecycleConfiguration><Rule><Status>Enabled</Status><Prefix/><Expiration><Days>1</Days></Expiration>"
-                      + "<NoncurrentVersionExpiration><NoncurrentDays>1</NoncurrentDays></NoncurrentVersionExpiration></Rule></LifecycleConfiguration>");
-          case PUT_OBJECT, COPY_OBJECT ->
-              List.of("PUT", object, operation == Operation.PUT_OBJECT ? newValue() : "");
-          case TAGS ->
-              List.of(
-                  "PUT",
-                  object + "?tagging&" + version,
-                  "<Tagging><TagSet><Tag><Key>a</Key><Value>b</Value></Tag></TagSet></Tagging>");
-          case CREATE_BUCKET -> List.of("PUT", bucket, "");
-          case DELETE_BUCKET -> List.of("DELETE", bucket, "");
-          case POLICY -> List.of("DELETE", bucket + "?policy", "");
-          case CORS -> List.of("DELETE", bucket + "?cors", "");
-          case BUCKET_TAGS ->
-              List.of(
-                  "PUT",
-                  bucket + "?tagging",
-                  "<Tagging><TagSet><Tag><Key>a</Key><Value>b</Value></Tag></TagSet></Tagging>");
-          case ENCRYPTION -> List.of("GET", bucket + "?encryption", "");
-          case FIXED_SETTING -> List.of("GET", bucket + "?replication", "");
-          case BEGIN_UPLOAD, PUT_PART, LIST_PARTS, COMPLETE_UPLOAD, ABORT_UPLOAD ->
-              upload(s3, node, object, operation);
-          case ACL -> List.of("PUT", object + "?acl&" + version, "");
-          case UNSUPPORTED -> List.of("POST", object + "?restore&" + version, "");
-          case LIST_BUCKETS -> List.of("GET", "/", "");
-          case HEAD_BUCKET -> List.of("HEAD", bucket, "");
-          case GET_LOCATION -> List.of("GET", bucket + "?location", "");
-          case LIST_OBJECTS -> List.of("GET", bucket, "");
-          case LIST_VERSIONS -> List.of("GET", bucket + "?versions", "");
-          case LIST_UPLOADS -> List.of("GET", bucket + "?uploads", "");
-          case GET_ATTRIBUTES -> List.of("GET", object + "?attributes&" + version, "");
-          case GET_OBJECT -> List.of("GET", object + "?" + version, "");
-        };
-    Map<String, String> headers =
-        operation == Operation.COPY_OBJECT
-            ? Map.of("x-amz-copy-source", object + "?" + version)
-            : Map.of(BYPASS, "true");
-    S3Requests.Response unused =
-        s3.send(node, request.get(0), request.get(1), request.get(2), headers);
-  }
-
-  /** Begins an upload with a part, and returns its last request. */
-  private static List<String> upload(S3Requests s3, String node, String object, Operation last) {
-    S3Requests.Response begun = s3.send(node, "POST", object + "?uploads", "", Map.of());
-    String upload = object + "?uploadId=" + (begun.isDone() ? begun.element("UploadId") : "none");
-    String etag =
-        s3.send(node, "PUT", upload + "&partNumber=1", "junk", Map.of()).reply().header("ETag");
-    if (last == Operation.LIST_PARTS) {
-      return List.of("GET", upload, "");
+                  "/" + target.key() + "?partNumber=1&uploadId=" + upload,
+                  "junk",
+                  Map.of())
+              .reply()
+              .header("ETag");
     }
-    return last == Operation.ABORT_UPLOAD
-        ? List.of("DELETE", upload, "")
-        : List.of(
-            "POST",
-            upload,
-            "<CompleteMultipartUpload><Part><PartNumber>1</PartNumber><ETag>%s</ETag></Part></CompleteMultipartUpload>"
-                .formatted(etag));
+    String version =
+        operation == Operation.DELETE_OBJECT && random.nextInt(3) == 0 ? "" : target.id();
+    S3Sample sample =
+        S3Sample.of(operation, new S3Sample.Subject(target.key(), version, upload, etag, now()));
+    String body =
+        switch (operation) {
+          case PUT_OBJECT -> newValue();
+          case PUT_OBJECT_RETENTION -> any(List.of(sample.body(), "<Retention/>"));
+          case PUT_OBJECT_LOCK_CONFIGURATION ->
+              sample.body().replace(">Enabled", any(List.of(">Enabled", ">Disabled")));
+          default -> sample.body();
+        };
+    Map<String, String> headers = new TreeMap<>(sample.headers());
+    headers.put(BYPASS, "true");
+    return s3.send(node, sample.method(), sample.target(), body, headers).reply();
   }
 }

@@ -149,4 +149,9 @@ public record AccessToken(
   public boolean isFor(String start) {
     return prefixes.isEmpty() || prefixes.stream().anyMatch(start::startsWith);
   }
+
+  /** Whether its owner may use any key with this prefix. */
+  public boolean isForAnyOf(String start) {
+    return isFor(start) || prefixes.stream().anyMatch(it -> it.startsWith(start));
+  }
 }

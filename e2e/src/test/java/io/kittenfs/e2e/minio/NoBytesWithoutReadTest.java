@@ -11,10 +11,12 @@ import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
 import io.kittenfs.http.access.GuardedRoutes;
 import io.kittenfs.model.Digests;
-import io.kittenfs.s3.operations.Operation;
+import io.kittenfs.s3.Operation;
+import io.kittenfs.simulation.checks.S3Sample;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -183,77 +185,28 @@ class NoBytesWithoutReadTest {
     store();
     String source = "x-amz-copy-source: " + KEY;
     for (Operation operation : Operation.values()) {
-      for (String request : requestsOf(operation)) {
-        String method = request.substring(0, request.indexOf(' '));
-        String target = request.substring(method.length() + 1).replace("UPLOAD", upload);
-        String body = bodyOf(operation);
-        String[] headers =
-            operation == Operation.COPY_OBJECT || target.contains("partNumber=2")
-                ? new String[] {source}
-                : new String[] {"x-amz-object-attributes: ETag,Checksum,ObjectParts"};
+      for (String key : List.of(KEY, OPEN + "copy")) {
+        String etag =
+            HashCode.fromBytes(Digests.of("MD5").digest(MARKER.getBytes(UTF_8))).toString();
+        S3Sample sample =
+            S3Sample.of(operation, new S3Sample.Subject(key, "", upload, etag, Instant.now()));
+        String target =
+            sample.target()
+                + (operation.name().startsWith("LIST_OBJECT")
+                    ? (sample.target().contains("?") ? "&" : "?") + "metadata=true"
+                    : "");
+        String header =
+            sample.headers().isEmpty()
+                ? "x-amz-object-attributes: ETag,Checksum,ObjectParts"
+                : source;
         assertHidden(
-            request,
+            sample.toString(),
             () ->
                 caller.equals("nobody")
-                    ? worker.sendText(method, target, body, headers)
+                    ? worker.sendText(sample.method(), "/s3" + target, sample.body(), header)
                     : new SigningClient(worker, caller, PASSWORD)
-                        .s3(method, target, body, headers));
+                        .s3(sample.method(), target, sample.body(), header));
       }
     }
-  }
-
-  /** The compiler demands a case for each new operation. */
-  private static List<String> requestsOf(Operation operation) {
-    String object = "/" + KEY;
-    return switch (operation) {
-      case LIST_BUCKETS -> List.of("GET /s3");
-      case HEAD_BUCKET -> List.of("HEAD /hidden");
-      case CREATE_BUCKET -> List.of("PUT /hidden");
-      case DELETE_BUCKET -> List.of("DELETE /hidden");
-      case GET_LOCATION -> List.of("GET /hidden?location");
-      case VERSIONING -> List.of("GET /hidden?versioning");
-      case FIXED_SETTING -> List.of("GET /hidden?notification");
-      case POLICY -> List.of("GET /hidden?policy");
-      case LIFECYCLE -> List.of("GET /hidden?lifecycle");
-      case CORS -> List.of("GET /hidden?cors");
-      case BUCKET_TAGS -> List.of("GET /hidden?tagging");
-      case LIST_OBJECTS -> List.of("GET /hidden?prefix=", "GET /hidden?list-type=2&metadata=true");
-      case BUCKET_LOCK -> List.of("GET /hidden?object-lock");
-      case ENCRYPTION -> List.of("GET /hidden?encryption");
-      case RETENTION -> List.of("GET " + object + "?retention");
-      case LEGAL_HOLD -> List.of("GET " + object + "?legal-hold");
-      case LIST_VERSIONS -> List.of("GET /hidden?versions&metadata=true");
-      case LIST_UPLOADS -> List.of("GET /hidden?uploads");
-      case DELETE_OBJECTS -> List.of("POST /hidden?delete");
-      case ACL -> List.of("GET " + object + "?acl", "PUT " + object + "?acl");
-      case GET_ATTRIBUTES -> List.of("GET " + object + "?attributes");
-      case TAGS -> List.of("GET " + object + "?tagging", "DELETE " + object + "?tagging");
-      case GET_OBJECT ->
-          List.of("GET " + object, "HEAD " + object, "GET " + object + "?partNumber=1");
-      case PUT_OBJECT -> List.of("PUT " + object);
-      case COPY_OBJECT -> List.of("PUT /" + OPEN + "copy", "PUT " + object);
-      case DELETE_OBJECT -> List.of("DELETE " + object);
-      case BEGIN_UPLOAD -> List.of("POST " + object + "?uploads");
-      case PUT_PART ->
-          List.of(
-              "PUT " + object + "?partNumber=1&uploadId=UPLOAD",
-              "PUT " + object + "?partNumber=2&uploadId=UPLOAD");
-      case LIST_PARTS ->
-          List.of("GET " + object + "?uploadId=UPLOAD", "GET /" + OPEN + "copy?uploadId=UPLOAD");
-      case COMPLETE_UPLOAD ->
-          List.of("POST " + object + "?uploadId=UPLOAD", "POST /" + OPEN + "copy?uploadId=UPLOAD");
-      case ABORT_UPLOAD -> List.of("DELETE " + object + "?uploadId=UPLOAD");
-      case UNSUPPORTED -> List.of("POST " + object + "?select&select-type=2");
-    };
-  }
-
-  private static String bodyOf(Operation operation) {
-    return switch (operation) {
-      case DELETE_OBJECTS -> "<Delete><Object><Key>Cargo</Key></Object></Delete>";
-      case COMPLETE_UPLOAD ->
-          "<CompleteMultipartUpload><Part><PartNumber>1</PartNumber><ETag>%s</ETag></Part></CompleteMultipartUpload>"
-              .formatted(HashCode.fromBytes(Digests.of("MD5").digest(MARKER.getBytes(UTF_8))));
-      default -> "";
-    };
   }
 }

@@ -2,10 +2,9 @@ package io.kittenfs.s3.body;
 
 import com.google.common.hash.HashCode;
 import com.google.common.primitives.Longs;
-import io.kittenfs.http.Exchange;
 import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.s3.protocol.S3Error;
-import io.kittenfs.s3.protocol.Signer;
+import io.kittenfs.s3.protocol.S3Request;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -22,8 +21,8 @@ public final class CheckedBody extends ReplayableBody {
   private static final int BUFFER_BYTES = 64 << 10;
   private static final int MAX_DOCUMENT_BYTES = 4 << 20;
 
-  private final Exchange exchange;
-  private final Signer signer;
+  private final S3Request request;
+
   private final Checks checks;
   private final long length;
   private boolean isConsumed;
@@ -31,11 +30,11 @@ public final class CheckedBody extends ReplayableBody {
   /** All of a small value; null for another one. */
   private byte[] kept;
 
-  private CheckedBody(Exchange exchange, Signer signer, Checks checks) {
-    this.exchange = exchange;
-    this.signer = signer;
+  private CheckedBody(S3Request request, Checks checks) {
+    this.request = request;
+
     this.checks = checks;
-    this.length = length(exchange);
+    this.length = length(request);
   }
 
   /**
@@ -43,8 +42,8 @@ public final class CheckedBody extends ReplayableBody {
    *
    * @throws S3Error when its length is unknown, or it is small and damaged
    */
-  public static CheckedBody of(Exchange exchange, Signer signer) throws IOException {
-    CheckedBody value = new CheckedBody(exchange, signer, Checks.ofValue(exchange));
+  public static CheckedBody of(S3Request request) throws IOException {
+    CheckedBody value = new CheckedBody(request, Checks.ofValue(request));
     if (value.length >= 0 && value.length <= SMALL_BYTES) {
       value.kept = value.read();
     }
@@ -56,14 +55,13 @@ public final class CheckedBody extends ReplayableBody {
    *
    * @throws S3Error when it is too long, or damaged
    */
-  public static byte[] document(Exchange exchange, Signer signer) throws IOException {
-    return document(exchange, signer, Checks.ofValue(exchange));
+  public static byte[] document(S3Request request) throws IOException {
+    return document(request, Checks.ofValue(request));
   }
 
   /** The same with these checks. */
-  public static byte[] document(Exchange exchange, Signer signer, Checks checks)
-      throws IOException {
-    CheckedBody body = new CheckedBody(exchange, signer, checks);
+  public static byte[] document(S3Request request, Checks checks) throws IOException {
+    CheckedBody body = new CheckedBody(request, checks);
     if (body.length <= MAX_DOCUMENT_BYTES) {
       byte[] document = body.open().readNBytes(MAX_DOCUMENT_BYTES + 1);
       if (document.length <= MAX_DOCUMENT_BYTES) {
@@ -75,8 +73,8 @@ public final class CheckedBody extends ReplayableBody {
   }
 
   /** Whether a request has a body. */
-  public static boolean isSent(Exchange exchange) {
-    return exchange.contentLength() > 0 || exchange.header("Transfer-Encoding").isPresent();
+  public static boolean isSent(S3Request request) {
+    return request.contentLength() > 0 || request.header("Transfer-Encoding").isPresent();
   }
 
   private byte[] read() throws IOException {
@@ -87,19 +85,19 @@ public final class CheckedBody extends ReplayableBody {
     return bytes;
   }
 
-  private static long length(Exchange exchange) {
-    Long decoded = Longs.tryParse(exchange.header(DECODED_LENGTH).orElse(""));
-    long length = decoded == null ? exchange.contentLength() : decoded;
-    if (length < 0 && exchange.header("Transfer-Encoding").isEmpty()) {
+  private static long length(S3Request request) {
+    Long decoded = Longs.tryParse(request.header(DECODED_LENGTH).orElse(""));
+    long length = decoded == null ? request.contentLength() : decoded;
+    if (length < 0 && request.header("Transfer-Encoding").isEmpty()) {
       throw new S3Error(411, "MissingContentLength", "Send the Content-Length of the value.");
     }
     return length;
   }
 
   /** Whether the body is in chunks of its own, below those of HTTP. */
-  private static boolean isChunked(Exchange exchange) {
-    return exchange.header(Checks.SHA256).filter(it -> it.startsWith(Checks.STREAMING)).isPresent()
-        || exchange.header(DECODED_LENGTH).isPresent();
+  private static boolean isChunked(S3Request request) {
+    return request.header(Checks.SHA256).filter(it -> it.startsWith(Checks.STREAMING)).isPresent()
+        || request.header(DECODED_LENGTH).isPresent();
   }
 
   @Override
@@ -144,11 +142,11 @@ public final class CheckedBody extends ReplayableBody {
 
   /** The value as a stream, which throws {@link S3Error} instead of ending if it is damaged. */
   private InputStream open() throws IOException {
-    InputStream body = exchange.body();
+    InputStream body = request.body();
     isConsumed = true;
-    boolean isSigned = exchange.header(Checks.SHA256).filter(it -> it.contains("HMAC")).isPresent();
+    boolean isSigned = request.header(Checks.SHA256).filter(it -> it.contains("HMAC")).isPresent();
     return new Checking(
-        isChunked(exchange) ? new ChunkedBody(body, signer, isSigned, checks) : body);
+        isChunked(request) ? new ChunkedBody(body, request.signer(), isSigned, checks) : body);
   }
 
   /** Holds the last bytes back, because another node knows the end by the length. */
@@ -192,7 +190,7 @@ public final class CheckedBody extends ReplayableBody {
         throw incomplete();
       }
       if (read < 0) {
-        checks.verify(exchange);
+        checks.verify(request);
         isVerified = true;
       } else {
         checks.update(bytes, offset, read);

@@ -4,10 +4,10 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.Maps;
 import com.google.common.hash.HashCode;
 import com.google.common.io.BaseEncoding;
-import io.kittenfs.http.Exchange;
 import io.kittenfs.model.Checksum;
 import io.kittenfs.s3.protocol.RequestFields;
 import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.S3Request;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -48,21 +48,21 @@ public final class Checks {
   private Checks() {}
 
   /** Checks a body to which all checksums of the request belong. */
-  static Checks ofValue(Exchange exchange) {
-    Checks checks = ofBody(exchange);
-    checks.addOfValue(exchange);
+  static Checks ofValue(S3Request request) {
+    Checks checks = ofBody(request);
+    checks.addOfValue(request);
     return checks;
   }
 
   /** Checks a body that describes something else, to which other checksums may belong. */
-  public static Checks ofBody(Exchange exchange) {
+  public static Checks ofBody(S3Request request) {
     Checks checks = new Checks();
-    RequestFields fields = new RequestFields(exchange);
+    RequestFields fields = request.fields();
     String sha256 =
         fields
             .header(SHA256)
             .filter(it -> !it.equals(UNSIGNED))
-            .or(() -> exchange.header(SHA256))
+            .or(() -> request.header(SHA256))
             .orElse(UNSIGNED);
     if (sha256.matches("[0-9a-f]{64}")) {
       checks.expect("sha256", BaseEncoding.base16().lowerCase().decode(sha256));
@@ -82,11 +82,11 @@ public final class Checks {
   }
 
   /** Not from a URL: there the SDKs of AWS put the checksum of an empty body. */
-  private void addOfValue(Exchange exchange) {
-    for (String name : exchange.headerNames()) {
-      exchange.header(name).filter(value -> !value.isBlank()).ifPresent(value -> add(name, value));
+  private void addOfValue(S3Request request) {
+    for (String name : request.headerNames()) {
+      request.header(name).filter(value -> !value.isBlank()).ifPresent(value -> add(name, value));
     }
-    for (String trailer : exchange.headers("X-Amz-Trailer")) {
+    for (String trailer : request.headers("X-Amz-Trailer")) {
       Splitter.on(',').trimResults().split(trailer).forEach(this::begin);
     }
   }
@@ -144,7 +144,7 @@ public final class Checks {
    *
    * @throws S3Error when a checksum is missing or differs
    */
-  void verify(Exchange exchange) {
+  void verify(S3Request request) {
     sums.forEach(
         (algorithm, sum) -> {
           if (!Arrays.equals(sum.result().get(), expected.get(algorithm))) {
@@ -154,7 +154,7 @@ public final class Checks {
                 "The received bytes do not match their " + algorithm + ". Nothing was stored.");
           }
         });
-    repeated.forEach(exchange::header);
+    repeated.forEach(request::header);
   }
 
   /** The algorithms of the fields {@code x-amz-checksum-…}, before or after the body. */

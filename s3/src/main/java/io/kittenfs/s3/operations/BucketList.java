@@ -1,10 +1,10 @@
 package io.kittenfs.s3.operations;
 
-import io.kittenfs.http.Exchange;
 import io.kittenfs.keys.BucketDirectory;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.s3.protocol.Parameters;
-import io.kittenfs.s3.protocol.Signer;
+import io.kittenfs.s3.protocol.S3Request;
+import io.kittenfs.s3.protocol.Target;
 import io.kittenfs.s3.protocol.Xml;
 import java.io.IOException;
 import java.time.Instant;
@@ -15,12 +15,12 @@ import java.util.NavigableMap;
 public record BucketList(BucketDirectory buckets) {
   private static final int MAX_BUCKETS = 10_000;
 
-  public void list(Exchange exchange, Signer signer) throws IOException {
-    Parameters parameters = Parameters.of(exchange);
+  public void list(S3Request request, Target all) throws IOException {
+    Parameters parameters = request.parameters();
     int most = parameters.number("max-buckets", MAX_BUCKETS, 1, MAX_BUCKETS);
     NavigableMap<String, Instant> dates =
         buckets.list(
-            signer.token().map(AccessToken::prefixes).orElse(List.of()),
+            request.signer().token().map(AccessToken::prefixes).orElse(List.of()),
             parameters.text("prefix"),
             parameters.text("continuation-token"),
             most + 1);
@@ -35,6 +35,6 @@ public record BucketList(BucketDirectory buckets) {
     if (dates.size() > most) {
       answer.add("ContinuationToken", page.get(most - 1));
     }
-    answer.write(exchange, 200);
+    answer.write(request, 200);
   }
 }

@@ -1,7 +1,6 @@
 package io.kittenfs.s3.operations;
 
 import com.google.common.collect.ImmutableBiMap;
-import io.kittenfs.http.Exchange;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.HostNames;
 import io.kittenfs.http.server.S3Settings;
@@ -13,10 +12,8 @@ import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.Versioning;
 import io.kittenfs.s3.body.CheckedBody;
-import io.kittenfs.s3.protocol.Parameters;
-import io.kittenfs.s3.protocol.RequestFields;
 import io.kittenfs.s3.protocol.S3Error;
-import io.kittenfs.s3.protocol.Signer;
+import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Target;
 import io.kittenfs.s3.protocol.Xml;
 import io.kittenfs.s3.protocol.XmlBody;
@@ -32,10 +29,13 @@ public final class Buckets {
   private static final String WITH_LOCK = "x-amz-bucket-object-lock-enabled";
 
   private final BucketDirectory directory;
+  private final AccessControl control;
   private final S3Settings settings;
   private final HostNames names;
 
-  public Buckets(BucketDirectory directory, S3Settings settings, HostNames names) {
+  public Buckets(
+      BucketDirectory directory, AccessControl control, S3Settings settings, HostNames names) {
+    this.control = control;
     this.directory = directory;
     this.settings = settings;
     this.names = names;
@@ -45,59 +45,57 @@ public final class Buckets {
    * Whether a request can use only a bucket that exists. With a bucket in an unknown host name, a
    * folder would be taken for one.
    */
-  public boolean mustExist(Exchange exchange) {
-    return settings.strictBuckets() || mayBeInHost(exchange);
+  public boolean mustExist(S3Request request) {
+    return settings.strictBuckets() || mayBeInHost(request);
   }
 
-  private boolean mayBeInHost(Exchange exchange) {
-    return exchange.header("Host").filter(names::mayHideBucket).isPresent();
+  private boolean mayBeInHost(S3Request request) {
+    return request.header("Host").filter(names::mayHideBucket).isPresent();
   }
 
   /** Refuses a request whose bucket must exist, and does not. */
-  public void require(Exchange exchange, Target target) {
-    if (mustExist(exchange) && !directory.exists(target.bucket())) {
+  public void require(S3Request request, Target target) {
+    if (mustExist(request) && !directory.exists(target.bucket())) {
       throw new S3Error(
           404,
           "NoSuchBucket",
           "There is no bucket "
               + target.bucket()
               + ". Create it first."
-              + (mayBeInHost(exchange)
+              + (mayBeInHost(request)
                   ? " Is the bucket in the host name? " + Target.USE_PATH_STYLE
                   : ""));
     }
   }
 
   /** Creates a bucket, or leaves it as it is. */
-  public void create(Exchange exchange, Signer signer, Target bucket, AccessControl control)
-      throws IOException {
+  public void create(S3Request request, Target bucket) throws IOException {
     bucket.requireNewBucket();
-    refuseObject(exchange, signer);
-    if (new RequestFields(exchange).header(WITH_LOCK).filter("true"::equalsIgnoreCase).isPresent()
+    refuseObject(request);
+    if (request.fields().header(WITH_LOCK).filter("true"::equalsIgnoreCase).isPresent()
         && !directory.settings(bucket.bucket()).lock().enabled()) {
-      signer.token().ifPresent(token -> control.require(token, Right.ADMIN));
+      request.signer().token().ifPresent(token -> control.require(token, Right.ADMIN));
       // First, so that the bucket is never there without it.
       directory.changes().apply(PrefixRules.Change.ofLock(bucket.bucket(), LockRule.ON));
-      signer.token().ifPresent(token -> control.log(exchange, token, 200));
+      request.signer().token().ifPresent(token -> control.log(request, token, 200));
     }
-    if (signer.token().map(token -> isFor(token, bucket)).orElse(true)) {
-      directory.forRequest(exchange.requestId()).create(bucket.bucket());
-    } else if (mustExist(exchange)
-        && !(Permissions.isVisible(signer.token().orElseThrow(), bucket.text())
+    if (request.signer().token().map(token -> isFor(token, bucket)).orElse(true)) {
+      directory.forRequest(request.requestId()).create(bucket.bucket());
+    } else if (mustExist(request)
+        && !(request.signer().token().orElseThrow().isForAnyOf(bucket.text())
             && directory.exists(bucket.bucket()))) {
       // Only then: programs create their bucket even with a token for a part of it.
       throw S3Error.denied("Creating a bucket needs the write right for all of it.");
     }
-    exchange.header("Location", "/" + bucket.bucket());
-    exchange.status(200);
+    request.header("Location", "/" + bucket.bucket());
+    request.status(200);
   }
 
   /** With its bucket in the host name, the upload of an object has the path of a bucket. */
-  private static void refuseObject(Exchange exchange, Signer signer) throws IOException {
-    byte[] body =
-        CheckedBody.isSent(exchange) ? CheckedBody.document(exchange, signer) : new byte[0];
-    if (ObjectRoutes.isCopy(exchange)
-        || Parameters.of(exchange).text("x-id").equals("PutObject")
+  private static void refuseObject(S3Request request) throws IOException {
+    byte[] body = CheckedBody.isSent(request) ? CheckedBody.document(request) : new byte[0];
+    if (ObjectRoutes.isCopy(request)
+        || request.parameters().text("x-id").equals("PutObject")
         || (body.length > 0 && !XmlBody.hasRoot(body, "CreateBucketConfiguration"))) {
       throw new S3Error(
           400,
@@ -121,17 +119,16 @@ public final class Buckets {
   }
 
   /** Reads or sets the versioning of a bucket. Only an admin changes it. */
-  public void versioning(Exchange exchange, Signer signer, Target bucket, AccessControl control)
-      throws IOException {
+  public void versioning(S3Request request, Target bucket) throws IOException {
     String root = "VersioningConfiguration";
     Versioning now = directory.settings(bucket.bucket()).versioning();
-    if (exchange.method().equals("GET")) {
+    if (request.method().equals("GET")) {
       Xml answer = Xml.of(root);
       Optional.ofNullable(STATES.get(now)).ifPresent(status -> answer.add("Status", status));
-      answer.write(exchange, 200);
+      answer.write(request, 200);
       return;
     }
-    XmlBody.Element document = XmlBody.tree(CheckedBody.document(exchange, signer), root);
+    XmlBody.Element document = XmlBody.tree(CheckedBody.document(request), root);
     for (XmlBody.Element element : document.children()) {
       if (!element.name().equals("Status")
           && !Set.of("", "Disabled", "false")
@@ -148,21 +145,22 @@ public final class Buckets {
           409, "InvalidBucketState", "A bucket with object lock always keeps versions.");
     }
     // Programs ask for what they need at each start, also with a token that only writes.
-    Optional<AccessToken> lesser = signer.token().filter(token -> !token.has(Right.ADMIN));
+    Optional<AccessToken> lesser =
+        request.signer().token().filter(token -> !token.has(Right.ADMIN));
     if ((wanted == Versioning.ENABLED) != (now == Versioning.ENABLED)) {
       lesser.ifPresent(token -> control.require(token, Right.ADMIN));
     }
     if (lesser.isEmpty() || wanted == Versioning.ENABLED) {
       directory.changes().apply(PrefixRules.Change.ofVersioning(bucket.bucket(), wanted));
-      signer.token().ifPresent(token -> control.log(exchange, token, 200));
+      request.signer().token().ifPresent(token -> control.log(request, token, 200));
     }
-    exchange.status(200);
+    request.status(200);
   }
 
   /** Deletes an empty bucket. One that nobody created may have gone with its last object. */
-  public void delete(Exchange exchange, Signer signer, Target bucket) {
+  public void delete(S3Request request, Target bucket) {
     Optional<BucketDirectory.Obstacle> obstacle =
-        directory.forRequest(exchange.requestId()).delete(bucket.bucket(), signer.token());
+        directory.forRequest(request.requestId()).delete(bucket.bucket(), request.signer().token());
     if (obstacle.isPresent()) {
       throw new S3Error(
           409,
@@ -171,6 +169,6 @@ public final class Buckets {
               : "InvalidBucketState",
           obstacle.get().message());
     }
-    exchange.status(204);
+    request.status(204);
   }
 }

@@ -1,12 +1,12 @@
 package io.kittenfs.s3.operations;
 
-import io.kittenfs.http.Exchange;
 import io.kittenfs.keys.CopiedValues;
 import io.kittenfs.keys.CopySteps;
 import io.kittenfs.keys.KeyOperations;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.VersionTag;
+import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Target;
 import java.util.Optional;
 
@@ -19,17 +19,17 @@ public record CopySource(Target object, Optional<VersionId> version) {
   /**
    * Describes it, if it meets the conditions of the request, and names its version in the response.
    */
-  public ValueInfo describe(Exchange exchange, KeyOperations keys) {
+  public ValueInfo describe(S3Request request, KeyOperations keys) {
     ValueInfo value =
         CopySteps.source(
             keys,
             object.key(),
-            ObjectFields.conditionsOnSource(exchange).from(Versions.source(version)));
+            ObjectFields.conditionsOnSource(request).from(Versions.source(version)));
     value
         .version()
         .map(VersionTag::id)
         .or(() -> version)
-        .ifPresent(id -> exchange.header("x-amz-copy-source-version-id", id.text()));
+        .ifPresent(id -> request.header("x-amz-copy-source-version-id", id.text()));
     return value;
   }
 

@@ -3,7 +3,6 @@ package io.kittenfs.s3.operations;
 import com.google.common.collect.Streams;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
-import io.kittenfs.http.Exchange;
 import io.kittenfs.http.RequestHeaders;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.request.Conditions;
@@ -23,7 +22,7 @@ import io.kittenfs.model.VersionTag;
 import io.kittenfs.s3.body.CheckedBody;
 import io.kittenfs.s3.protocol.KeepAliveResponse;
 import io.kittenfs.s3.protocol.S3Error;
-import io.kittenfs.s3.protocol.Signer;
+import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Target;
 import io.kittenfs.s3.protocol.Xml;
 import io.kittenfs.s3.protocol.XmlBody;
@@ -43,6 +42,9 @@ import java.util.stream.Stream;
 public final class Deletions {
 
   private static final int MAX_DELETED = 1_000;
+
+  /** With this, MinIO deletes everything below a key. */
+  private static final String FORCE = "x-minio-force-delete";
 
   private final ClusterKeys keys;
   private final ObjectNames names;
@@ -90,39 +92,42 @@ public final class Deletions {
   }
 
   /** DELETE. */
-  public void delete(Exchange exchange, Signer signer, Target target) {
-    ClusterKeys cluster = keys.forRequest(exchange.requestId());
-    Optional<VersionId> version = Versions.named(exchange);
+  public void delete(S3Request request, Target target) {
+    if (request.header(FORCE).filter("true"::equalsIgnoreCase).isPresent()) {
+      throw S3Error.notImplemented(FORCE + ". Delete the objects one by one");
+    }
+    ClusterKeys cluster = keys.forRequest(request.requestId());
+    Optional<VersionId> version = Versions.named(request);
     Wanted wanted =
         new Wanted(
             target.key(),
             version,
-            bypasses(exchange, signer, target),
-            change(exchange, signer, version, ObjectFields.conditions(exchange)),
-            exchange.header("x-amz-if-match-size"),
-            exchange.header("x-amz-if-match-last-modified-time"));
+            bypasses(request, target),
+            change(request, version, ObjectFields.conditions(request)),
+            request.header("x-amz-if-match-size"),
+            request.header("x-amz-if-match-last-modified-time"));
     Optional<KeyCall> call = call(wanted, () -> wanted.read(cluster));
     Optional<VersionTag> removed =
         call.flatMap(it -> requireGone(KeyOutcome.attempt(() -> it.runOn(cluster))));
-    Versions.announce(exchange, removed.or(() -> version.map(id -> new VersionTag(id, false))));
-    exchange.status(204);
+    Versions.announce(request, removed.or(() -> version.map(id -> new VersionTag(id, false))));
+    request.status(204);
   }
 
   /** Some programs always ask for that. Without locks it changes nothing. */
-  private boolean bypasses(Exchange exchange, Signer signer, Target target) {
+  private boolean bypasses(S3Request request, Target target) {
     return control.rules().ofBucket(target.bucket()).lock().enabled()
-        && LockFields.bypassesGovernance(exchange, signer);
+        && LockFields.bypassesGovernance(request);
   }
 
   /** A list may name several versions of one key. Removing one by its id can be repeated anyway. */
   private static ChangeOptions change(
-      Exchange exchange, Signer signer, Optional<VersionId> version, RequestHeaders conditions) {
+      S3Request request, Optional<VersionId> version, RequestHeaders conditions) {
     Optional<IdempotencyKey> once =
-        ObjectFields.idempotencyKey(exchange)
+        ObjectFields.idempotencyKey(request)
             .filter(any -> version.map(VersionId::isNull).orElse(true))
             .map(key -> version.isPresent() ? key.forLine(0) : key);
     return new ChangeOptions(
-        Conditions.ofChange(conditions), once, signer.holds(), signer.author());
+        Conditions.ofChange(conditions), once, request.signer().holds(), request.signer().author());
   }
 
   /**
@@ -171,8 +176,8 @@ public final class Deletions {
   }
 
   /** Deletes the objects that the body lists. */
-  public void deleteListed(Exchange exchange, Signer signer, Target bucket) throws IOException {
-    byte[] document = CheckedBody.document(exchange, signer);
+  public void deleteListed(S3Request request, Target bucket) throws IOException {
+    byte[] document = CheckedBody.document(request);
     boolean isQuiet = XmlBody.isTrue(document, "Quiet");
     List<Listed> objects =
         XmlBody.read(
@@ -183,11 +188,11 @@ public final class Deletions {
             .stream()
             .map(elements -> new Listed(bucket.withObject(elements.get("Key")), elements))
             .toList();
-    KeepAliveResponse slow = new KeepAliveResponse(exchange, scheduler);
+    KeepAliveResponse slow = new KeepAliveResponse(request, scheduler);
     Xml answer =
         slow.await(
             () -> {
-              deleteAll(exchange, signer, objects);
+              deleteAll(request, objects);
               return result(objects, isQuiet);
             });
     slow.end(answer);
@@ -220,14 +225,14 @@ public final class Deletions {
     }
   }
 
-  private void deleteAll(Exchange exchange, Signer signer, List<Listed> objects) {
-    ClusterKeys cluster = keys.forRequest(exchange.requestId());
+  private void deleteAll(S3Request request, List<Listed> objects) {
+    ClusterKeys cluster = keys.forRequest(request.requestId());
     Function<Target, Target> resolved =
         names.resolveAll(objects.stream().map(object -> object.named).toList());
     for (Listed object : objects) {
-      object.attempt(() -> object.wanted = admit(exchange, signer, object, resolved));
+      object.attempt(() -> object.wanted = admit(request, object, resolved));
       String key = object.wanted == null ? object.named.text() : object.wanted.key().text();
-      object.logged = exchange.notes().list("DELETE", key);
+      object.logged = request.notes().list("DELETE", key);
     }
     Map<Key, KeyOutcome> present =
         cluster.headAll(
@@ -261,19 +266,17 @@ public final class Deletions {
         object -> object.logged.accept(object.refusal.map(S3Error::status).orElse(204)));
   }
 
-  private Wanted admit(
-      Exchange exchange, Signer signer, Listed object, Function<Target, Target> resolved) {
+  private Wanted admit(S3Request request, Listed object, Function<Target, Target> resolved) {
     Optional<VersionId> version = Versions.parse(object.elements.getOrDefault("VersionId", ""));
     Target target = resolved.apply(object.named);
-    signer.token().ifPresent(token -> control.require(token, "DELETE", target.text()));
+    request.signer().token().ifPresent(token -> control.require(token, "DELETE", target.text()));
     List<String> etags = Stream.ofNullable(object.elements.get("ETag")).toList();
     return new Wanted(
         target.key(),
         version,
-        bypasses(exchange, signer, target),
+        bypasses(request, target),
         change(
-            exchange,
-            signer,
+            request,
             version,
             ObjectFields.conditions(name -> name.equals("If-Match") ? etags : List.of())),
         Optional.ofNullable(object.elements.get("Size")),

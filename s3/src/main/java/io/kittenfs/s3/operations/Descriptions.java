@@ -1,7 +1,6 @@
 package io.kittenfs.s3.operations;
 
 import com.google.common.base.Splitter;
-import io.kittenfs.http.Exchange;
 import io.kittenfs.http.request.Conditions;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.ClusterKeys;
@@ -11,7 +10,7 @@ import io.kittenfs.model.VersionId;
 import io.kittenfs.s3.body.CheckedBody;
 import io.kittenfs.s3.protocol.RequestFields;
 import io.kittenfs.s3.protocol.S3Error;
-import io.kittenfs.s3.protocol.Signer;
+import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Target;
 import io.kittenfs.s3.protocol.Xml;
 import io.kittenfs.s3.protocol.XmlBody;
@@ -38,15 +37,15 @@ public final class Descriptions {
     this.keys = keys;
   }
 
-  public void acl(Exchange exchange, Signer signer, Target target) throws IOException {
+  public void acl(S3Request request, Target target) throws IOException {
     if (target.isObject()) {
-      ValueInfo unused = existing(exchange, target);
+      ValueInfo unused = existing(request, target);
     }
-    if (exchange.method().equals("PUT")) {
-      requirePrivate(exchange, signer);
-      exchange.status(200);
+    if (request.method().equals("PUT")) {
+      requirePrivate(request);
+      request.status(200);
     } else {
-      acl().write(exchange, 200);
+      acl().write(request, 200);
     }
   }
 
@@ -64,19 +63,18 @@ public final class Descriptions {
   }
 
   /** Accepts the ACL that everything has, by its name or as the document that a GET returns. */
-  private void requirePrivate(Exchange exchange, Signer signer) throws IOException {
-    RequestFields fields = new RequestFields(exchange);
+  private void requirePrivate(S3Request request) throws IOException {
+    RequestFields fields = request.fields();
     Optional<String> name = fields.nonEmpty("x-amz-acl");
     boolean isPrivate;
     if (fields.names().stream()
         .anyMatch(it -> it.startsWith("x-amz-grant-") && fields.nonEmpty(it).isPresent())) {
       isPrivate = false;
-    } else if (name.isPresent() || exchange.contentLength() <= 0) {
+    } else if (name.isPresent() || request.contentLength() <= 0) {
       isPrivate = name.orElse("").equals("private");
     } else {
       isPrivate =
-          XmlBody.read(
-                  CheckedBody.document(exchange, signer), "Grant", List.of("Permission", "ID"), 100)
+          XmlBody.read(CheckedBody.document(request), "Grant", List.of("Permission", "ID"), 100)
               .equals(List.of(Map.of("Permission", ALL_RIGHTS, "ID", Listings.OWNER)));
     }
     if (!isPrivate) {
@@ -89,14 +87,14 @@ public final class Descriptions {
     }
   }
 
-  public void attributes(Exchange exchange, Target target) throws IOException {
+  public void attributes(S3Request request, Target target) throws IOException {
     List<String> wanted =
         Splitter.on(',')
             .trimResults()
-            .splitToList(String.join(",", exchange.headers("x-amz-object-attributes")));
+            .splitToList(String.join(",", request.headers("x-amz-object-attributes")));
     Xml answer = Xml.of("GetObjectAttributesResponse");
-    ValueInfo value = existing(exchange, target);
-    exchange.header("Last-Modified", Conditions.httpDate(value.modified()));
+    ValueInfo value = existing(request, target);
+    request.header("Last-Modified", Conditions.httpDate(value.modified()));
     if (wanted.contains("ETag")) {
       answer.add("ETag", ObjectFields.etag(value.validators()).replace("\"", ""));
     }
@@ -115,17 +113,17 @@ public final class Descriptions {
     if (wanted.contains("ObjectSize")) {
       answer.add("ObjectSize", value.size());
     }
-    answer.write(exchange, 200);
+    answer.write(request, 200);
   }
 
-  private ValueInfo existing(Exchange exchange, Target target) {
-    Optional<VersionId> id = Versions.named(exchange);
+  private ValueInfo existing(S3Request request, Target target) {
+    Optional<VersionId> id = Versions.named(request);
     ValueInfo value =
         Versions.require(
-            keys.forRequest(exchange.requestId())
+            keys.forRequest(request.requestId())
                 .head(target.key(), ReadOptions.NONE.from(Versions.source(id))),
             buckets.version(target, id));
-    Versions.announce(exchange, value, buckets.hasVersions(target));
+    Versions.announce(request, value, buckets.hasVersions(target));
     return value;
   }
 }

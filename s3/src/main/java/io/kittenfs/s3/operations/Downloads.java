@@ -2,7 +2,6 @@ package io.kittenfs.s3.operations;
 
 import com.google.common.base.Throwables;
 import io.kittenfs.http.AsyncExchange;
-import io.kittenfs.http.Exchange;
 import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.request.ByteRange;
 import io.kittenfs.http.server.S3Settings;
@@ -16,8 +15,8 @@ import io.kittenfs.keys.ValueReceiver;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.RequestId;
 import io.kittenfs.model.VersionId;
-import io.kittenfs.s3.protocol.Parameters;
 import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Target;
 import io.kittenfs.s3.rules.Expirations;
 import java.io.IOException;
@@ -40,32 +39,31 @@ public final class Downloads {
     this.settings = settings;
   }
 
-  private static ReadOptions options(Exchange exchange) {
-    ReadOptions options = ObjectFields.ofRead(exchange);
-    return exchange.method().equals("HEAD") ? options.withoutContent() : options;
+  private static ReadOptions options(S3Request request) {
+    ReadOptions options = ObjectFields.ofRead(request);
+    return request.method().equals("HEAD") ? options.withoutContent() : options;
   }
 
   /**
    * Answers without a waiting thread, however slowly the client reads; see {@link
    * NonBlockingRoute}.
    */
-  public CompletableFuture<Boolean> tryGet(AsyncExchange exchange, Target target) {
-    if (isHeadOfRange(exchange)) {
+  public CompletableFuture<Boolean> tryGet(
+      AsyncExchange exchange, S3Request request, Target target) {
+    if (isHeadOfRange(request)) {
       return NonBlockingRoute.NEEDS_THREAD;
     }
     // Reads without an id of their own are alike, which lets the owner answer them faster.
     ClusterKeys cluster =
-        exchange.header(RequestId.HEADER).isPresent()
-            ? keys.forRequest(exchange.requestId())
-            : keys;
-    ToClient client = new ToClient(exchange, target);
+        request.header(RequestId.HEADER).isPresent() ? keys.forRequest(request.requestId()) : keys;
+    ToClient client = new ToClient(exchange, request, target);
     return cluster
-        .tryGet(client.key, options(exchange), client)
+        .tryGet(client.key, options(request), client)
         .thenApply(isAnswered -> isAnswered && !client.needsThread)
         .exceptionallyCompose(
             failure -> {
               if (Throwables.getRootCause(failure) instanceof NotModifiedException known) {
-                ObjectFields.answerNotModified(exchange, known.validators(), settings);
+                ObjectFields.answerNotModified(request, known.validators(), settings);
                 return NonBlockingRoute.ANSWERED;
               }
               return CompletableFuture.failedFuture(failure);
@@ -74,81 +72,83 @@ public final class Downloads {
 
   private final class ToClient implements ValueReceiver {
     private final AsyncExchange exchange;
+    private final S3Request request;
     private final Target target;
     private final Key key;
     private volatile boolean needsThread;
 
-    ToClient(AsyncExchange exchange, Target target) {
+    ToClient(AsyncExchange exchange, S3Request request, Target target) {
+      this.exchange = exchange;
       this.target = target;
       this.key = target.key();
-      this.exchange = exchange;
+      this.request = request;
     }
 
     @Override
     public CompletableFuture<?> found(
         ValueInfo info, Optional<ByteRange.Part> range, Content.Source content) {
-      describe(exchange, target, info, range);
+      describe(request, target, info, range);
       return exchange.send(content);
     }
 
     @Override
     public void foundOnDisk(Value value) throws IOException {
-      value.sendTo(exchange, () -> describe(exchange, target, value.info(), value.range()));
+      value.sendTo(request, () -> describe(request, target, value.info(), value.range()));
     }
 
     @Override
     public CompletableFuture<?> missing() {
       // The bucket may be missing, too, or the key may have a delete marker.
-      needsThread = buckets.mustExist(exchange) || buckets.hasVersions(target);
+      needsThread = buckets.mustExist(request) || buckets.hasVersions(target);
       return needsThread
           ? NonBlockingRoute.NEEDS_THREAD
-          : S3Error.noSuchKey().about(target).answerNow(exchange);
+          : S3Error.noSuchKey().about(target).answerNow(request);
     }
   }
 
   /** Answers on a thread that may wait. */
-  public void get(Exchange exchange, Target target) throws IOException {
-    if (Parameters.of(exchange).number("partNumber", 1, 1, Integer.MAX_VALUE) > 1) {
+  public void get(S3Request request, Target target) throws IOException {
+    if (request.parameters().number("partNumber", 1, 1, Integer.MAX_VALUE) > 1) {
       throw new S3Error(400, "InvalidPart", "A stored object has one part, which is all of it.");
     }
     try {
-      Optional<VersionId> id = Versions.named(exchange);
-      Optional<Value> value = open(exchange, target, Versions.source(id));
+      Optional<VersionId> id = Versions.named(request);
+      Optional<Value> value = open(request, target, Versions.source(id));
       if (value.isEmpty() && id.isEmpty() && buckets.hasVersions(target)) {
-        value = open(exchange, target, new ReadSource.Version(Optional.empty(), false));
+        value = open(request, target, new ReadSource.Version(Optional.empty(), false));
       }
       if (value.isEmpty()) {
-        buckets.require(exchange, target);
+        buckets.require(request, target);
       }
       value.filter(found -> found.info().isMarker()).ifPresent(Value::close);
       ValueInfo info = Versions.require(value.map(Value::info), buckets.version(target, id));
       Value found = value.orElseThrow();
-      found.sendTo(exchange, () -> describe(exchange, target, info, found.range()));
+      found.sendTo(request, () -> describe(request, target, info, found.range()));
     } catch (NotModifiedException e) {
-      ObjectFields.answerNotModified(exchange, e.validators(), settings);
+      ObjectFields.answerNotModified(request, e.validators(), settings);
     }
   }
 
-  private Optional<Value> open(Exchange exchange, Target target, ReadSource source) {
-    return keys.forRequest(exchange.requestId()).get(target.key(), options(exchange).from(source));
+  private Optional<Value> open(S3Request request, Target target, ReadSource source) {
+    return keys.forRequest(request.requestId()).get(target.key(), options(request).from(source));
   }
 
-  private static boolean isHeadOfRange(Exchange exchange) {
-    return exchange.method().equals("HEAD") && exchange.header("Range").isPresent();
+  private static boolean isHeadOfRange(S3Request request) {
+    return request.method().equals("HEAD") && request.header("Range").isPresent();
   }
 
   /** Unlike {@code /kv}, S3 answers a HEAD with the range that a GET would get. */
   private void describe(
-      Exchange exchange, Target target, ValueInfo value, Optional<ByteRange.Part> range) {
+      S3Request request, Target target, ValueInfo value, Optional<ByteRange.Part> range) {
     ObjectFields.answer(
-        exchange,
+        request,
         value,
-        isHeadOfRange(exchange) ? ObjectFields.ofRead(exchange).select(value) : range,
+        isHeadOfRange(request) ? ObjectFields.ofRead(request).select(value) : range,
         settings);
     boolean hasVersions = buckets.hasVersions(target);
-    Versions.announce(exchange, value, hasVersions);
-    if (!hasVersions || Versions.named(exchange).isEmpty()) {
-      expirations.announce(exchange, target.key(), value.modified());
+    Versions.announce(request, value, hasVersions);
+    if (!hasVersions || Versions.named(request).isEmpty()) {
+      expirations.announce(request, target.key(), value.modified());
     }
   }
 }

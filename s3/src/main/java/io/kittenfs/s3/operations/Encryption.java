@@ -1,11 +1,10 @@
 package io.kittenfs.s3.operations;
 
-import io.kittenfs.http.Exchange;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.s3.body.CheckedBody;
-import io.kittenfs.s3.protocol.RequestFields;
 import io.kittenfs.s3.protocol.S3Error;
-import io.kittenfs.s3.protocol.Signer;
+import io.kittenfs.s3.protocol.S3Request;
+import io.kittenfs.s3.protocol.Target;
 import io.kittenfs.s3.protocol.Xml;
 import io.kittenfs.s3.protocol.XmlBody;
 import io.kittenfs.s3.protocol.XmlBody.Element;
@@ -26,16 +25,16 @@ public record Encryption(ClusterKeys keys) {
   private static final String DEFAULT = "ApplyServerSideEncryptionByDefault";
 
   /** Refuses a request for any other, and confirms this one in the response. */
-  public void admit(Exchange exchange, Optional<String> asked) {
+  public void admit(S3Request request, Optional<String> asked) {
     asked.ifPresent(this::require);
     if (keys.areDisksEncrypted()) {
-      exchange.header(HEADER, ALGORITHM);
+      request.header(HEADER, ALGORITHM);
     }
   }
 
   /** The same for the fields of a request. */
-  public void admit(Exchange exchange) {
-    admit(exchange, new RequestFields(exchange).nonEmpty(HEADER));
+  public void admit(S3Request request) {
+    admit(request, request.fields().nonEmpty(HEADER));
   }
 
   private void require(String algorithm) {
@@ -51,8 +50,8 @@ public record Encryption(ClusterKeys keys) {
   }
 
   /** Reads the setting of a bucket, or accepts the one that all have. */
-  public void ofBucket(Exchange exchange, Signer signer) throws IOException {
-    if (exchange.method().equals("GET")) {
+  public void ofBucket(S3Request request, Target bucket) throws IOException {
+    if (request.method().equals("GET")) {
       if (!keys.areDisksEncrypted()) {
         throw new S3Error(404, ROOT + "NotFoundError", "There is none.");
       }
@@ -62,11 +61,11 @@ public record Encryption(ClusterKeys keys) {
           .add("SSEAlgorithm", ALGORITHM)
           .end(DEFAULT)
           .end("Rule")
-          .write(exchange, 200);
+          .write(request, 200);
       return;
     }
     require(ALGORITHM);
-    List<Element> rules = XmlBody.tree(CheckedBody.document(exchange, signer), ROOT).children();
+    List<Element> rules = XmlBody.tree(CheckedBody.document(request), ROOT).children();
     if (rules.isEmpty()) {
       throw XmlBody.malformed();
     }
@@ -77,6 +76,6 @@ public record Encryption(ClusterKeys keys) {
         throw S3Error.notImplemented("keys of a KMS");
       }
     }
-    exchange.status(200);
+    request.status(200);
   }
 }

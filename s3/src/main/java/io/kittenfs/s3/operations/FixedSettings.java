@@ -1,17 +1,14 @@
 package io.kittenfs.s3.operations;
 
-import io.kittenfs.http.Exchange;
+import com.google.common.collect.Sets;
 import io.kittenfs.s3.body.CheckedBody;
-import io.kittenfs.s3.protocol.Parameters;
 import io.kittenfs.s3.protocol.S3Error;
-import io.kittenfs.s3.protocol.Signer;
+import io.kittenfs.s3.protocol.S3Request;
+import io.kittenfs.s3.protocol.Target;
 import io.kittenfs.s3.protocol.Xml;
 import io.kittenfs.s3.protocol.XmlBody;
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 
 /**
  * The settings of a bucket that are always as in a new bucket of AWS. A request may read one, or
@@ -30,45 +27,47 @@ public final class FixedSettings {
           "requestPayment",
               new Document("RequestPaymentConfiguration", Map.of("Payer", "BucketOwner")));
 
-  /** A new bucket has none of these, so they can be deleted. */
-  private static final Set<String> ABSENT =
-      Set.of("encryption", "ownershipControls", "publicAccessBlock", "replication", "website");
+  /** A bucket has none of these, so they can be deleted. With the refusal of a read. */
+  private static final Map<String, String> ABSENT =
+      Map.of(
+          "encryption",
+          "ServerSideEncryptionConfigurationNotFoundError",
+          "publicAccessBlock",
+          "NoSuchPublicAccessBlockConfiguration",
+          "ownershipControls",
+          "OwnershipControlsNotFoundError",
+          "replication",
+          "ReplicationConfigurationNotFoundError",
+          "website",
+          "NoSuchWebsiteConfiguration");
 
   private FixedSettings() {}
 
-  static boolean isName(String parameter) {
-    return DOCUMENTS.containsKey(parameter) || ABSENT.contains(parameter);
+  public static void location(S3Request request, Target bucket) throws IOException {
+    Xml.of("LocationConstraint").write(request, 200);
   }
 
-  /** The setting of a request for a bucket, if {@link #answer} is for that request. */
-  static Optional<String> of(String method, Parameters parameters) {
-    List<String> names =
-        parameters.values().keySet().stream().filter(FixedSettings::isName).toList();
-    Set<String> allowed =
-        switch (method) {
-          case "GET", "PUT" -> DOCUMENTS.keySet();
-          case "DELETE" -> ABSENT;
-          default -> Set.of();
-        };
-    return names.size() == 1
-        ? names.stream().filter(allowed::contains).findAny()
-        : Optional.empty();
-  }
-
-  public static void answer(Exchange exchange, Signer signer) throws IOException {
-    String name = of(exchange.method(), Parameters.of(exchange)).orElseThrow();
-    if (ABSENT.contains(name)) {
-      exchange.status(204);
+  public static void answer(S3Request request, Target bucket) throws IOException {
+    String name =
+        Sets.union(DOCUMENTS.keySet(), ABSENT.keySet()).stream()
+            .filter(request.parameters()::has)
+            .findAny()
+            .orElseThrow();
+    if (ABSENT.containsKey(name)) {
+      if (!request.isChange()) {
+        throw new S3Error(404, ABSENT.get(name), "There is none.");
+      }
+      request.status(204);
       return;
     }
     Document fixed = DOCUMENTS.get(name);
-    if (exchange.method().equals("GET")) {
+    if (request.method().equals("GET")) {
       Xml answer = Xml.of(fixed.root());
       fixed.elements().forEach(answer::add);
-      answer.write(exchange, 200);
+      answer.write(request, 200);
       return;
     }
-    XmlBody.Element wanted = XmlBody.tree(CheckedBody.document(exchange, signer), fixed.root());
+    XmlBody.Element wanted = XmlBody.tree(CheckedBody.document(request), fixed.root());
     if (!wanted.text().isBlank()) {
       throw XmlBody.malformed();
     }
@@ -79,6 +78,6 @@ public final class FixedSettings {
         throw S3Error.notImplemented("?" + name + " with this " + element.name());
       }
     }
-    exchange.status(200);
+    request.status(200);
   }
 }

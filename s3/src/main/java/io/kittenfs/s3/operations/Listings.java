@@ -3,7 +3,6 @@ package io.kittenfs.s3.operations;
 import com.google.common.base.Ascii;
 import com.google.common.io.BaseEncoding;
 import io.kittenfs.api.ListingEntry;
-import io.kittenfs.http.Exchange;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.KeyListing;
 import io.kittenfs.keys.KeyOutcome;
@@ -13,6 +12,7 @@ import io.kittenfs.model.ListScope;
 import io.kittenfs.model.PercentEncoding;
 import io.kittenfs.s3.protocol.Parameters;
 import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Target;
 import io.kittenfs.s3.protocol.Xml;
 import io.kittenfs.wire.ListedKey;
@@ -48,8 +48,8 @@ public final class Listings {
   }
 
   /** Lists the objects of a bucket, by either version of the request. */
-  public void objects(Exchange exchange, Target bucket) throws IOException {
-    Parameters parameters = Parameters.of(exchange);
+  public void objects(S3Request request, Target bucket) throws IOException {
+    Parameters parameters = request.parameters();
     boolean isSecond = parameters.text("list-type").equals("2");
     int most = parameters.number("max-keys", MAX_KEYS, 0, Integer.MAX_VALUE);
     int limit = Math.min(most, MAX_KEYS);
@@ -125,7 +125,7 @@ public final class Listings {
     } else if (following.isPresent()) {
       answer.add("NextMarker", encoding.apply(last));
     }
-    answer.write(exchange, 200);
+    answer.write(request, 200);
   }
 
   private Map<Key, KeyOutcome> headersOf(List<ListedKey> page) {
@@ -133,7 +133,7 @@ public final class Listings {
   }
 
   /** Whether a list asks for an extension of MinIO, which reads each object's headers. */
-  static boolean wantsMetadata(Parameters parameters) {
+  public static boolean wantsMetadata(Parameters parameters) {
     return parameters.text("metadata").equals("true");
   }
 

@@ -2,12 +2,11 @@ package io.kittenfs.s3.operations;
 
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableBiMap;
-import io.kittenfs.http.Exchange;
 import io.kittenfs.model.AccessToken.Right;
 import io.kittenfs.model.ObjectLock;
 import io.kittenfs.s3.protocol.RequestFields;
 import io.kittenfs.s3.protocol.S3Error;
-import io.kittenfs.s3.protocol.Signer;
+import io.kittenfs.s3.protocol.S3Request;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeFormatter;
@@ -82,11 +81,12 @@ final class LockFields {
   }
 
   /** Whether a request asks to bypass governance, and may. */
-  static boolean bypassesGovernance(Exchange exchange, Signer signer) {
-    return new RequestFields(exchange)
+  static boolean bypassesGovernance(S3Request request) {
+    return request
+            .fields()
             .header("x-amz-bypass-governance-retention")
             .filter("true"::equalsIgnoreCase)
             .isPresent()
-        && signer.token().map(token -> token.has(Right.ADMIN)).orElse(true);
+        && request.signer().token().map(token -> token.has(Right.ADMIN)).orElse(true);
   }
 }

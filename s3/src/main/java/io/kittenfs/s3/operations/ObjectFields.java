@@ -6,7 +6,6 @@ import com.google.common.collect.Lists;
 import com.google.common.net.PercentEscaper;
 import io.kittenfs.api.ListingEntry;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.http.Exchange;
 import io.kittenfs.http.PercentDecoding;
 import io.kittenfs.http.RequestHeaders;
 import io.kittenfs.http.request.ByteRange;
@@ -27,7 +26,7 @@ import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.s3.protocol.Parameters;
 import io.kittenfs.s3.protocol.RequestFields;
 import io.kittenfs.s3.protocol.S3Error;
-import io.kittenfs.s3.protocol.Signer;
+import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Tags;
 import io.kittenfs.wire.KvProtocol;
 import java.util.ArrayList;
@@ -151,45 +150,42 @@ public final class ObjectFields {
   }
 
   /** The conditions and the range of a read. An empty If-Range allows no part. */
-  static ReadOptions ofRead(Exchange exchange) {
-    return ReadOptions.of(conditions(exchange, name -> !name.equals("If-Range")));
+  static ReadOptions ofRead(S3Request request) {
+    return ReadOptions.of(conditions(request, name -> !name.equals("If-Range")));
   }
 
   /** The conditions on the object that a request copies. */
-  public static ReadOptions conditionsOnSource(Exchange exchange) {
-    return ReadOptions.of(conditions(name -> exchange.headers(ObjectRoutes.SOURCE + "-" + name)));
+  public static ReadOptions conditionsOnSource(S3Request request) {
+    return ReadOptions.of(conditions(name -> request.headers(ObjectRoutes.SOURCE + "-" + name)));
   }
 
   /** The condition and the idempotency key of a request that stores an object. */
-  public static ChangeOptions ofPut(Exchange exchange, Signer signer) {
+  public static ChangeOptions ofPut(S3Request request) {
     return new ChangeOptions(
-        Conditions.ofPut(conditions(exchange)),
-        idempotencyKey(exchange),
-        signer.holds(),
-        signer.author());
+        Conditions.ofPut(conditions(request)),
+        idempotencyKey(request),
+        request.signer().holds(),
+        request.signer().author());
   }
 
   /** The same for a copy. */
-  static ChangeOptions ofCopy(Exchange exchange, Signer signer, CopySource source) {
-    Map<String, String> stored = storedFields(exchange);
+  static ChangeOptions ofCopy(S3Request request, CopySource source) {
+    Map<String, String> stored = storedFields(request);
     // These two are part of the fingerprint in all releases.
     stored.put(RepresentationFields.MD5, "wanted");
     List<Object> fields = new ArrayList<>(stored.entrySet());
     fields.add("Kitten-Body=raw");
     return new ChangeOptions(
-        Conditions.ofPut(conditions(exchange)),
-        idempotencyKey(exchange).map(key -> key.forCopy(List.of(source.text(), fields))),
-        signer.holds(),
-        signer.author());
+        Conditions.ofPut(conditions(request)),
+        idempotencyKey(request).map(key -> key.forCopy(List.of(source.text(), fields))),
+        request.signer().holds(),
+        request.signer().author());
   }
 
   /** The fields of a request that are stored with the value. */
-  public static PutOptions stored(Exchange exchange) {
-    Map<String, String> fields = storedFields(exchange);
-    put(
-        fields,
-        RepresentationFields.S3_EXPIRES,
-        new RequestFields(exchange).header(EXPIRES).orElse(""));
+  public static PutOptions stored(S3Request request) {
+    Map<String, String> fields = storedFields(request);
+    put(fields, RepresentationFields.S3_EXPIRES, request.fields().header(EXPIRES).orElse(""));
     fields.remove(RepresentationFields.MD5);
     fields.putIfAbsent(RepresentationFields.CONTENT_TYPE, MediaTypes.BYTES);
     RepresentationFields all = new RepresentationFields(fields);
@@ -205,20 +201,20 @@ public final class ObjectFields {
     return PutOptions.of(all).withMd5(true);
   }
 
-  private static Map<String, String> storedFields(Exchange exchange) {
-    RequestFields request = new RequestFields(exchange);
+  private static Map<String, String> storedFields(S3Request request) {
+    RequestFields sent = request.fields();
     Map<String, String> fields = new TreeMap<>();
     for (String name : RepresentationFields.NAMES) {
-      String value = String.join(",", request.headers(name));
+      String value = String.join(",", sent.headers(name));
       if (!value.isBlank()) {
         fields.put(name, value);
       }
     }
     fields.computeIfPresent(
         ENCODING, (name, encodings) -> Strings.emptyToNull(withoutChunks(encodings)));
-    put(fields, RepresentationFields.METADATA, metadata(request));
-    put(fields, RepresentationFields.TAGS, Tags.of(exchange).text());
-    put(fields, RepresentationFields.LOCK, LockFields.of(request).text());
+    put(fields, RepresentationFields.METADATA, metadata(sent));
+    put(fields, RepresentationFields.TAGS, Tags.of(request).text());
+    put(fields, RepresentationFields.LOCK, LockFields.of(sent).text());
     fields.remove(RepresentationFields.PARTS_MD5);
     fields.remove(RepresentationFields.S3_EXPIRES);
     fields.remove(RepresentationFields.S3_CHECKSUM);
@@ -226,8 +222,8 @@ public final class ObjectFields {
   }
 
   /** By this the owner of the key recognises a repeated request: SDKs send it with each attempt. */
-  static Optional<IdempotencyKey> idempotencyKey(Exchange exchange) {
-    return IdempotencyKey.parse(exchange.headers("amz-sdk-invocation-id"));
+  static Optional<IdempotencyKey> idempotencyKey(S3Request request) {
+    return IdempotencyKey.parse(request.headers("amz-sdk-invocation-id"));
   }
 
   /** Chunks are a matter of the transfer. */
@@ -248,13 +244,13 @@ public final class ObjectFields {
     }
   }
 
-  private static String metadata(RequestFields request) {
-    return request.names().stream()
+  private static String metadata(RequestFields sent) {
+    return sent.names().stream()
         .filter(name -> name.startsWith(META))
         .sorted()
         .map(
             name -> {
-              String value = String.join(",", request.headers(name));
+              String value = String.join(",", sent.headers(name));
               if (!isHeader(name, value)) {
                 throw S3Error.invalid(
                     "The metadata " + name + " has a character that no header can have.");
@@ -271,27 +267,27 @@ public final class ObjectFields {
 
   /** Describes a value, or a part of it, to an S3 client. */
   static void answer(
-      Exchange exchange, ValueInfo value, Optional<ByteRange.Part> asked, S3Settings settings) {
-    Parameters parameters = Parameters.of(exchange);
+      S3Request request, ValueInfo value, Optional<ByteRange.Part> asked, S3Settings settings) {
+    Parameters parameters = request.parameters();
     Optional<ByteRange.Part> range =
         asked.isEmpty() && parameters.has("partNumber") && value.size() > 0
             ? Optional.of(new ByteRange.Part(0, value.size()))
             : asked;
-    exchange.status(range.isPresent() ? 206 : 200);
-    ValueHeaders.write(value, range, untranslated(exchange));
-    translate(exchange, value.validators(), parameters, settings);
+    request.status(range.isPresent() ? 206 : 200);
+    ValueHeaders.write(value, range, untranslated(request));
+    translate(request, value.validators(), parameters, settings);
     if (value.fields().tags().isPresent()) {
-      exchange.header("x-amz-tagging-count", Integer.toString(Tags.of(value).values().size()));
+      request.header("x-amz-tagging-count", Integer.toString(Tags.of(value).values().size()));
     }
     if (parameters.has("partNumber") && isOnePart(value)) {
-      exchange.header("x-amz-mp-parts-count", "1");
+      request.header("x-amz-mp-parts-count", "1");
     }
-    if (exchange.header("x-amz-checksum-mode").filter(mode -> !mode.isBlank()).isPresent()
+    if (request.header("x-amz-checksum-mode").filter(mode -> !mode.isBlank()).isPresent()
         && asked.isEmpty()) {
-      StoredChecksum.allOf(value).forEach(sum -> exchange.header(sum.header(), sum.text()));
+      StoredChecksum.allOf(value).forEach(sum -> request.header(sum.header(), sum.text()));
     }
-    LockFields.write(ObjectLock.of(value.fields()), exchange::header);
-    writeMetadata(value, exchange::header);
+    LockFields.write(ObjectLock.of(value.fields()), request::header);
+    writeMetadata(value, request::header);
   }
 
   /** Passes on the headers {@code x-amz-meta-…} of a value. */
@@ -303,15 +299,15 @@ public final class ObjectFields {
   }
 
   /** Answers a client that has the value. */
-  static void answerNotModified(Exchange exchange, Validators value, S3Settings settings) {
-    exchange.status(304);
-    ValueHeaders.write(value, untranslated(exchange));
-    translate(exchange, value, Parameters.of(exchange), settings);
+  static void answerNotModified(S3Request request, Validators value, S3Settings settings) {
+    request.status(304);
+    ValueHeaders.write(value, untranslated(request));
+    translate(request, value, request.parameters(), settings);
   }
 
   private static void translate(
-      Exchange exchange, Validators value, Parameters parameters, S3Settings settings) {
-    exchange.header("ETag", etag(value));
+      S3Request request, Validators value, Parameters parameters, S3Settings settings) {
+    request.header("ETag", etag(value));
     // Without the field, browsers guess a lifetime and show replaced values. MinIO sends none.
     value
         .cacheControl()
@@ -320,30 +316,30 @@ public final class ObjectFields {
                 settings.likeMinio()
                     ? Optional.empty()
                     : Optional.of(ValueHeaders.DEFAULT_CACHE_CONTROL))
-        .ifPresent(it -> exchange.header(RepresentationFields.CACHE_CONTROL, it));
-    value.s3Expires().ifPresent(it -> exchange.header(EXPIRES, it));
-    replaceAsAsked(exchange, parameters);
+        .ifPresent(it -> request.header(RepresentationFields.CACHE_CONTROL, it));
+    value.s3Expires().ifPresent(it -> request.header(EXPIRES, it));
+    replaceAsAsked(request, parameters);
   }
 
-  private static BiConsumer<String, String> untranslated(Exchange exchange) {
+  private static BiConsumer<String, String> untranslated(S3Request request) {
     return (name, text) -> {
       if (!TRANSLATED.contains(name)) {
-        exchange.header(name, text);
+        request.header(name, text);
       }
     };
   }
 
-  private static void replaceAsAsked(Exchange exchange, Parameters parameters) {
+  private static void replaceAsAsked(S3Request request, Parameters parameters) {
     if (!parameters.values().isEmpty()) {
       for (String name : REPLACEABLE) {
         replacement(parameters, name)
-            .ifPresent(it -> exchange.header(name, RequestFields.asBytes(it)));
+            .ifPresent(it -> request.header(name, RequestFields.asBytes(it)));
       }
     }
   }
 
   /** Whether a URL chooses header fields of its answer. */
-  static boolean areReplacedBy(Parameters parameters) {
+  public static boolean areReplacedBy(Parameters parameters) {
     return REPLACEABLE.stream().anyMatch(name -> replacement(parameters, name).isPresent());
   }
 

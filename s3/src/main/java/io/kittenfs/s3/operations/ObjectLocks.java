@@ -1,6 +1,5 @@
 package io.kittenfs.s3.operations;
 
-import io.kittenfs.http.Exchange;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.ClusterKeys;
@@ -11,9 +10,8 @@ import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.VersionTag;
 import io.kittenfs.s3.body.CheckedBody;
-import io.kittenfs.s3.protocol.RequestFields;
 import io.kittenfs.s3.protocol.S3Error;
-import io.kittenfs.s3.protocol.Signer;
+import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Target;
 import io.kittenfs.s3.protocol.Xml;
 import io.kittenfs.s3.protocol.XmlBody;
@@ -31,8 +29,8 @@ import java.util.Set;
 public record ObjectLocks(
     ClusterKeys keys, AccessControl control, S3Settings settings, InstantSource clock) {
   /** Refuses an upload whose lock is impossible, before its bytes are sent. */
-  public void requirePossible(Exchange exchange, Target target) {
-    ObjectLock lock = LockFields.of(new RequestFields(exchange));
+  public void requirePossible(S3Request request, Target target) {
+    ObjectLock lock = LockFields.of(request.fields());
     if (!lock.isNone()) {
       requireEnabled(target);
       lock.period().ifPresent(this::requirePossible);
@@ -59,18 +57,18 @@ public record ObjectLocks(
   }
 
   /** Reads or sets the retention period of a version. */
-  public void retention(Exchange exchange, Signer signer, Target target) throws IOException {
+  public void retention(S3Request request, Target target) throws IOException {
     String root = "Retention";
     requireEnabled(target);
-    if (exchange.method().equals("GET")) {
-      ObjectLock.Period period = read(exchange, target).period().orElseThrow(ObjectLocks::none);
+    if (request.method().equals("GET")) {
+      ObjectLock.Period period = read(request, target).period().orElseThrow(ObjectLocks::none);
       Xml.of(root)
           .add("Mode", LockFields.MODES.inverse().get(period.mode()))
           .add("RetainUntilDate", LockFields.text(period.until()))
-          .write(exchange, 200);
+          .write(request, 200);
       return;
     }
-    Element document = document(exchange, signer, root, Set.of("Mode", "RetainUntilDate"));
+    Element document = document(request, root, Set.of("Mode", "RetainUntilDate"));
     Optional<String> mode = document.text("Mode").map(String::strip).filter(it -> !it.isEmpty());
     Optional<String> until = document.text("RetainUntilDate").filter(it -> !it.isBlank());
     if (mode.isPresent() != until.isPresent()
@@ -83,31 +81,31 @@ public record ObjectLocks(
                 new ObjectLock.Period(
                     LockFields.MODES.get(it), LockFields.date(until.orElseThrow())));
     period.ifPresent(this::requirePossible);
-    change(exchange, signer, target, ObjectLock.NONE.with(period));
+    change(request, target, ObjectLock.NONE.with(period));
   }
 
   /** Reads or sets the legal hold of a version. Only an admin releases one. */
-  public void legalHold(Exchange exchange, Signer signer, Target target) throws IOException {
+  public void legalHold(S3Request request, Target target) throws IOException {
     String root = "LegalHold";
     requireEnabled(target);
-    if (exchange.method().equals("GET")) {
-      boolean isOn = read(exchange, target).legalHold().orElseThrow(ObjectLocks::none);
-      Xml.of(root).add("Status", LockFields.HOLDS.inverse().get(isOn)).write(exchange, 200);
+    if (request.method().equals("GET")) {
+      boolean isOn = read(request, target).legalHold().orElseThrow(ObjectLocks::none);
+      Xml.of(root).add("Status", LockFields.HOLDS.inverse().get(isOn)).write(request, 200);
       return;
     }
     Optional<Boolean> hold =
-        document(exchange, signer, root, Set.of("Status"))
+        document(request, root, Set.of("Status"))
             .text("Status")
             .map(status -> LockFields.HOLDS.get(status.strip()));
     if (!hold.orElseThrow(XmlBody::malformed)) {
-      signer.token().ifPresent(token -> control.require(token, Right.ADMIN));
+      request.signer().token().ifPresent(token -> control.require(token, Right.ADMIN));
     }
-    change(exchange, signer, target, new ObjectLock(Optional.empty(), hold, 0));
+    change(request, target, new ObjectLock(Optional.empty(), hold, 0));
   }
 
-  private static Element document(Exchange exchange, Signer signer, String root, Set<String> known)
+  private static Element document(S3Request request, String root, Set<String> known)
       throws IOException {
-    Element document = XmlBody.tree(CheckedBody.document(exchange, signer), root);
+    Element document = XmlBody.tree(CheckedBody.document(request), root);
     for (Element element : document.children()) {
       if (!known.contains(element.name())) {
         throw S3Error.notImplemented("a lock with " + element.name());
@@ -120,23 +118,23 @@ public record ObjectLocks(
     return new S3Error(404, "NoSuchObjectLockConfiguration", "This version has no such lock.");
   }
 
-  private ObjectLock read(Exchange exchange, Target target) {
-    Optional<VersionId> id = Versions.named(exchange);
+  private ObjectLock read(S3Request request, Target target) {
+    Optional<VersionId> id = Versions.named(request);
     ReadOptions options = ReadOptions.NONE.from(Versions.source(id));
     return ObjectLock.of(
-        Versions.require(keys.forRequest(exchange.requestId()).head(target.key(), options), id)
+        Versions.require(keys.forRequest(request.requestId()).head(target.key(), options), id)
             .fields());
   }
 
-  private void change(Exchange exchange, Signer signer, Target target, ObjectLock change) {
-    Optional<VersionId> id = Versions.named(exchange);
+  private void change(S3Request request, Target target, ObjectLock change) {
+    Optional<VersionId> id = Versions.named(request);
     VersionTag locked =
-        keys.forRequest(exchange.requestId())
-            .lock(target.key(), id, change, LockFields.bypassesGovernance(exchange, signer))
+        keys.forRequest(request.requestId())
+            .lock(target.key(), id, change, LockFields.bypassesGovernance(request))
             .orElseThrow(() -> Versions.missing(id));
     if (locked.isMarker()) {
       throw Versions.ofMarker(locked, id);
     }
-    exchange.status(200);
+    request.status(200);
   }
 }

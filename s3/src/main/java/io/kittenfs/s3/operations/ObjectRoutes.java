@@ -21,9 +21,8 @@ import io.kittenfs.model.VersionId;
 import io.kittenfs.model.VersionTag;
 import io.kittenfs.s3.body.CheckedBody;
 import io.kittenfs.s3.protocol.KeepAliveResponse;
-import io.kittenfs.s3.protocol.RequestFields;
 import io.kittenfs.s3.protocol.S3Error;
-import io.kittenfs.s3.protocol.Signer;
+import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Tags;
 import io.kittenfs.s3.protocol.Target;
 import io.kittenfs.s3.protocol.Xml;
@@ -61,8 +60,8 @@ public final class ObjectRoutes {
     this.scheduler = scheduler;
   }
 
-  private static PutOptions options(Exchange exchange, Signer signer) {
-    return ObjectFields.stored(exchange).with(ObjectFields.ofPut(exchange, signer));
+  private static PutOptions options(S3Request request) {
+    return ObjectFields.stored(request).with(ObjectFields.ofPut(request));
   }
 
   private static PutOptions withChecksum(PutOptions options, CheckedBody body) {
@@ -70,48 +69,48 @@ public final class ObjectRoutes {
   }
 
   /** PUT with a small body that has arrived, without waiting; see {@link NonBlockingRoute}. */
-  public CompletableFuture<Boolean> tryPut(Exchange exchange, Signer signer, Key key)
-      throws IOException {
-    CheckedBody body = CheckedBody.of(exchange, signer);
+  public CompletableFuture<Boolean> tryPut(S3Request request, Key key) throws IOException {
+    CheckedBody body = CheckedBody.of(request);
     if (body.isOneShot()) {
       return NonBlockingRoute.NEEDS_THREAD;
     }
-    return keys.forRequest(exchange.requestId())
-        .tryPut(key, withChecksum(options(exchange, signer), body), body.bytes())
+    return keys.forRequest(request.requestId())
+        .tryPut(key, withChecksum(options(request), body), body.bytes())
         .thenApply(
             result -> {
               result.ifPresent(
                   stored -> {
-                    answerStored(exchange, stored.tags());
-                    announceExpiry(exchange, key);
+                    answerStored(request, stored.tags());
+                    announceExpiry(request, key);
                   });
               return result.isPresent();
             });
   }
 
-  public static void answerStored(Exchange exchange, ValueTags stored) {
-    exchange.header("ETag", ObjectFields.etag(stored));
-    Versions.announce(exchange, stored.version());
-    exchange.status(200);
+  public static void answerStored(S3Request request, ValueTags stored) {
+    request.header("ETag", ObjectFields.etag(stored));
+    Versions.announce(request, stored.version());
+    request.status(200);
   }
 
   /** PUT with a body. */
-  public void put(Exchange exchange, Signer signer, Key key) throws IOException {
-    PutOptions options = options(exchange, signer);
-    CheckedBody body = CheckedBody.of(exchange, signer);
+  public void put(S3Request request, Target target) throws IOException {
+    Key key = target.key();
+    PutOptions options = options(request);
+    CheckedBody body = CheckedBody.of(request);
     answerStored(
-        exchange,
-        keys.forRequest(exchange.requestId()).put(key, withChecksum(options, body), body).tags());
-    announceExpiry(exchange, key);
+        request,
+        keys.forRequest(request.requestId()).put(key, withChecksum(options, body), body).tags());
+    announceExpiry(request, key);
   }
 
   /** Says when an object expires that is stored now. */
-  public void announceExpiry(Exchange exchange, Key key) {
-    new Expirations(control).announce(exchange, key, clock.instant());
+  public void announceExpiry(S3Request request, Key key) {
+    new Expirations(control).announce(request, key, clock.instant());
   }
 
-  public static boolean isCopy(Exchange exchange) {
-    return exchange.header(SOURCE).isPresent();
+  public static boolean isCopy(Exchange request) {
+    return request.header(SOURCE).isPresent();
   }
 
   /**
@@ -119,36 +118,39 @@ public final class ObjectRoutes {
    *
    * @throws KittenException FORBIDDEN when the signer may not read it
    */
-  public CopySource source(Exchange exchange, Signer signer) {
-    CopySource source = names.source(new RequestFields(exchange).text(SOURCE).orElseThrow());
-    signer.token().ifPresent(token -> control.require(token, "GET", source.object().text()));
+  public CopySource source(S3Request request) {
+    CopySource source = names.source(request.fields().text(SOURCE).orElseThrow());
+    request
+        .signer()
+        .token()
+        .ifPresent(token -> control.require(token, "GET", source.object().text()));
     return source;
   }
 
   /** PUT with a source: the value does not pass the client. */
-  public void copy(Exchange exchange, Signer signer, Target target) throws IOException {
-    CopySource source = source(exchange, signer);
-    announceExpiry(exchange, target.key());
-    KeepAliveResponse answer = new KeepAliveResponse(exchange, scheduler);
+  public void copy(S3Request request, Target target) throws IOException {
+    CopySource source = source(request);
+    announceExpiry(request, target.key());
+    KeepAliveResponse answer = new KeepAliveResponse(request, scheduler);
     try {
-      WriteResult copy = copyOnce(exchange, signer, source, target, answer);
+      WriteResult copy = copyOnce(request, source, target, answer);
       String etag = ObjectFields.etag(copy);
-      Versions.announce(exchange, copy.version());
+      Versions.announce(request, copy.version());
       answer.end(Xml.of("CopyObjectResult").add("LastModified", clock.instant()).add("ETag", etag));
     } catch (S3Error | KittenException e) {
-      answer.refuse(refusalOfCopy(exchange, e, source).about(target));
+      answer.refuse(refusalOfCopy(request, e, source).about(target));
     }
   }
 
   /** The refusal of a copy, which names its source if that is missing, or its bucket. */
-  public S3Error refusalOfCopy(Exchange exchange, RuntimeException failure, CopySource from) {
+  public S3Error refusalOfCopy(S3Request request, RuntimeException failure, CopySource from) {
     Target source = from.object();
     S3Error refusal = S3Error.ofEither(failure);
     if (!refusal.code().equals("NoSuchKey")) {
       return refusal;
     }
     try {
-      buckets.require(exchange, source);
+      buckets.require(request, source);
       return Versions.missing(buckets.version(source, from.version())).about(source);
     } catch (S3Error | KittenException e) {
       return S3Error.ofEither(e).about(source);
@@ -157,13 +159,13 @@ public final class ObjectRoutes {
 
   /** Returns the copy, which an earlier attempt may have made. */
   private WriteResult copyOnce(
-      Exchange exchange, Signer signer, CopySource source, Target target, KeepAliveResponse answer)
+      S3Request request, CopySource source, Target target, KeepAliveResponse answer)
       throws IOException {
-    ClusterKeys cluster = keys.forRequest(exchange.requestId());
-    ChangeOptions change = ObjectFields.ofCopy(exchange, signer, source);
+    ClusterKeys cluster = keys.forRequest(request.requestId());
+    ChangeOptions change = ObjectFields.ofCopy(request, source);
     try {
-      ValueInfo value = source.describe(exchange, cluster);
-      PutOptions fields = fieldsOfCopy(exchange, value.fields());
+      ValueInfo value = source.describe(request, cluster);
+      PutOptions fields = fieldsOfCopy(request, value.fields());
       // An upload that arrives during a copy onto itself stays.
       boolean needsGuard =
           source.object().key().equals(target.key())
@@ -178,37 +180,38 @@ public final class ObjectRoutes {
     }
   }
 
-  private static PutOptions fieldsOfCopy(Exchange exchange, RepresentationFields source) {
+  private static PutOptions fieldsOfCopy(S3Request request, RepresentationFields source) {
     Predicate<String> isReplaced =
         what ->
-            new RequestFields(exchange)
+            request
+                .fields()
                 .header("x-amz-" + what + "-directive")
                 .filter("REPLACE"::equals)
                 .isPresent();
     PutOptions options =
-        isReplaced.test("metadata") ? ObjectFields.stored(exchange) : PutOptions.of(source);
-    String tags = isReplaced.test("tagging") ? Tags.of(exchange).text() : source.tags().orElse("");
+        isReplaced.test("metadata") ? ObjectFields.stored(request) : PutOptions.of(source);
+    String tags = isReplaced.test("tagging") ? Tags.of(request).text() : source.tags().orElse("");
     RepresentationFields fields =
-        LockFields.of(new RequestFields(exchange)).addTo(options.fields().withTags(tags));
+        LockFields.of(request.fields()).addTo(options.fields().withTags(tags));
     return PutOptions.of(StoredChecksum.of(source).map(sum -> sum.addTo(fields)).orElse(fields))
         .withMd5(options.wantsMd5());
   }
 
   /** Reads, replaces or removes the tags of an object. */
-  public void tags(Exchange exchange, Signer signer, Target target) throws IOException {
-    ClusterKeys cluster = keys.forRequest(exchange.requestId());
+  public void tags(S3Request request, Target target) throws IOException {
+    ClusterKeys cluster = keys.forRequest(request.requestId());
     boolean hasVersions = buckets.hasVersions(target);
-    Optional<VersionId> id = buckets.version(target, Versions.named(exchange));
-    if (exchange.method().equals("GET")) {
+    Optional<VersionId> id = buckets.version(target, Versions.named(request));
+    if (request.method().equals("GET")) {
       ValueInfo value =
           Versions.require(
               cluster.head(target.key(), ReadOptions.NONE.from(Versions.source(id))), id);
-      Versions.announce(exchange, value, hasVersions);
-      Tags.of(value).xml().write(exchange, 200);
+      Versions.announce(request, value, hasVersions);
+      Tags.of(value).xml().write(request, 200);
       return;
     }
-    boolean isPut = exchange.method().equals("PUT");
-    String tags = isPut ? Tags.ofXml(CheckedBody.document(exchange, signer)).text() : "";
+    boolean isPut = request.method().equals("PUT");
+    String tags = isPut ? Tags.ofXml(CheckedBody.document(request)).text() : "";
     if (tags.length() > RepresentationFields.MAX_TOTAL_BYTES) {
       throw Tags.tooLarge();
     }
@@ -219,10 +222,10 @@ public final class ObjectRoutes {
         throw Versions.ofMarker(tagged, id);
       }
       Versions.announce(
-          exchange, Optional.of(tagged).filter(version -> hasVersions || !version.id().isNull()));
+          request, Optional.of(tagged).filter(version -> hasVersions || !version.id().isNull()));
     } catch (KittenException e) {
       throw e.code() == ErrorCode.INVALID_REQUEST ? Tags.tooLarge() : e;
     }
-    exchange.status(isPut ? 200 : 204);
+    request.status(isPut ? 200 : 204);
   }
 }

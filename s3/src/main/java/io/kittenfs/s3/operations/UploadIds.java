@@ -3,6 +3,7 @@ package io.kittenfs.s3.operations;
 import com.google.common.hash.Hashing;
 import com.google.common.io.BaseEncoding;
 import io.kittenfs.model.AccessToken;
+import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Signer;
 import java.nio.charset.StandardCharsets;
 import java.util.random.RandomGenerator;
@@ -29,13 +30,18 @@ public final class UploadIds {
     return signer.token().map(token -> withOwner(id, token)).orElse(id);
   }
 
+  /** The id that a request names; empty text for none. */
+  public static String in(S3Request request) {
+    return request.parameters().text("uploadId");
+  }
+
   /** Whether a text has the form of an id. */
   public static boolean isValid(String id) {
     return id.matches("[0-9a-f]{32}");
   }
 
   /** Whether an id shows that another token began its upload. */
-  static boolean isOfAnother(String id, AccessToken token) {
+  public static boolean isOfAnother(String id, AccessToken token) {
     return isValid(id)
         && id.startsWith(HAS_OWNER, RANDOM_DIGITS)
         && !id.equals(withOwner(id, token));

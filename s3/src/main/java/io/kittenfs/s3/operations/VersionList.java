@@ -2,7 +2,6 @@ package io.kittenfs.s3.operations;
 
 import io.kittenfs.api.ListingEntry;
 import io.kittenfs.api.VersionEntry;
-import io.kittenfs.http.Exchange;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.KeyOutcome;
 import io.kittenfs.keys.ValueInfo;
@@ -14,6 +13,7 @@ import io.kittenfs.model.PercentEncoding;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.s3.protocol.Parameters;
 import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Target;
 import io.kittenfs.s3.protocol.Xml;
 import java.io.IOException;
@@ -27,8 +27,8 @@ import java.util.function.UnaryOperator;
 public record VersionList(ClusterKeys keys) {
   private static final String NULL = VersionId.NULL.text();
 
-  public void list(Exchange exchange, Target bucket) throws IOException {
-    Parameters parameters = Parameters.of(exchange);
+  public void list(S3Request request, Target bucket) throws IOException {
+    Parameters parameters = request.parameters();
     int most = parameters.number("max-keys", Listings.MAX_KEYS, 0, Integer.MAX_VALUE);
     int limit = Math.min(most, Listings.MAX_KEYS);
     String delimiter = parameters.text("delimiter");
@@ -92,7 +92,7 @@ public record VersionList(ClusterKeys keys) {
                   .map(VersionEntry::version)
                   .orElse(NULL));
     }
-    answer.write(exchange, 200);
+    answer.write(request, 200);
   }
 
   private static void add(

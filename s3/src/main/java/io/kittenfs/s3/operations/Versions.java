@@ -1,27 +1,33 @@
 package io.kittenfs.s3.operations;
 
-import io.kittenfs.http.Exchange;
 import io.kittenfs.http.request.Conditions;
 import io.kittenfs.keys.ReadSource;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.VersionTag;
-import io.kittenfs.s3.protocol.Parameters;
 import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.S3Request;
 import java.util.Map;
 import java.util.Optional;
 
 /** Reads the ids of versions in requests, and writes those in responses. */
 public final class Versions {
   static final String ID = "x-amz-version-id";
-  static final String PARAMETER = "versionId";
+  public static final String PARAMETER = "versionId";
   private static final String MARKER = "x-amz-delete-marker";
 
   private Versions() {}
 
   /** The version that a request names. */
-  static Optional<VersionId> named(Exchange exchange) {
-    return parse(Parameters.of(exchange).text(PARAMETER));
+  static Optional<VersionId> named(S3Request request) {
+    return parse(request.parameters().text(PARAMETER));
+  }
+
+  /** Refuses the id of a version, for an operation that takes none. */
+  public static void requireNone(S3Request request) {
+    if (named(request).filter(id -> !id.isNull()).isPresent()) {
+      throw S3Error.invalid("This operation takes no " + PARAMETER + ".");
+    }
   }
 
   /** Empty for empty text. */
@@ -42,16 +48,16 @@ public final class Versions {
    * Names the version that a request has stored or removed, unless the head of its response is
    * gone.
    */
-  public static void announce(Exchange exchange, Optional<VersionTag> version) {
-    if (!exchange.committed()) {
-      version.ifPresent(it -> headers(it).forEach(exchange::header));
+  public static void announce(S3Request request, Optional<VersionTag> version) {
+    if (!request.committed()) {
+      version.ifPresent(it -> headers(it).forEach(request::header));
     }
   }
 
   /** The same for one that was read. The version null is named only where there may be others. */
-  static void announce(Exchange exchange, ValueInfo value, boolean hasVersions) {
+  static void announce(S3Request request, ValueInfo value, boolean hasVersions) {
     announce(
-        exchange,
+        request,
         value
             .version()
             .or(

@@ -33,7 +33,10 @@ public final class RequestFields implements RequestHeaders {
   private final Exchange exchange;
   private final Map<String, String> inUrl = new HashMap<>();
 
-  public RequestFields(Exchange exchange) {
+  /** Null until it is needed. */
+  private Set<String> names;
+
+  RequestFields(Exchange exchange, Parameters parameters) {
     this.exchange = exchange;
     exchange
         .query()
@@ -44,7 +47,7 @@ public final class RequestFields implements RequestHeaders {
               }
             });
     if ((inUrl.containsKey("content-type") || inUrl.containsKey("expires"))
-        && Parameters.of(exchange).isSignedWithV2(exchange)) {
+        && parameters.isSignedWithV2(exchange)) {
       // Version 2 signs the header, and not the parameter.
       inUrl.remove("content-type");
       // This is the end of its signature.
@@ -80,7 +83,10 @@ public final class RequestFields implements RequestHeaders {
 
   /** All names, in lower case. */
   public Set<String> names() {
-    Set<String> names = new LinkedHashSet<>();
+    if (names != null) {
+      return names;
+    }
+    names = new LinkedHashSet<>();
     for (String name : exchange.headerNames()) {
       names.add(Ascii.toLowerCase(name));
     }

@@ -1,7 +1,6 @@
 package io.kittenfs.s3.protocol;
 
 import io.kittenfs.error.KittenException;
-import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Query;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.model.PercentEncoding;
@@ -21,8 +20,8 @@ public record Tags(SortedMap<String, String> values) {
   private static final int MAX_VALUE_LENGTH = 256;
 
   /** Those that come with an upload. */
-  public static Tags of(Exchange exchange) {
-    return ofQuery(new RequestFields(exchange).text(HEADER).orElse(""));
+  public static Tags of(S3Request request) {
+    return ofQuery(request.fields().text(HEADER).orElse(""));
   }
 
   /** Those of a value; none if a client of {@code /kv} has stored something else there. */

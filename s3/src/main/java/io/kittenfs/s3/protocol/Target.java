@@ -25,6 +25,17 @@ public record Target(String bucket, String object, boolean isInHost) {
   /** For a key that is in no bucket. It is no valid name, so no request of S3 can have it. */
   private static final String NO_BUCKET = "-";
 
+  /** What a target can name. */
+  public enum Level {
+    SERVICE,
+    BUCKET,
+    OBJECT
+  }
+
+  public Level level() {
+    return isObject() ? Level.OBJECT : bucket.isEmpty() ? Level.SERVICE : Level.BUCKET;
+  }
+
   /** The target of a request. */
   public static Target of(Exchange exchange, HostNames names) {
     Optional<String> inHost = exchange.header("Host").flatMap(names::bucketIn);

@@ -3,14 +3,15 @@ package io.kittenfs.s3.signature;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Ascii;
+import com.google.common.collect.Sets;
 import com.google.common.hash.HashFunction;
 import com.google.common.hash.Hashing;
 import com.google.common.io.BaseEncoding;
-import io.kittenfs.http.Exchange;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.s3.body.Form;
 import io.kittenfs.s3.protocol.Parameters;
 import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Signer;
 import io.kittenfs.s3.protocol.Target;
 import java.time.Instant;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * A signature of version 2, with which boto3 and awscli sign URLs and forms by default.
@@ -40,7 +42,7 @@ public record SignatureV2(String accessKey, List<String> texts, String signature
 
   private static final String DATE = "x-amz-date";
 
-  /** Parameters that are signed, besides {@code response-…}. */
+  /** The parameters that all clients sign, besides {@code response-…}. */
   private static final Set<String> SIGNED =
       Set.of(
           "acl",
@@ -68,9 +70,13 @@ public record SignatureV2(String accessKey, List<String> texts, String signature
   /**
    * The signature in the header fields or the URL of a request.
    *
+   * @param ofOperations the parameters that choose an operation. The signature of a URL must cover
+   *     them, or its holder could append one
    * @throws S3Error when it is malformed or too old
    */
-  static SignatureV2 of(Exchange exchange, Parameters query, Target target, Instant now) {
+  static SignatureV2 of(S3Request request, Set<String> ofOperations, Target target, Instant now) {
+    Parameters query = request.parameters();
+    Set<String> all = Sets.union(SIGNED, ofOperations);
     if (query.has(ACCESS_KEY)) {
       String end = query.text(EXPIRES);
       if (!end.matches("[0-9]{1,11}")) {
@@ -78,10 +84,10 @@ public record SignatureV2(String accessKey, List<String> texts, String signature
       }
       Signature.requireBefore(Instant.ofEpochSecond(Long.parseLong(end)), now);
       return new SignatureV2(
-          query.text(ACCESS_KEY), texts(exchange, query, target, end), query.text(NAME));
+          query.text(ACCESS_KEY), texts(request, all, target, end), query.text(NAME));
     }
     String[] parts =
-        exchange
+        request
             .header("Authorization")
             .orElseThrow()
             .substring(Parameters.V2_SCHEME.length())
@@ -89,11 +95,14 @@ public record SignatureV2(String accessKey, List<String> texts, String signature
     if (parts.length < 2) {
       throw S3Error.invalid("Authorization must be AWS ACCESS_KEY:SIGNATURE.");
     }
-    String date = exchange.header("Date").orElse("");
-    Signature.requireRecent(Signature.httpDate(exchange.header(DATE).orElse(date)), now);
+    String date = request.header("Date").orElse("");
+    Signature.requireRecent(Signature.httpDate(request.header(DATE).orElse(date)), now);
+    String time = request.header(DATE).isPresent() ? "" : date;
     return new SignatureV2(
         parts[0],
-        texts(exchange, query, target, exchange.header(DATE).isPresent() ? "" : date),
+        Stream.of(all, SIGNED)
+            .flatMap(signed -> texts(request, signed, target, time).stream())
+            .toList(),
         parts[1]);
   }
 
@@ -114,22 +123,23 @@ public record SignatureV2(String accessKey, List<String> texts, String signature
   }
 
   private static List<String> texts(
-      Exchange exchange, Parameters query, Target target, String time) {
-    StringBuilder start = new StringBuilder(exchange.method()).append('\n');
-    start.append(Signer.signedValue(exchange, "Content-MD5")).append('\n');
-    start.append(Signer.signedValue(exchange, "Content-Type")).append('\n');
+      S3Request request, Set<String> signed, Target target, String time) {
+    Parameters query = request.parameters();
+    StringBuilder start = new StringBuilder(request.method()).append('\n');
+    start.append(Signer.signedValue(request, "Content-MD5")).append('\n');
+    start.append(Signer.signedValue(request, "Content-Type")).append('\n');
     start.append(time).append('\n');
-    fieldsOfAws(exchange, query).forEach((name, value) -> start.append(name + ":" + value + "\n"));
+    fieldsOfAws(request, query).forEach((name, value) -> start.append(name + ":" + value + "\n"));
     StringJoiner end = new StringJoiner("&", "?", "").setEmptyValue("");
     query
         .values()
         .forEach(
             (name, value) -> {
-              if (SIGNED.contains(name) || name.startsWith("response-")) {
+              if (signed.contains(name) || name.startsWith("response-")) {
                 end.add(value.isEmpty() ? name : name + "=" + value);
               }
             });
-    String path = (target.isInHost() ? "/" + target.bucket() : "") + Target.path(exchange);
+    String path = (target.isInHost() ? "/" + target.bucket() : "") + Target.path(request);
     // Some clients sign the path of a bucket with a slash at its end, and send it without.
     return path.length() > 1 && path.lastIndexOf('/') == 0
         ? List.of(start + path + end, start + path + "/" + end)
@@ -137,11 +147,11 @@ public record SignatureV2(String accessKey, List<String> texts, String signature
   }
 
   /** The fields x-amz-…, which a URL has as parameters. A client may send both, if they agree. */
-  private static Map<String, String> fieldsOfAws(Exchange exchange, Parameters query) {
+  private static Map<String, String> fieldsOfAws(S3Request request, Parameters query) {
     Map<String, String> fields = new TreeMap<>();
-    for (String name : exchange.headerNames()) {
+    for (String name : request.headerNames()) {
       if (Parameters.isOfAws(name)) {
-        fields.put(Ascii.toLowerCase(name), Signer.signedValue(exchange, name));
+        fields.put(Ascii.toLowerCase(name), Signer.signedValue(request, name));
       }
     }
     query

@@ -10,7 +10,6 @@ import com.google.common.cache.Cache;
 import com.google.common.collect.Lists;
 import com.google.common.hash.HashFunction;
 import com.google.common.hash.Hashing;
-import io.kittenfs.http.Exchange;
 import io.kittenfs.http.PercentDecoding;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.PercentEncoding;
@@ -18,8 +17,8 @@ import io.kittenfs.s3.body.CheckedBody;
 import io.kittenfs.s3.body.Checks;
 import io.kittenfs.s3.body.Form;
 import io.kittenfs.s3.protocol.Parameters;
-import io.kittenfs.s3.protocol.RequestFields;
 import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Signer;
 import io.kittenfs.s3.protocol.Target;
 import java.time.DateTimeException;
@@ -74,8 +73,8 @@ public record SignatureV4(
   private record Parts(
       String credential, String headers, String signature, String time, List<String> payloads) {}
 
-  static boolean isIn(Exchange exchange, Parameters query) {
-    return query.has(NAME) || exchange.header("Authorization").orElse("").startsWith("AWS");
+  static boolean isIn(S3Request request, Parameters query) {
+    return query.has(NAME) || request.header("Authorization").orElse("").startsWith("AWS");
   }
 
   /**
@@ -84,9 +83,9 @@ public record SignatureV4(
    * @throws S3Error when it is missing, incomplete or too old
    */
   static SignatureV4 of(
-      Exchange exchange, Parameters query, Instant now, Cache<List<String>, HashFunction> keys) {
+      S3Request request, Parameters query, Instant now, Cache<List<String>, HashFunction> keys) {
     boolean isUrl = query.has(NAME);
-    Parts parts = isUrl ? ofUrl(exchange, query) : ofHeader(exchange);
+    Parts parts = isUrl ? ofUrl(request, query) : ofHeader(request);
     Instant signed = instant(parts.time());
     if (isUrl) {
       Signature.requireBefore(signed.plus(lifetime(query)), now);
@@ -95,9 +94,9 @@ public record SignatureV4(
       Signature.requireRecent(signed, now);
     }
     List<String> names = Splitter.on(';').splitToList(parts.headers());
-    requireSigned(exchange, names);
+    requireSigned(request, names);
     String scope = scope(parts.credential(), parts.time());
-    String request = canonical(exchange, names, parts);
+    String canonical = canonical(request, names, parts);
     String start = ALGORITHM + "\n" + parts.time() + "\n" + scope + "\n";
     return new SignatureV4(
         accessKey(parts.credential()),
@@ -105,7 +104,7 @@ public record SignatureV4(
         parts.time(),
         Lists.transform(
             parts.payloads(),
-            payload -> start + Hashing.sha256().hashBytes((request + payload).getBytes(UTF_8))),
+            payload -> start + Hashing.sha256().hashBytes((canonical + payload).getBytes(UTF_8))),
         parts.signature(),
         keys);
   }
@@ -160,17 +159,18 @@ public record SignatureV4(
   }
 
   /** Refuses a request with unsigned fields, which may have been added on the network. */
-  private static void requireSigned(Exchange exchange, List<String> signed) {
+  private static void requireSigned(S3Request request, List<String> signed) {
     boolean isWhole = signed.contains("host");
-    for (String name : exchange.headerNames()) {
+    for (String name : request.headerNames()) {
       if (Parameters.isOfAws(name) && !name.equalsIgnoreCase(Checks.SHA256)) {
         String lowerCase = Ascii.toLowerCase(name);
         isWhole &=
             signed.contains(lowerCase)
                 || WITHOUT_EFFECT.contains(lowerCase)
-                || new RequestFields(exchange)
+                || request
+                    .fields()
                     .inUrl(name)
-                    .filter(String.join(",", exchange.headers(name))::equals)
+                    .filter(String.join(",", request.headers(name))::equals)
                     .isPresent();
       }
     }
@@ -179,20 +179,18 @@ public record SignatureV4(
     }
   }
 
-  private static Parts ofUrl(Exchange exchange, Parameters query) {
+  private static Parts ofUrl(S3Request request, Parameters query) {
     return new Parts(
         query.text("X-Amz-Credential"),
         query.text("X-Amz-SignedHeaders"),
         query.text(NAME),
         query.text("X-Amz-Date"),
-        Stream.concat(
-                Stream.of(Checks.UNSIGNED),
-                new RequestFields(exchange).header(Checks.SHA256).stream())
+        Stream.concat(Stream.of(Checks.UNSIGNED), request.fields().header(Checks.SHA256).stream())
             .toList());
   }
 
-  private static Parts ofHeader(Exchange exchange) {
-    String header = exchange.header("Authorization").orElse("");
+  private static Parts ofHeader(S3Request request) {
+    String header = request.header("Authorization").orElse("");
     if (!header.startsWith(ALGORITHM + " ")) {
       throw S3Error.denied("Sign the request with " + ALGORITHM + " (signature version 4).");
     }
@@ -206,25 +204,25 @@ public record SignatureV4(
         fields.getOrDefault("Credential", ""),
         fields.getOrDefault("SignedHeaders", ""),
         fields.getOrDefault("Signature", ""),
-        exchange.header("X-Amz-Date").orElseGet(() -> ofDate(exchange)),
-        payloads(exchange));
+        request.header("X-Amz-Date").orElseGet(() -> ofDate(request)),
+        payloads(request));
   }
 
-  private static List<String> payloads(Exchange exchange) {
-    return exchange
+  private static List<String> payloads(S3Request request) {
+    return request
         .header(Checks.SHA256)
         .map(List::of)
         .orElseGet(
             () ->
-                CheckedBody.isSent(exchange)
+                CheckedBody.isSent(request)
                     ? List.of(Checks.UNSIGNED)
                     : List.of(Signer.NOTHING, Checks.UNSIGNED));
   }
 
   /** The time in the field Date, in the form that is signed. */
-  private static String ofDate(Exchange exchange) {
+  private static String ofDate(S3Request request) {
     return CharMatcher.anyOf("-:")
-        .removeFrom(Signature.httpDate(exchange.header("Date").orElse("")).toString());
+        .removeFrom(Signature.httpDate(request.header("Date").orElse("")).toString());
   }
 
   /** Reads a time such as 20260101T120000Z. A formatter takes longer than the signature itself. */
@@ -257,9 +255,9 @@ public record SignatureV4(
     return lifetime;
   }
 
-  private static String canonical(Exchange exchange, List<String> names, Parts parts) {
+  private static String canonical(S3Request request, List<String> names, Parts parts) {
     List<Map.Entry<String, String>> sorted = new ArrayList<>();
-    exchange
+    request
         .query()
         .forEach(
             (name, value) -> {
@@ -269,13 +267,13 @@ public record SignatureV4(
             });
     // Stable, as in MinIO: the last of a repeated parameter counts, so their order must be signed.
     sorted.sort(Map.Entry.comparingByKey());
-    StringBuilder text = new StringBuilder(512).append(exchange.method()).append('\n');
-    text.append(PercentEncoding.encodePath(PercentDecoding.decode(Target.path(exchange), "path")))
+    StringBuilder text = new StringBuilder(512).append(request.method()).append('\n');
+    text.append(PercentEncoding.encodePath(PercentDecoding.decode(Target.path(request), "path")))
         .append('\n');
     Joiner.on('&').withKeyValueSeparator('=').appendTo(text, sorted).append('\n');
     for (String name : names) {
       text.append(name).append(':');
-      text.append(SPACE.collapseFrom(Signer.signedValue(exchange, name), ' ')).append('\n');
+      text.append(SPACE.collapseFrom(Signer.signedValue(request, name), ' ')).append('\n');
     }
     return text.append('\n').append(parts.headers()).append('\n').toString();
   }

@@ -3,16 +3,17 @@ package io.kittenfs.s3.signature;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.hash.HashFunction;
-import io.kittenfs.http.Exchange;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.s3.body.Form;
 import io.kittenfs.s3.protocol.Parameters;
 import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Signer;
 import io.kittenfs.s3.protocol.Target;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Set;
 
 /** Finds out who signed a request. Safe for use by many threads. */
 public final class Signatures {
@@ -26,7 +27,13 @@ public final class Signatures {
   private final AccessControl control;
   private final InstantSource clock;
 
-  public Signatures(AccessControl control, InstantSource clock) {
+  private final Set<String> ofOperations;
+
+  /**
+   * @param ofOperations the parameters that choose an operation
+   */
+  public Signatures(AccessControl control, Set<String> ofOperations, InstantSource clock) {
+    this.ofOperations = ofOperations;
     this.control = control;
     this.clock = clock;
   }
@@ -36,18 +43,19 @@ public final class Signatures {
    *
    * @throws S3Error when the signer is unknown, or the signature too old
    */
-  public Signer of(Exchange exchange, Parameters parameters, Target target) {
+  public Signer of(S3Request request, Target target) {
+    Parameters parameters = request.parameters();
     if (control.isOpen()) {
       return Signer.ANYBODY;
     }
-    if (!parameters.isSignedWithV2(exchange) && !SignatureV4.isIn(exchange, parameters)) {
+    if (!parameters.isSignedWithV2(request) && !SignatureV4.isIn(request, parameters)) {
       return Signer.NOBODY;
     }
     return signer(
-        exchange,
-        parameters.isSignedWithV2(exchange)
-            ? SignatureV2.of(exchange, parameters, target, clock.instant())
-            : SignatureV4.of(exchange, parameters, clock.instant(), keys));
+        request,
+        parameters.isSignedWithV2(request)
+            ? SignatureV2.of(request, ofOperations, target, clock.instant())
+            : SignatureV4.of(request, parameters, clock.instant(), keys));
   }
 
   /**
@@ -55,7 +63,7 @@ public final class Signatures {
    *
    * @throws S3Error when the signer is unknown
    */
-  public Signer of(Exchange exchange, Form form) {
+  public Signer of(S3Request request, Form form) {
     if (control.isOpen()) {
       return Signer.ANYBODY;
     }
@@ -63,17 +71,17 @@ public final class Signatures {
       throw S3Error.denied("The form needs a signed policy.");
     }
     return signer(
-        exchange, SignatureV2.isIn(form) ? SignatureV2.of(form) : SignatureV4.of(form, keys));
+        request, SignatureV2.isIn(form) ? SignatureV2.of(form) : SignatureV4.of(form, keys));
   }
 
-  private Signer signer(Exchange exchange, Signature signature) {
+  private Signer signer(S3Request request, Signature signature) {
     AccessToken token =
         control
             .signer(signature.accessKey())
             .orElseThrow(
                 () ->
                     counted(
-                        exchange,
+                        request,
                         "InvalidAccessKeyId",
                         "No valid token has the access key \""
                             + signature.accessKey()
@@ -84,15 +92,15 @@ public final class Signatures {
             .orElseThrow(
                 () ->
                     counted(
-                        exchange,
+                        request,
                         "SignatureDoesNotMatch",
                         "The request was changed, or signed with another secret key."));
-    control.noteUse(exchange, token);
+    control.noteUse(request, token);
     return signer;
   }
 
-  private S3Error counted(Exchange exchange, String code, String message) {
-    control.countFailure(exchange);
+  private S3Error counted(S3Request request, String code, String message) {
+    control.countFailure(request);
     return new S3Error(403, code, message);
   }
 }

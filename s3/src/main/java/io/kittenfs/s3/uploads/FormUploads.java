@@ -2,7 +2,6 @@ package io.kittenfs.s3.uploads;
 
 import com.google.common.base.Ascii;
 import io.kittenfs.http.Bulkhead;
-import io.kittenfs.http.Exchange;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.request.MediaTypes;
 import io.kittenfs.model.PercentEncoding;
@@ -14,6 +13,7 @@ import io.kittenfs.s3.operations.ObjectNames;
 import io.kittenfs.s3.operations.ObjectRoutes;
 import io.kittenfs.s3.operations.Unsupported;
 import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Signer;
 import io.kittenfs.s3.protocol.Target;
 import io.kittenfs.s3.protocol.Xml;
@@ -56,33 +56,34 @@ public final class FormUploads {
     this.clock = clock;
   }
 
-  public static boolean isForm(Exchange exchange, Target target) {
-    return exchange.method().equals("POST")
-        && MediaTypes.of(exchange.header("Content-Type").orElse("")).equals(MediaTypes.MULTIPART)
+  public static boolean isForm(S3Request request, Target target) {
+    return request.method().equals("POST")
+        && MediaTypes.of(request.header("Content-Type").orElse("")).equals(MediaTypes.MULTIPART)
         && !target.isObject();
   }
 
-  public void store(Exchange exchange, Target bucket) throws IOException {
-    Form form = new Form(exchange.body(), exchange.header("Content-Type").orElseThrow());
+  public void store(S3Request request, Target bucket) throws IOException {
+    Form form = new Form(request.body(), request.header("Content-Type").orElseThrow());
     unknownSenders.run(form::readFields);
     Target named = bucket.withObject(form.required("key").replace("${filename}", form.fileName()));
     if (named.bucket().isEmpty() || !named.isObject()) {
       throw S3Error.invalid("Post the form to a bucket, with a key that is not empty.");
     }
-    Signer signer = signatures.of(exchange, form);
+    Signer signer = signatures.of(request, form);
     Target target = names.resolve(named);
-    exchange.notes().about("POST_OBJECT", target.text());
+    request.notes().about("POST_OBJECT", target.text());
     signer.token().ifPresent(token -> control.require(token, "PUT", target.text()));
     Unsupported.refuseDemands(
-        form.fields().keySet().stream().map(Ascii::toLowerCase).toList(),
-        name -> form.field(name).filter(it -> !it.isBlank()).isPresent());
-    buckets.require(exchange, bucket);
-    FormExchange put = new FormExchange(exchange, form, allowedLengths(form, named));
-    locks.requirePossible(put, target);
-    encryption.admit(exchange, form.field(Encryption.HEADER).filter(it -> !it.isBlank()));
-    objects.put(put, signer, target.key());
-    put.answered().forEach(field -> exchange.header(field.getName(), field.getValue()));
-    answer(exchange, form, target, put.answered().get("ETag"));
+        form.fields().keySet().stream().map(Ascii::toLowerCase).toList(), form::field);
+    buckets.require(request, bucket);
+    FormExchange put = new FormExchange(request, form, allowedLengths(form, named));
+    S3Request asPut = new S3Request(put);
+    asPut.setSigner(signer);
+    locks.requirePossible(asPut, target);
+    encryption.admit(request, form.field(Encryption.HEADER).filter(it -> !it.isBlank()));
+    objects.put(asPut, target);
+    put.answered().forEach(field -> request.header(field.getName(), field.getValue()));
+    answer(request, form, target, put.answered().get("ETag"));
   }
 
   private FormPolicy.Lengths allowedLengths(Form form, Target target) {
@@ -95,13 +96,13 @@ public final class FormUploads {
         .orElse(FormPolicy.Lengths.ANY);
   }
 
-  private static void answer(Exchange exchange, Form form, Target target, String etag)
+  private static void answer(S3Request request, Form form, Target target, String etag)
       throws IOException {
     // As at AWS, a redirect that is no URL is ignored.
     Optional<String> next =
         form.field("success_action_redirect").filter(url -> url.matches("https?://[!-~]+"));
     String status = form.field("success_action_status").orElse("");
-    exchange.header("Location", target.url(exchange));
+    request.header("Location", target.url(request));
     if (next.isPresent()) {
       String query =
           "bucket=%s&key=%s&etag=%s"
@@ -109,17 +110,17 @@ public final class FormUploads {
                   target.bucket(),
                   PercentEncoding.encodePath(target.object()),
                   PercentEncoding.encodePath(etag));
-      exchange.header("Location", next.get() + (next.get().contains("?") ? "&" : "?") + query);
-      exchange.status(303);
+      request.header("Location", next.get() + (next.get().contains("?") ? "&" : "?") + query);
+      request.status(303);
     } else if (status.equals("201")) {
       Xml.of("PostResponse")
-          .add("Location", target.url(exchange))
+          .add("Location", target.url(request))
           .add("Bucket", target.bucket())
           .add("Key", target.object())
           .add("ETag", etag)
-          .write(exchange, 201);
+          .write(request, 201);
     } else {
-      exchange.status(status.equals("200") ? 200 : 204);
+      request.status(status.equals("200") ? 200 : 204);
     }
   }
 }

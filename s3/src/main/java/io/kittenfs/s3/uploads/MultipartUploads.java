@@ -7,7 +7,6 @@ import com.google.common.hash.HashCode;
 import com.google.common.io.BaseEncoding;
 import io.kittenfs.api.ListingEntry;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.http.Exchange;
 import io.kittenfs.http.request.ByteRange;
 import io.kittenfs.http.request.MediaTypes;
 import io.kittenfs.keys.BucketDirectory;
@@ -41,9 +40,8 @@ import io.kittenfs.s3.operations.UploadIds;
 import io.kittenfs.s3.operations.Versions;
 import io.kittenfs.s3.protocol.KeepAliveResponse;
 import io.kittenfs.s3.protocol.Parameters;
-import io.kittenfs.s3.protocol.RequestFields;
 import io.kittenfs.s3.protocol.S3Error;
-import io.kittenfs.s3.protocol.Signer;
+import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Target;
 import io.kittenfs.s3.protocol.Xml;
 import io.kittenfs.s3.protocol.XmlBody;
@@ -153,22 +151,22 @@ public final class MultipartUploads {
   }
 
   /** Begins an upload. */
-  public void begin(Exchange exchange, Signer signer, Target target) throws IOException {
-    Optional<String> algorithm = new RequestFields(exchange).nonEmpty(ALGORITHM);
+  public void begin(S3Request request, Target target) throws IOException {
+    Optional<String> algorithm = request.fields().nonEmpty(ALGORITHM);
     // Refuses one that no part could have.
     var unused = algorithm.map(Ascii::toLowerCase).map(Checksum::of);
-    String id = UploadIds.next(random, signer);
+    String id = UploadIds.next(random, request.signer());
     keys.put(
         Key.of(PLACE + id),
-        ObjectFields.stored(exchange)
+        ObjectFields.stored(request)
             .withTtl(Optional.of(Duration.ofDays(buckets.settings(target.bucket()).uploadDays()))),
         ReplayableBody.of(target.text().getBytes(StandardCharsets.UTF_8)));
-    algorithm.ifPresent(name -> exchange.header(ALGORITHM, name));
+    algorithm.ifPresent(name -> request.header(ALGORITHM, name));
     Xml.of("InitiateMultipartUploadResult")
         .add("Bucket", target.bucket())
         .add("Key", target.object())
         .add("UploadId", id)
-        .write(exchange, 200);
+        .write(request, 200);
   }
 
   /**
@@ -192,23 +190,24 @@ public final class MultipartUploads {
   }
 
   /** Stores a part, from the body or another object. */
-  public void put(Exchange exchange, Signer signer, Target target, String id) throws IOException {
-    int number = Parameters.of(exchange).number("partNumber", 0, 1, MAX_PARTS);
+  public void put(S3Request request, Target target) throws IOException {
+    String id = UploadIds.in(request);
+    int number = request.parameters().number("partNumber", 0, 1, MAX_PARTS);
     PutOptions options = ofPart(upload(id, target), target);
     Key part = part(id, number, target);
-    if (!ObjectRoutes.isCopy(exchange)) {
-      CheckedBody body = CheckedBody.of(exchange, signer);
-      WriteResult stored = keys.forRequest(exchange.requestId()).put(part, options, body);
+    if (!ObjectRoutes.isCopy(request)) {
+      CheckedBody body = CheckedBody.of(request);
+      WriteResult stored = keys.forRequest(request.requestId()).put(part, options, body);
       partChecksums.save(part, stored.tags().etag(), body.checksums());
       refuseIfLate(id, part);
-      ObjectRoutes.answerStored(exchange, stored.tags());
+      ObjectRoutes.answerStored(request, stored.tags());
       return;
     }
-    CopySource source = objects.source(exchange, signer);
-    KeepAliveResponse answer = new KeepAliveResponse(exchange, scheduler);
+    CopySource source = objects.source(request);
+    KeepAliveResponse answer = new KeepAliveResponse(request, scheduler);
     try {
-      ValueInfo value = source.describe(exchange, keys);
-      Optional<String> range = exchange.header("x-amz-copy-source-range");
+      ValueInfo value = source.describe(request, keys);
+      Optional<String> range = request.header("x-amz-copy-source-range");
       CopiedValues body =
           range.isPresent()
               ? source
@@ -219,7 +218,7 @@ public final class MultipartUploads {
       refuseIfLate(id, part);
       answer.end(Xml.of("CopyPartResult").add("LastModified", clock.instant()).add("ETag", etag));
     } catch (S3Error | KittenException e) {
-      answer.refuse(objects.refusalOfCopy(exchange, e, source).about(target));
+      answer.refuse(objects.refusalOfCopy(request, e, source).about(target));
     }
   }
 
@@ -271,11 +270,11 @@ public final class MultipartUploads {
   }
 
   /** Joins the parts that the body lists. */
-  public void complete(Exchange exchange, Signer signer, Target target, String id)
-      throws IOException {
+  public void complete(S3Request request, Target target) throws IOException {
+    String id = UploadIds.in(request);
     List<Map<String, String>> wanted =
         XmlBody.read(
-            CheckedBody.document(exchange, signer, Checks.ofBody(exchange)),
+            CheckedBody.document(request, Checks.ofBody(request)),
             "Part",
             Stream.concat(Stream.of("PartNumber", "ETag"), ObjectChecksum.ELEMENTS.stream())
                 .toList(),
@@ -283,32 +282,32 @@ public final class MultipartUploads {
 
     Optional<String> done = etagOfComplete(id, target);
     if (done.isPresent()) {
-      Xml result = completed(exchange, target, done.get());
+      Xml result = completed(request, target, done.get());
       Optional<ValueInfo> stored =
           keys.head(target.key())
               .filter(value -> ObjectFields.etag(value.validators()).equals(done.get()));
-      Versions.announce(exchange, stored.flatMap(ValueInfo::version));
+      Versions.announce(request, stored.flatMap(ValueInfo::version));
       stored
           .flatMap(value -> StoredChecksum.of(value.fields()))
           .ifPresent(sum -> sum.addTo(result));
-      result.write(exchange, 200);
+      result.write(request, 200);
       return;
     }
     RepresentationFields fields = upload(id, target).fields().without(RepresentationFields.MD5);
-    ChangeOptions change = ObjectFields.ofPut(exchange, signer);
-    ClusterKeys cluster = keys.forRequest(exchange.requestId());
-    List<ObjectChecksum> checksums = ObjectChecksum.of(exchange);
-    KeepAliveResponse answer = new KeepAliveResponse(exchange, scheduler);
+    ChangeOptions change = ObjectFields.ofPut(request);
+    ClusterKeys cluster = keys.forRequest(request.requestId());
+    List<ObjectChecksum> checksums = ObjectChecksum.of(request);
+    KeepAliveResponse answer = new KeepAliveResponse(request, scheduler);
     try {
       List<Part> parts = chosen(parts(id), wanted);
       RepresentationFields all = withMd5Of(parts, fields);
       long bytes = parts.stream().mapToLong(part -> part.entry().size()).sum();
-      Optional<String> size = exchange.header("x-amz-mp-object-size");
+      Optional<String> size = request.header("x-amz-mp-object-size");
       if (size.isPresent() && !size.get().equals(Long.toString(bytes))) {
         throw new S3Error(400, "InvalidRequest", "The parts have " + bytes + " bytes.");
       }
-      objects.announceExpiry(exchange, target.key());
-      String type = exchange.header("x-amz-checksum-type").orElse("");
+      objects.announceExpiry(request, target.key());
+      String type = request.header("x-amz-checksum-type").orElse("");
       // The last one is stored and answered: that of the request, or else that of its list.
       List<StoredChecksum> sums = new ArrayList<>();
       WriteResult object =
@@ -327,8 +326,8 @@ public final class MultipartUploads {
                 finish(id, ObjectFields.etag(stored) + target.text());
                 return stored;
               });
-      Versions.announce(exchange, object.version());
-      Xml result = completed(exchange, target, ObjectFields.etag(object));
+      Versions.announce(request, object.version());
+      Xml result = completed(request, target, ObjectFields.etag(object));
       Streams.findLast(sums.stream()).ifPresent(sum -> sum.addTo(result));
       answer.end(result);
     } catch (S3Error | KittenException e) {
@@ -347,9 +346,9 @@ public final class MultipartUploads {
         RepresentationFields.PARTS_MD5, HashCode.fromBytes(md5.digest()) + "-" + parts.size());
   }
 
-  private static Xml completed(Exchange exchange, Target target, String etag) {
+  private static Xml completed(S3Request request, Target target, String etag) {
     return Xml.of("CompleteMultipartUploadResult")
-        .add("Location", target.url(exchange))
+        .add("Location", target.url(request))
         .add("Bucket", target.bucket())
         .add("Key", target.object())
         .add("ETag", etag);
@@ -412,13 +411,14 @@ public final class MultipartUploads {
   }
 
   /** Ends an upload without a value. */
-  public void abort(Exchange exchange, Target target, String id) throws IOException {
+  public void abort(S3Request request, Target target) throws IOException {
+    String id = UploadIds.in(request);
     var unused = upload(id, target);
     // The upload goes after its parts, so that an abort can be repeated after a failure.
     deleteAll(keysOfParts(id));
     keys.delete(Key.of(PLACE + id), ChangeOptions.NONE, true);
     tryDeleteParts(id);
-    exchange.status(204);
+    request.status(204);
   }
 
   /**
@@ -497,9 +497,10 @@ public final class MultipartUploads {
   }
 
   /** Lists the parts of an upload. */
-  public void list(Exchange exchange, Target target, String id) throws IOException {
+  public void list(S3Request request, Target target) throws IOException {
+    String id = UploadIds.in(request);
     var unused = upload(id, target);
-    Parameters parameters = Parameters.of(exchange);
+    Parameters parameters = request.parameters();
     int after = parameters.number("part-number-marker", 0, 0, Integer.MAX_VALUE);
     int limit = parameters.number("max-parts", MAX_PARTS, 0, Integer.MAX_VALUE);
     List<Part> rest = parts(id, after, Math.min(limit, MAX_PARTS) + 1);
@@ -530,6 +531,6 @@ public final class MultipartUploads {
                       BaseEncoding.base64().encode(sum.asBytes())));
       answer.end("Part");
     }
-    answer.write(exchange, 200);
+    answer.write(request, 200);
   }
 }

@@ -1,6 +1,5 @@
 package io.kittenfs.s3.uploads;
 
-import io.kittenfs.http.Exchange;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.KeyCall;
 import io.kittenfs.keys.KeyListing;
@@ -12,6 +11,7 @@ import io.kittenfs.model.PartKey;
 import io.kittenfs.model.UploadName;
 import io.kittenfs.s3.operations.UploadIds;
 import io.kittenfs.s3.protocol.Parameters;
+import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Target;
 import io.kittenfs.s3.uploads.UploadPages.Upload;
 import io.kittenfs.wire.ListedKey;
@@ -40,15 +40,15 @@ public final class UploadList {
     this.keys = keys;
   }
 
-  public void list(Exchange exchange, Target bucket) throws IOException {
-    Parameters parameters = Parameters.of(exchange);
+  public void list(S3Request request, Target bucket) throws IOException {
+    Parameters parameters = request.parameters();
     Set<Upload> found;
     try {
       found = new Search(bucket, parameters).inIndex();
     } catch (NoIndexException e) {
       found = new Search(bucket, parameters).amongAll();
     }
-    UploadPages.page(bucket, parameters, found).write(exchange, 200);
+    UploadPages.page(bucket, parameters, found).write(request, 200);
   }
 
   /** The search for the uploads of one page. */

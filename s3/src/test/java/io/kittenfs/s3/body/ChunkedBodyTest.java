@@ -11,6 +11,7 @@ import io.kittenfs.http.RequestInMemory;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.Checksum;
 import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Signer;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -48,7 +49,7 @@ class ChunkedBodyTest {
             new ByteArrayInputStream(body.getBytes(StandardCharsets.US_ASCII)),
             signer,
             true,
-            Checks.ofValue(RequestInMemory.of("/s3/bucket/key")))) {
+            Checks.ofValue(new S3Request(RequestInMemory.of("/s3/bucket/key"))))) {
       return new String(chunks.readAllBytes(), StandardCharsets.US_ASCII);
     }
   }

@@ -1,0 +1,255 @@
+package io.kittenfs.s3;
+
+import static io.kittenfs.s3.protocol.Target.Level.BUCKET;
+import static io.kittenfs.s3.protocol.Target.Level.OBJECT;
+import static io.kittenfs.s3.protocol.Target.Level.SERVICE;
+
+import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Multimaps;
+import com.google.errorprone.annotations.Immutable;
+import io.kittenfs.s3.operations.FixedSettings;
+import io.kittenfs.s3.operations.ObjectRoutes;
+import io.kittenfs.s3.operations.Unsupported;
+import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.S3Request;
+import io.kittenfs.s3.protocol.Target;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The operations of S3, by their names at AWS. Routing, permissions, signatures of version 2 and
+ * the access log all follow from this table.
+ */
+public enum Operation {
+  LIST_BUCKETS("GET", SERVICE, "", Need.ANY_READ, on -> on.bucketList::list),
+
+  HEAD_BUCKET("HEAD", BUCKET, "", Need.ANY_KEY, on -> (request, bucket) -> request.status(200)),
+  CREATE_BUCKET("PUT", BUCKET, "", Need.TOKEN, on -> on.buckets::create),
+  DELETE_BUCKET("DELETE", BUCKET, "", Need.DELETE, on -> on.buckets::delete),
+  GET_BUCKET_LOCATION("GET", BUCKET, "location", Need.ANY_KEY, on -> FixedSettings::location),
+  LIST_OBJECTS("GET", BUCKET, "", Need.LIST, on -> on.listings::objects),
+  LIST_MULTIPART_UPLOADS("GET", BUCKET, "uploads", Need.LIST, on -> on.uploadList::list),
+  LIST_OBJECT_VERSIONS("GET", BUCKET, "versions", Need.LIST, on -> on.versions::list),
+  DELETE_OBJECTS("POST", BUCKET, "delete", Need.TOKEN, on -> on.deletions::deleteListed),
+
+  GET_BUCKET_ACL("GET", BUCKET, "acl", Need.GET, on -> on.descriptions::acl),
+  PUT_BUCKET_ACL("PUT", BUCKET, "acl", Need.PUT, on -> on.descriptions::acl),
+  GET_BUCKET_VERSIONING("GET", BUCKET, "versioning", Need.GET, on -> on.buckets::versioning),
+  PUT_BUCKET_VERSIONING("PUT", BUCKET, "versioning", Need.PUT, on -> on.buckets::versioning),
+  GET_BUCKET_POLICY("GET", BUCKET, "policy", Need.GET, on -> on.rules::policy),
+  PUT_BUCKET_POLICY("PUT", BUCKET, "policy", Need.ADMIN, on -> on.rules::policy),
+  DELETE_BUCKET_POLICY("DELETE", BUCKET, "policy", Need.ADMIN, on -> on.rules::policy),
+  GET_BUCKET_LIFECYCLE("GET", BUCKET, "lifecycle", Need.GET, on -> on.rules::lifecycle),
+  PUT_BUCKET_LIFECYCLE("PUT", BUCKET, "lifecycle", Need.ADMIN, on -> on.rules::lifecycle),
+  DELETE_BUCKET_LIFECYCLE("DELETE", BUCKET, "lifecycle", Need.ADMIN, on -> on.rules::lifecycle),
+  GET_BUCKET_CORS("GET", BUCKET, "cors", Need.GET, on -> on.rules::cors),
+  PUT_BUCKET_CORS("PUT", BUCKET, "cors", Need.EDIT, on -> on.rules::cors),
+  DELETE_BUCKET_CORS("DELETE", BUCKET, "cors", Need.EDIT, on -> on.rules::cors),
+  GET_BUCKET_TAGGING("GET", BUCKET, "tagging", Need.GET, on -> on.rules::tags),
+  PUT_BUCKET_TAGGING("PUT", BUCKET, "tagging", Need.EDIT, on -> on.rules::tags),
+  DELETE_BUCKET_TAGGING("DELETE", BUCKET, "tagging", Need.EDIT, on -> on.rules::tags),
+  GET_OBJECT_LOCK_CONFIGURATION("GET", BUCKET, "object-lock", Need.GET, on -> on.rules::lock),
+  PUT_OBJECT_LOCK_CONFIGURATION("PUT", BUCKET, "object-lock", Need.ADMIN, on -> on.rules::lock),
+  GET_PUBLIC_ACCESS_BLOCK(
+      "GET", BUCKET, "publicAccessBlock", Need.GET, on -> FixedSettings::answer),
+  DELETE_PUBLIC_ACCESS_BLOCK(
+      "DELETE", BUCKET, "publicAccessBlock", Need.PUT, on -> FixedSettings::answer),
+  GET_BUCKET_ENCRYPTION("GET", BUCKET, "encryption", Need.GET, on -> on.encryption::ofBucket),
+  PUT_BUCKET_ENCRYPTION("PUT", BUCKET, "encryption", Need.PUT, on -> on.encryption::ofBucket),
+
+  DELETE_BUCKET_ENCRYPTION("DELETE", "encryption"),
+  GET_BUCKET_ACCELERATE_CONFIGURATION("GET", "accelerate"),
+  PUT_BUCKET_ACCELERATE_CONFIGURATION("PUT", "accelerate"),
+  GET_BUCKET_LOGGING("GET", "logging"),
+  PUT_BUCKET_LOGGING("PUT", "logging"),
+  GET_BUCKET_NOTIFICATION("GET", "notification"),
+  PUT_BUCKET_NOTIFICATION("PUT", "notification"),
+  GET_BUCKET_REQUEST_PAYMENT("GET", "requestPayment"),
+  PUT_BUCKET_REQUEST_PAYMENT("PUT", "requestPayment"),
+  GET_BUCKET_OWNERSHIP_CONTROLS("GET", "ownershipControls"),
+  DELETE_BUCKET_OWNERSHIP_CONTROLS("DELETE", "ownershipControls"),
+  GET_BUCKET_REPLICATION("GET", "replication"),
+  DELETE_BUCKET_REPLICATION("DELETE", "replication"),
+  GET_BUCKET_WEBSITE("GET", "website"),
+  DELETE_BUCKET_WEBSITE("DELETE", "website"),
+
+  GET_OBJECT("GET", OBJECT, "", Need.GET, on -> on.downloads::get),
+  HEAD_OBJECT("HEAD", OBJECT, "", Need.GET, on -> on.downloads::get),
+  PUT_OBJECT("PUT", OBJECT, "", Need.PUT, on -> on.objects::put),
+  COPY_OBJECT("PUT", OBJECT, "", Need.PUT, on -> on.objects::copy),
+  DELETE_OBJECT("DELETE", OBJECT, "", Need.DELETE, on -> on.deletions::delete),
+  GET_OBJECT_ACL("GET", OBJECT, "acl", Need.GET, on -> on.descriptions::acl),
+  PUT_OBJECT_ACL("PUT", OBJECT, "acl", Need.PUT, on -> on.descriptions::acl),
+  GET_OBJECT_TAGGING("GET", OBJECT, "tagging", Need.GET, on -> on.objects::tags),
+  PUT_OBJECT_TAGGING("PUT", OBJECT, "tagging", Need.EDIT, on -> on.objects::tags),
+  DELETE_OBJECT_TAGGING("DELETE", OBJECT, "tagging", Need.EDIT, on -> on.objects::tags),
+  GET_OBJECT_RETENTION("GET", OBJECT, "retention", Need.GET, on -> on.locks::retention),
+  PUT_OBJECT_RETENTION("PUT", OBJECT, "retention", Need.PUT, on -> on.locks::retention),
+  GET_OBJECT_LEGAL_HOLD("GET", OBJECT, "legal-hold", Need.GET, on -> on.locks::legalHold),
+  PUT_OBJECT_LEGAL_HOLD("PUT", OBJECT, "legal-hold", Need.PUT, on -> on.locks::legalHold),
+  UPLOAD_PART("PUT", OBJECT, "uploadId", Need.PUT, on -> on.uploads::put),
+  UPLOAD_PART_COPY("PUT", OBJECT, "uploadId", Need.PUT, on -> on.uploads::put),
+  LIST_PARTS("GET", OBJECT, "uploadId", Need.GET, on -> on.uploads::list),
+  COMPLETE_MULTIPART_UPLOAD("POST", OBJECT, "uploadId", Need.PUT, on -> on.uploads::complete),
+  ABORT_MULTIPART_UPLOAD("DELETE", OBJECT, "uploadId", Need.PUT, on -> on.uploads::abort),
+  CREATE_MULTIPART_UPLOAD("POST", OBJECT, "uploads", Need.PUT, on -> on.uploads::begin),
+  GET_OBJECT_ATTRIBUTES("GET", OBJECT, "attributes", Need.GET, on -> on.descriptions::attributes),
+
+  /** Any other request. */
+  UNSUPPORTED("", SERVICE, "", Need.TOKEN, on -> Operation::refuse);
+
+  /** The parameters that choose an operation. A signature must cover them. */
+  static final ImmutableSet<String> PARAMETERS =
+      Stream.of(values())
+          .map(Operation::parameter)
+          .filter(name -> !name.isEmpty())
+          .collect(ImmutableSet.toImmutableSet());
+
+  /** By method. Those with a parameter come first. */
+  private static final ImmutableListMultimap<String, Operation> BY_METHOD =
+      Multimaps.index(
+          Stream.of(values()).sorted(Comparator.comparing(it -> it.parameter.isEmpty())).toList(),
+          Operation::method);
+
+  /** What the token of a request must allow for its target. A bucket stands for all its keys. */
+  enum Need {
+    /** Nothing: the handler checks the token. */
+    TOKEN,
+    /** Reading any keys. */
+    ANY_READ,
+    /** Anything with any key of the bucket. */
+    ANY_KEY,
+    /** Listing the keys with the prefix of the request. */
+    LIST,
+    GET,
+    PUT,
+    DELETE,
+    /** As {@link #PUT}, for a change that cannot be undone. */
+    EDIT,
+    ADMIN
+  }
+
+  /** Answers a request that is admitted. */
+  interface Handler {
+    void answer(S3Request request, Target target) throws IOException;
+  }
+
+  /** Selects a handler among those of a node. */
+  @Immutable
+  private interface Selector {
+    Handler select(Handlers on);
+  }
+
+  private final String method;
+  private final Target.Level level;
+  private final String parameter;
+  private final Need need;
+  private final Selector handler;
+
+  Operation(String method, Target.Level level, String parameter, Need need, Selector handler) {
+    this.method = method;
+    this.level = level;
+    this.parameter = parameter;
+    this.need = need;
+    this.handler = handler;
+  }
+
+  /** An operation on one of the {@link FixedSettings}. */
+  Operation(String method, String parameter) {
+    this(
+        method,
+        BUCKET,
+        parameter,
+        method.equals("GET") ? Need.GET : Need.PUT,
+        on -> FixedSettings::answer);
+  }
+
+  public String method() {
+    return method;
+  }
+
+  public Target.Level level() {
+    return level;
+  }
+
+  /** The parameter that chooses it; empty for none. */
+  public String parameter() {
+    return parameter;
+  }
+
+  Need need() {
+    return need;
+  }
+
+  Handler handlerIn(Handlers handlers) {
+    return handler.select(handlers);
+  }
+
+  static Operation of(S3Request request, Target target) {
+    Operation nearest = nearest(request, target);
+    return nearest.foreignParameter(request, target).isPresent() ? UNSUPPORTED : nearest;
+  }
+
+  private static Operation nearest(S3Request request, Target target) {
+    boolean isLikeGet =
+        request.method().equals("HEAD")
+            && (target.level() == SERVICE
+                || (target.isObject() && request.parameters().has(LIST_PARTS.parameter)));
+    for (Operation row : BY_METHOD.get(isLikeGet ? "GET" : request.method())) {
+      if (row.level == target.level()
+          && (row.parameter.isEmpty() || request.parameters().has(row.parameter))) {
+        return switch (row) {
+          case PUT_OBJECT -> ObjectRoutes.isCopy(request) ? COPY_OBJECT : row;
+          case UPLOAD_PART -> ObjectRoutes.isCopy(request) ? UPLOAD_PART_COPY : row;
+          default -> row;
+        };
+      }
+    }
+    return UNSUPPORTED;
+  }
+
+  /** A parameter that asks for something else than this operation. */
+  private Optional<String> foreignParameter(S3Request request, Target target) {
+    for (String name : request.parameters().values().keySet()) {
+      if (!name.equals(parameter)
+          && (Unsupported.isDemand(name, PARAMETERS, request, target)
+              || (this == LIST_PARTS && name.equals("part")))) {
+        return Optional.of(name);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static void refuse(S3Request request, Target target) {
+    if (request.isChange() && target.level() == SERVICE) {
+      throw new S3Error(405, "MethodNotAllowed", Target.USE_PATH_STYLE);
+    }
+    throw S3Error.notImplemented(
+        nearest(request, target)
+            .foreignParameter(request, target)
+            .map(name -> "?" + name)
+            .orElse("this " + request.method()));
+  }
+
+  /** Whether its fields describe a new object. */
+  boolean describesObject() {
+    return this == PUT_OBJECT || this == COPY_OBJECT || this == CREATE_MULTIPART_UPLOAD;
+  }
+
+  boolean isDownload() {
+    return this == GET_OBJECT || this == HEAD_OBJECT;
+  }
+
+  /** Whether it may name one version of an object. */
+  public boolean takesVersion() {
+    return level == OBJECT && !describesObject() && !parameter.equals(LIST_PARTS.parameter);
+  }
+
+  /** Whether it lists keys of all workers. */
+  boolean isList() {
+    return need == Need.LIST || this == LIST_BUCKETS || this == DELETE_BUCKET;
+  }
+}

@@ -1,0 +1,39 @@
+package io.kittenfs.s3.protocol;
+
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.ForwardingExchange;
+
+/** A request of S3, parsed once. Used by one thread at a time. */
+public final class S3Request extends ForwardingExchange {
+  private final Parameters parameters;
+  private final RequestFields fields;
+  private Signer signer = Signer.NOBODY;
+
+  public S3Request(Exchange exchange) {
+    super(exchange);
+    this.parameters = Parameters.of(exchange);
+    this.fields = new RequestFields(exchange, parameters);
+  }
+
+  public Parameters parameters() {
+    return parameters;
+  }
+
+  public RequestFields fields() {
+    return fields;
+  }
+
+  /** {@link Signer#NOBODY} until its signature is checked. */
+  public Signer signer() {
+    return signer;
+  }
+
+  public void setSigner(Signer checked) {
+    signer = checked;
+  }
+
+  /** Whether its method may change something. */
+  public boolean isChange() {
+    return !method().equals("GET") && !method().equals("HEAD");
+  }
+}
