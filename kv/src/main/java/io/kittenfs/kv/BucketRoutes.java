@@ -15,8 +15,8 @@ import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.AccessToken.Right;
 import io.kittenfs.model.BucketName;
 import io.kittenfs.model.LockRule;
-import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.Quota;
+import io.kittenfs.model.SettingsChange;
 import io.kittenfs.model.Versioning;
 import io.kittenfs.wire.BucketInfo;
 import io.kittenfs.wire.KvProtocol;
@@ -143,14 +143,14 @@ record BucketRoutes(BucketDirectory buckets, AccessControl control, Bulkhead lis
   private void create(Exchange exchange) {
     String name = name(exchange);
     control.requireForKey(exchange, "PUT", name + "/");
-    PrefixRules.Change asked = settings(exchange, name);
+    SettingsChange settings = settings(exchange, name);
     // A new bucket has no old versions that such a rule could take by surprise.
-    PrefixRules.Change settings =
-        asked.lock() == null || asked.versionDays() != null
-            ? asked
-            : asked.with(asked.versioning(), asked.lock().days());
+    settings
+        .newLock()
+        .filter(any -> exchange.query().get(DAYS).isEmpty())
+        .ifPresent(lock -> settings.versionDays(lock.days()));
     Optional<AccessToken> token = control.tokenOf(exchange);
-    if (settings.concernsFurther()) {
+    if (settings.needsBucket()) {
       token.ifPresent(it -> control.require(it, Right.ADMIN));
     }
     if (!BucketName.canBeCreated(name)) {
@@ -165,14 +165,14 @@ record BucketRoutes(BucketDirectory buckets, AccessControl control, Bulkhead lis
               + " exists already. kittenfs bucket set changes it. Nothing was changed.");
     }
     // First, so that the bucket is never there without them.
-    if (settings.concernsFurther()) {
+    if (settings.needsBucket()) {
       buckets.changes().apply(settings);
       token.ifPresent(it -> control.log(exchange, it, 201));
     }
     try {
       buckets.forRequest(exchange.requestId()).create(name);
     } catch (KittenException e) {
-      throw settings.concernsFurther()
+      throw settings.needsBucket()
           ? new KittenException(
               ErrorCode.OUTCOME_UNKNOWN,
               "The bucket exists with its settings, but perhaps without the date of its creation.",
@@ -184,8 +184,8 @@ record BucketRoutes(BucketDirectory buckets, AccessControl control, Bulkhead lis
 
   private void set(Exchange exchange, String parameters) {
     String name = name(exchange);
-    PrefixRules.Change settings = settings(exchange, name);
-    if (!settings.concernsFurther()) {
+    SettingsChange settings = settings(exchange, name);
+    if (!settings.needsBucket()) {
       throw KittenException.invalid("Give " + parameters + ". Nothing was changed.");
     }
     if (!buckets.exists(name)) {
@@ -195,12 +195,13 @@ record BucketRoutes(BucketDirectory buckets, AccessControl control, Bulkhead lis
     exchange.status(204);
   }
 
-  private PrefixRules.Change settings(Exchange exchange, String name) {
+  private SettingsChange settings(Exchange exchange, String name) {
     Query query = exchange.query();
-    PrefixRules.Change change =
-        PrefixRules.Change.ofQuota(name, limit(exchange, BYTES), limit(exchange, OBJECTS))
-            .with(
-                query.get(VERSIONING).map(BucketRoutes::versioning).orElse(null),
+    SettingsChange change =
+        SettingsChange.of(name)
+            .quota(limit(exchange, BYTES), limit(exchange, OBJECTS))
+            .versioning(query.get(VERSIONING).map(BucketRoutes::versioning).orElse(null))
+            .versionDays(
                 query
                     .get(DAYS)
                     .map(text -> text.equals("forever") ? 0 : query.number(DAYS, 0, 1, MAX_DAYS))
@@ -210,11 +211,11 @@ record BucketRoutes(BucketDirectory buckets, AccessControl control, Bulkhead lis
         throw new KittenException(
             ErrorCode.CONFLICT, "The bucket " + name + " has no lock. Nothing was changed.");
       }
-      return change.with(LockRule.ON);
+      return change.lock(LockRule.ON);
     }
     return query.get(LOCK).isEmpty()
         ? change
-        : change.with(LockRule.renewing(query.number(LOCK, 0, 1, MAX_DAYS)));
+        : change.lock(LockRule.renewing(query.number(LOCK, 0, 1, MAX_DAYS)));
   }
 
   private static Versioning versioning(String text) {

@@ -8,8 +8,8 @@ import io.kittenfs.http.Json;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.RuleChanges;
-import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.PublicPrefixes;
+import io.kittenfs.model.SettingsChange;
 import java.io.IOException;
 import java.util.List;
 
@@ -74,7 +74,7 @@ public final class PublicRoutes {
           "A folder above this one opens more than that. Change that folder; kittenfs public lists it."
               + " Nothing was changed.");
     }
-    bulkhead.run(() -> rules.apply(new PrefixRules.Change(prefix, wanted, null)));
+    bulkhead.run(() -> rules.apply(new SettingsChange(prefix).open(wanted)));
     exchange.status(204);
   }
 }

@@ -232,13 +232,7 @@ public final class MasterServer implements Closeable {
                 node, new RoutedKeys(keys), history, settings.keepDeleted(), scheduler));
     RuleConfirmation confirmation = new RuleConfirmation(node, new RoutedKeys(keys), scheduler);
     RuleRoutes rules =
-        new RuleRoutes(
-            node,
-            proxy,
-            propagation,
-            confirmation,
-            settings.http().s3().maxRetention(),
-            expiry::wake);
+        new RuleRoutes(node, proxy, propagation, confirmation, settings, expiry::wake);
     BucketWatch buckets =
         parts.register(
             new BucketWatch(() -> node.view().prefixRules(), new RoutedKeys(keys), scheduler));

@@ -86,6 +86,7 @@ record Cors(AccessControl control, HostNames names) {
     try {
       // The preflight for a public key of /kv comes here, too.
       return Target.path(exchange).startsWith("/kv/")
+              && exchange.header("Host").flatMap(names::bucketIn).isEmpty()
           ? all.of(Target.path(exchange).substring("/kv/".length())).cors()
           : all.ofBucket(Target.of(exchange, names).bucket()).cors();
     } catch (S3Error | KittenException e) {

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 public enum Operation {
   LIST_BUCKETS("GET", SERVICE, "", Need.ANY_READ, on -> on.bucketList::list),
 
-  HEAD_BUCKET("HEAD", BUCKET, "", Need.ANY_KEY, on -> (request, bucket) -> request.status(200)),
+  HEAD_BUCKET("HEAD", BUCKET, "", Need.ANY_KEY, on -> on.buckets::head),
   CREATE_BUCKET("PUT", BUCKET, "", Need.TOKEN, on -> on.buckets::create),
   DELETE_BUCKET("DELETE", BUCKET, "", Need.DELETE, on -> on.buckets::delete),
   GET_BUCKET_LOCATION("GET", BUCKET, "location", Need.ANY_KEY, on -> FixedSettings::location),
@@ -53,10 +53,10 @@ public enum Operation {
   DELETE_BUCKET_TAGGING("DELETE", BUCKET, "tagging", Need.EDIT, on -> on.rules::tags),
   GET_OBJECT_LOCK_CONFIGURATION("GET", BUCKET, "object-lock", Need.GET, on -> on.rules::lock),
   PUT_OBJECT_LOCK_CONFIGURATION("PUT", BUCKET, "object-lock", Need.ADMIN, on -> on.rules::lock),
-  GET_PUBLIC_ACCESS_BLOCK(
-      "GET", BUCKET, "publicAccessBlock", Need.GET, on -> FixedSettings::answer),
+  GET_PUBLIC_ACCESS_BLOCK("GET", BUCKET, "publicAccessBlock", Need.GET, on -> on.rules::block),
+  PUT_PUBLIC_ACCESS_BLOCK("PUT", BUCKET, "publicAccessBlock", Need.ADMIN, on -> on.rules::block),
   DELETE_PUBLIC_ACCESS_BLOCK(
-      "DELETE", BUCKET, "publicAccessBlock", Need.PUT, on -> FixedSettings::answer),
+      "DELETE", BUCKET, "publicAccessBlock", Need.PUT, on -> on.rules::block),
   GET_BUCKET_ENCRYPTION("GET", BUCKET, "encryption", Need.GET, on -> on.encryption::ofBucket),
   PUT_BUCKET_ENCRYPTION("PUT", BUCKET, "encryption", Need.PUT, on -> on.encryption::ofBucket),
 

@@ -23,10 +23,13 @@ import io.kittenfs.model.LockRule;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.PublicPrefixes;
+import io.kittenfs.model.SettingsChange;
 import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.tls.TlsFiles;
 import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +85,9 @@ public final class S3Server implements BeforeAllCallback, AfterAllCallback {
               S3Routes.addTo(
                   routes,
                   keys,
-                  change -> rules.updateAndGet(before -> before.with(change, clock.instant())),
+                  change ->
+                      rules.updateAndGet(
+                          before -> before.with(change, clock.instant(), Duration.ZERO)),
                   Bulkheads.forHeap(1 << 30, new SystemScheduler()),
                   s3,
                   clock,
@@ -112,7 +117,11 @@ public final class S3Server implements BeforeAllCallback, AfterAllCallback {
 
   /** Makes this the only public folder. */
   void publish(String prefix) {
-    rules.set(new PrefixRules(1, new PublicPrefixes(List.of(prefix), List.of()), List.of()));
+    rules.set(
+        PrefixRules.NONE.with(
+            new SettingsChange(prefix).open(new PublicPrefixes(List.of(prefix), List.of())),
+            Instant.EPOCH,
+            Duration.ZERO));
   }
 
   public RawClient client() {

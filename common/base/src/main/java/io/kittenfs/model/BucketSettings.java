@@ -30,10 +30,11 @@ public record BucketSettings(
     Map<String, String> tags,
     Versioning versioning,
     LockRule lock,
-    List<Gap> restoredGaps) {
+    List<Gap> restoredGaps,
+    PublicAccessBlock block) {
   /** Those of a new bucket. */
   public static final BucketSettings NONE =
-      new BucketSettings(null, null, null, null, null, null, null, null);
+      new BucketSettings(null, null, null, null, null, null, null, null, null);
 
   private static final int DEFAULT_UPLOAD_DAYS = 7;
   private static final String VERSIONS_RULE = "kittenfs-keep-versions";
@@ -46,6 +47,7 @@ public record BucketSettings(
     cors = cors == null ? List.of() : List.copyOf(cors);
     tags = tags == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(tags));
     versioning = Objects.requireNonNullElse(versioning, Versioning.OFF);
+    block = Objects.requireNonNullElse(block, PublicAccessBlock.NONE);
     lock = Objects.requireNonNullElse(lock, LockRule.OFF);
     restoredGaps =
         restoredGaps == null || versioning == Versioning.OFF
@@ -63,7 +65,8 @@ public record BucketSettings(
       Map<String, String> tags,
       Versioning versioning,
       LockRule objectLock,
-      List<Gap> restoredGaps) {}
+      List<Gap> restoredGaps,
+      PublicAccessBlock publicAccessBlock) {}
 
   @JsonValue
   Json json() {
@@ -75,7 +78,8 @@ public record BucketSettings(
         tags,
         versioning == Versioning.OFF ? null : versioning,
         lock.enabled() ? lock : null,
-        restoredGaps);
+        restoredGaps,
+        block.equals(PublicAccessBlock.NONE) ? null : block);
   }
 
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
@@ -88,15 +92,14 @@ public record BucketSettings(
         json.tags(),
         json.versioning(),
         json.objectLock(),
-        json.restoredGaps());
+        json.restoredGaps(),
+        json.publicAccessBlock());
   }
 
-  /**
-   * The days after which an unfinished upload ends: the fewest of the rules for the whole bucket.
-   */
-  public int uploadDays() {
+  /** The days after which an unfinished upload ends: the fewest of the rules for its key. */
+  public int uploadDays(String key) {
     return expiries.stream()
-        .filter(rule -> rule.enabled() && rule.coversBucket())
+        .filter(rule -> rule.enabled() && key.startsWith(rule.prefix()))
         .mapToInt(PrefixRules.Expiry::abortUploadsAfterDays)
         .filter(days -> days > 0)
         .min()
@@ -110,32 +113,42 @@ public record BucketSettings(
 
   /** These with other public folders and lifecycle rules. */
   public BucketSettings with(PublicPrefixes folders, List<PrefixRules.Expiry> rules) {
-    return new BucketSettings(folders, rules, quota, cors, tags, versioning, lock, restoredGaps);
+    return new BucketSettings(
+        folders, rules, quota, cors, tags, versioning, lock, restoredGaps, block);
   }
 
   /** These with another quota. */
   public BucketSettings with(Quota other) {
-    return new BucketSettings(open, expiries, other, cors, tags, versioning, lock, restoredGaps);
+    return new BucketSettings(
+        open, expiries, other, cors, tags, versioning, lock, restoredGaps, block);
   }
 
   /** These with other rules for CORS and other tags. */
   public BucketSettings with(List<CorsRule> rules, Map<String, String> others) {
-    return new BucketSettings(open, expiries, quota, rules, others, versioning, lock, restoredGaps);
+    return new BucketSettings(
+        open, expiries, quota, rules, others, versioning, lock, restoredGaps, block);
   }
 
   /** These with another state of versioning. */
   public BucketSettings with(Versioning other) {
-    return new BucketSettings(open, expiries, quota, cors, tags, other, lock, restoredGaps);
+    return new BucketSettings(open, expiries, quota, cors, tags, other, lock, restoredGaps, block);
   }
 
   /** These with another rule for locks. */
   public BucketSettings with(LockRule other) {
-    return new BucketSettings(open, expiries, quota, cors, tags, versioning, other, restoredGaps);
+    return new BucketSettings(
+        open, expiries, quota, cors, tags, versioning, other, restoredGaps, block);
+  }
+
+  /** These with another public access block. */
+  public BucketSettings with(PublicAccessBlock other) {
+    return new BucketSettings(
+        open, expiries, quota, cors, tags, versioning, lock, restoredGaps, other);
   }
 
   /** These with the gaps of a restored history. */
   public BucketSettings withRestoredGaps(List<Gap> gaps) {
-    return new BucketSettings(open, expiries, quota, cors, tags, versioning, lock, gaps);
+    return new BucketSettings(open, expiries, quota, cors, tags, versioning, lock, gaps, block);
   }
 
   /** The names, as in JSON, of the settings in which others differ. */
@@ -158,7 +171,9 @@ public record BucketSettings(
         "versioning",
         versioning,
         "object_lock",
-        lock);
+        lock,
+        "public_access_block",
+        block);
   }
 
   /**

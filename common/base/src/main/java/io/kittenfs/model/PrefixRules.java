@@ -28,26 +28,30 @@ import java.util.stream.Stream;
  *     master has lost its disk
  * @param writeVersion that of the last change of the {@link WriteRules}; 0 if there was none
  * @param buckets those that have any, by the first segment of their keys
+ * @param deletions of buckets whose objects undo may still keep
  */
 public record PrefixRules(
     long version,
     long writeVersion,
     NavigableMap<String, BucketSettings> buckets,
-    SettingChanges changes) {
+    SettingChanges changes,
+    Map<String, Deletion> deletions) {
   /** Those of a new cluster. */
   public static final PrefixRules NONE =
-      new PrefixRules(0, 0, ImmutableSortedMap.of(), SettingChanges.NONE);
+      new PrefixRules(0, 0, ImmutableSortedMap.of(), SettingChanges.NONE, Map.of());
+
+  /** The janitors of the stores need some time, too. */
+  private static final Duration REMOVAL_TIME = Duration.ofHours(1);
+
+  /** When a bucket was deleted, and when the last of its objects is gone. */
+  public record Deletion(Instant time, Instant keptUntil) {}
 
   /** Copies the map. */
   public PrefixRules {
     buckets =
         ImmutableSortedMap.copyOf(
             Maps.filterValues(buckets, it -> !it.equals(BucketSettings.NONE)));
-  }
-
-  /** Only public folders and lifecycle rules. */
-  public PrefixRules(long version, PublicPrefixes open, List<Expiry> expiries) {
-    this(version, 0, byBucket(open, expiries, Map.of()), SettingChanges.NONE);
+    deletions = ImmutableSortedMap.copyOf(deletions);
   }
 
   /** Earlier releases read the first three members. */
@@ -59,7 +63,9 @@ public record PrefixRules(
           long writeVersion,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
           Map<String, BucketSettings> buckets,
-      @JsonInclude(JsonInclude.Include.NON_NULL) SettingChanges changes) {}
+      @JsonInclude(JsonInclude.Include.NON_NULL) SettingChanges changes,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+          Map<String, Deletion> deletions) {}
 
   @JsonValue
   Json json() {
@@ -69,7 +75,8 @@ public record PrefixRules(
         expiries(),
         writeVersion,
         further(),
-        changes.equals(SettingChanges.NONE) ? null : changes);
+        changes.equals(SettingChanges.NONE) ? null : changes,
+        deletions);
   }
 
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
@@ -78,7 +85,8 @@ public record PrefixRules(
         json.version(),
         json.writeVersion(),
         byBucket(json.open(), allRules(json.expiries(), json.buckets()), json.buckets()),
-        Objects.requireNonNullElse(json.changes(), SettingChanges.NONE));
+        Objects.requireNonNullElse(json.changes(), SettingChanges.NONE),
+        json.deletions());
   }
 
   /** All lifecycle rules, from what {@link #expiries} and {@link #further} return. */
@@ -95,7 +103,7 @@ public record PrefixRules(
         .toList();
   }
 
-  /** Those of all buckets, with any action. */
+  /** All lifecycle rules. */
   public List<Expiry> allRules() {
     return buckets.values().stream().flatMap(it -> it.expiries().stream()).toList();
   }
@@ -183,134 +191,6 @@ public record PrefixRules(
     }
   }
 
-  /**
-   * Replaces some settings. A null leaves its setting as it is.
-   *
-   * @param scope the next two replace those of all prefixes that begin with this. For the others it
-   *     is the name of a bucket and a slash
-   * @param quotaBytes may be {@link Quota#UNLIMITED}
-   * @param quotaObjects likewise
-   * @param versionDays for how long old versions stay; 0 for ever
-   */
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  public record Change(
-      String scope,
-      PublicPrefixes open,
-      List<Expiry> expiries,
-      Long quotaBytes,
-      Long quotaObjects,
-      List<CorsRule> cors,
-      Map<String, String> tags,
-      Versioning versioning,
-      Integer versionDays,
-      LockRule lock) {
-    /** Checks what arrives from other nodes. */
-    public Change {
-      Objects.requireNonNull(scope, "scope");
-    }
-
-    /** A change of public folders, lifecycle rules, or both. */
-    public Change(String scope, PublicPrefixes open, List<Expiry> expiries) {
-      this(scope, open, expiries, null, null, null, null, null, null, null);
-    }
-
-    /** A change of one limit of a bucket, or both. */
-    public static Change ofQuota(String bucket, Long bytes, Long objects) {
-      return new Change(bucket + "/", null, null, bytes, objects, null, null, null, null, null);
-    }
-
-    /** A change of the versioning of a bucket. */
-    public static Change ofVersioning(String bucket, Versioning state) {
-      return ofQuota(bucket, null, null).with(state, null);
-    }
-
-    /** A change of the object lock of a bucket. */
-    public static Change ofLock(String bucket, LockRule rule) {
-      return ofQuota(bucket, null, null).with(rule);
-    }
-
-    /** This change, and one of the versions of its bucket. */
-    public Change with(Versioning state, Integer days) {
-      return new Change(
-          scope, open, expiries, quotaBytes, quotaObjects, cors, tags, state, days, lock);
-    }
-
-    /** This change, and object lock for its bucket, which needs versions. */
-    public Change with(LockRule rule) {
-      return new Change(
-          scope,
-          open,
-          expiries,
-          quotaBytes,
-          quotaObjects,
-          cors,
-          tags,
-          Objects.requireNonNullElse(versioning, Versioning.ENABLED),
-          versionDays,
-          rule);
-    }
-
-    /** Replaces the rules for CORS of a bucket. */
-    public static Change ofCors(String bucket, List<CorsRule> cors) {
-      return new Change(bucket + "/", null, null, null, null, cors, null, null, null, null);
-    }
-
-    /** Replaces the tags of a bucket. */
-    public static Change ofTags(String bucket, Map<String, String> tags) {
-      return new Change(bucket + "/", null, null, null, null, null, tags, null, null, null);
-    }
-
-    /**
-     * Removes these settings of a bucket. It names no kind that earlier releases would refuse in
-     * vain.
-     */
-    public static Change removing(String bucket, BucketSettings now) {
-      Long unlimited = now.quota().equals(Quota.NONE) ? null : Quota.UNLIMITED;
-      return new Change(
-          bucket + "/",
-          PublicPrefixes.NONE,
-          List.of(),
-          unlimited,
-          unlimited,
-          now.cors().isEmpty() ? null : List.of(),
-          now.tags().isEmpty() ? null : Map.of(),
-          now.versioning() == Versioning.OFF ? null : Versioning.OFF,
-          null,
-          now.lock().enabled() ? LockRule.OFF : null);
-    }
-
-    /** Whether it is about the {@link WriteRules}. */
-    public boolean concernsWrites() {
-      return concernsQuota() || versioning != null || lock != null;
-    }
-
-    /** Whether it is about a quota. */
-    public boolean concernsQuota() {
-      return quotaBytes != null || quotaObjects != null;
-    }
-
-    /** Whether it is about the settings of {@link PrefixRules#further}. */
-    public boolean concernsFurther() {
-      return concernsWrites()
-          || cors != null
-          || tags != null
-          || versionDays != null
-          || (expiries != null && !expiries.stream().allMatch(Expiry::onlyDeletes));
-    }
-
-    private BucketSettings appliedTo(BucketSettings now) {
-      return now.with(
-              new Quota(
-                  Objects.requireNonNullElse(quotaBytes, now.quota().maxBytes()),
-                  Objects.requireNonNullElse(quotaObjects, now.quota().maxObjects())))
-          .with(
-              Objects.requireNonNullElse(cors, now.cors()),
-              Objects.requireNonNullElse(tags, now.tags()))
-          .with(Objects.requireNonNullElse(versioning, now.versioning()))
-          .with(Objects.requireNonNullElse(lock, now.lock()));
-    }
-  }
-
   /** The settings that apply to a key, or to a prefix. */
   public BucketSettings of(String start) {
     return buckets.isEmpty() || start.indexOf('/') < 0 ? BucketSettings.NONE : ofBucket(top(start));
@@ -368,42 +248,45 @@ public record PrefixRules(
     return buckets.values().stream().anyMatch(it -> it.lock().enabled());
   }
 
-  /** The rules after a change; these if it changes nothing. */
-  public PrefixRules with(Change change, Instant now) {
-    PublicPrefixes nextOpen =
-        change.open() == null ? open() : open().replacing(change.scope(), change.open());
-    List<Expiry> nextExpiries =
-        change.expiries() == null
-            ? allRules()
-            : Stream.concat(
-                    allRules().stream().filter(rule -> !rule.prefix().startsWith(change.scope())),
-                    change.expiries().stream())
-                .toList();
-    Map<String, BucketSettings> others = new TreeMap<>(buckets);
-    if (change.concernsFurther()) {
-      String bucket = BucketName.require(top(change.scope()));
-      others.put(bucket, change.appliedTo(ofBucket(bucket)));
+  /**
+   * The rules after a change; these if it changes nothing.
+   *
+   * @param keepDeleted for how long undo keeps objects
+   */
+  public PrefixRules with(SettingsChange change, Instant now, Duration keepDeleted) {
+    String scope = change.scope();
+    String bucket = change.needsBucket() ? BucketName.require(top(scope)) : top(scope);
+    NavigableMap<String, BucketSettings> next = new TreeMap<>(buckets);
+    if (scope.contains("/")) {
+      next.put(bucket, change.appliedTo(bucket, ofBucket(bucket)));
+    } else {
+      next.replaceAll((name, old) -> name.startsWith(scope) ? change.appliedTo(name, old) : old);
     }
-    NavigableMap<String, BucketSettings> next = byBucket(nextOpen, nextExpiries, others);
-    if (change.versionDays() != null) {
-      next.compute(
-          top(change.scope()),
-          (bucket, settings) -> settings.keepingVersions(bucket, change.versionDays()));
+    Map<String, Deletion> recent =
+        new TreeMap<>(Maps.filterValues(deletions, it -> it.keptUntil().isAfter(now)));
+    if (change.leavesHistory()) {
+      recent.put(bucket, new Deletion(now, now.plus(keepDeleted).plus(REMOVAL_TIME)));
     }
-    return with(next, now);
+    return with(next, recent, now);
   }
 
   /** The next version with these settings; this one if they are the same. */
   public PrefixRules with(NavigableMap<String, BucketSettings> others, Instant now) {
+    return with(others, deletions, now);
+  }
+
+  private PrefixRules with(
+      NavigableMap<String, BucketSettings> others, Map<String, Deletion> deleted, Instant now) {
     long next = Math.max(version + 1, now.toEpochMilli());
-    PrefixRules after = new PrefixRules(next, writeVersion, others, changes);
-    if (after.buckets.equals(buckets)) {
+    PrefixRules after = new PrefixRules(next, writeVersion, others, changes, deleted);
+    if (after.buckets.equals(buckets) && deleted.equals(deletions)) {
       return this;
     }
     return new PrefixRules(
         next,
         after.writeRules().equals(writeRules()) ? writeVersion : next,
         others,
-        changes.with(this, after, now));
+        changes.with(this, after, now),
+        deleted);
   }
 }

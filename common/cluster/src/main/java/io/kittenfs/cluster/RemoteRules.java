@@ -6,7 +6,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.keys.RuleChanges;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeUrl;
-import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.SettingsChange;
 import io.kittenfs.transport.NodeHttp;
 import io.kittenfs.transport.NodeRefusedException;
 import io.kittenfs.transport.NodeUnreachableException;
@@ -22,6 +22,9 @@ import org.eclipse.jetty.client.Request;
 public final class RemoteRules implements RuleChanges {
   /** The route on masters. */
   public static final String PATH = "/local/rules/buckets";
+
+  /** The route for a change that a master of 1.1.0 would make only in part. */
+  public static final String PATH_OF_FORMAT_6 = "/local/rules/6";
 
   /** Further routes to which nodes of 1.1.0 send some kinds of changes. */
   public static final ImmutableList<String> PATHS_OF_PREVIOUS_RELEASE =
@@ -52,11 +55,14 @@ public final class RemoteRules implements RuleChanges {
   }
 
   @Override
-  public void apply(PrefixRules.Change change) {
+  public void apply(SettingsChange change) {
     NodeUrl url = master.get().orElseThrow(() -> unavailable("This node has no master."));
     try {
       sender.accept(
-          http.request(NodeAddress.ofMaster(url), "POST", RequestTarget.of(PATH))
+          http.request(
+                  NodeAddress.ofMaster(url),
+                  "POST",
+                  RequestTarget.of(change.needsFormat6() ? PATH_OF_FORMAT_6 : PATH))
               .body(http.body(change)),
           DEADLINE);
     } catch (NodeUnreachableException e) {
@@ -67,7 +73,7 @@ public final class RemoteRules implements RuleChanges {
               "The master stopped answering. The change may or may not have been made.",
               e);
     } catch (NodeRefusedException e) {
-      throw e.code() == ErrorCode.NOT_FOUND ? Releases.tooOld("The master at " + url) : e;
+      throw e.code() == ErrorCode.NOT_FOUND ? Releases.notUpgraded() : e;
     }
   }
 

@@ -1,5 +1,6 @@
 package io.kittenfs.keys;
 
+import com.google.common.collect.Iterators;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
@@ -10,8 +11,10 @@ import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
+import io.kittenfs.model.PartKey;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.SettingsChange;
 import io.kittenfs.model.Versioning;
 import java.io.IOException;
 import java.time.Instant;
@@ -20,8 +23,11 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds, creates and deletes buckets, for all protocols. One exists while it has objects or
@@ -38,11 +44,15 @@ public record BucketDirectory(
   /** The date of a bucket that nobody created. */
   public static final Instant NO_DATE = Instant.EPOCH;
 
+  private static final int FEW_UPLOADS = 8;
+
   /** Why a bucket cannot be deleted. */
   public enum Obstacle {
     NOT_EMPTY("The bucket has objects. Delete them first."),
     HAS_VERSIONS(
         "The bucket has old versions or delete markers." + Remedies.removeOldVersions("BUCKET")),
+    HAS_UPLOADS(
+        "The bucket has unfinished uploads, and the right safe_write does not abort them all."),
     FLAGGED(
         "The bucket exists as long as --buckets, or an empty directory with --minio, names it.");
 
@@ -78,7 +88,46 @@ public record BucketDirectory(
   }
 
   private boolean isEmpty(String name) {
-    return keys.list(ListScope.of(name + "/"), Optional.empty(), 1).next().isEmpty();
+    return !hasAny(ListScope.of(name + "/"));
+  }
+
+  private boolean hasAny(ListScope scope) {
+    return keys.list(scope, Optional.empty(), 1).next().isPresent();
+  }
+
+  private Stream<Key> keysOf(ListScope scope) {
+    KeyListing listing = keys.list(scope, Optional.empty(), Integer.MAX_VALUE);
+    return Stream.generate(listing::next)
+        .takeWhile(Optional::isPresent)
+        .map(next -> scope.storedAs(next.orElseThrow().key()));
+  }
+
+  /** An upload goes after its parts, so that this can be repeated after a failure. */
+  private void abortUploads(ListScope bucket) {
+    Iterators.partition(keysOf(bucket.ofUploads()).iterator(), ClusterKeys.KEYS_PER_STEP)
+        .forEachRemaining(
+            uploads -> {
+              Set<String> folders =
+                  uploads.stream().map(upload -> upload.text() + "/").collect(Collectors.toSet());
+              // For many uploads, one list of all parts costs less than a list for each.
+              deleteAll(
+                  folders.size() <= FEW_UPLOADS
+                      ? folders.stream().flatMap(folder -> keysOf(ListScope.of(folder)))
+                      : keysOf(ListScope.of(PartKey.PREFIX))
+                          .filter(
+                              key ->
+                                  PartKey.of(key)
+                                      .filter(part -> folders.contains(part.upload()))
+                                      .isPresent()));
+              deleteAll(uploads.stream());
+            });
+  }
+
+  private void deleteAll(Stream<Key> all) {
+    Iterators.partition(
+            all.map(key -> new KeyCall.Delete(key, ChangeOptions.NONE, true)).iterator(),
+            ClusterKeys.KEYS_PER_STEP)
+        .forEachRemaining(calls -> keys.runAll(calls).forEach(KeyOutcome::orThrow));
   }
 
   /**
@@ -107,7 +156,8 @@ public record BucketDirectory(
   }
 
   /**
-   * Deletes an empty bucket with all its settings, or says why that is impossible.
+   * Deletes an empty bucket with its settings and unfinished uploads, or says why that is
+   * impossible.
    *
    * @param token of the sender, who may write all of the bucket; empty if it needs none
    * @throws KittenException FORBIDDEN if the token may not remove those settings
@@ -132,15 +182,24 @@ public record BucketDirectory(
     }
     boolean holds = token.filter(it -> !it.mayDestroy()).isPresent();
     BucketSettings settings = settings(name);
-    // First, so that a later bucket of this name never has them.
-    if (!settings.equals(BucketSettings.NONE)) {
-      if ((holds || settings.needAdmin())
-          && token.filter(it -> !it.has(AccessToken.Right.ADMIN)).isPresent()) {
-        throw new KittenException(
-            ErrorCode.FORBIDDEN,
-            "This bucket has settings, and removing them needs the admin right. Nothing was changed.");
-      }
-      changes.apply(PrefixRules.Change.removing(name, settings));
+    boolean hasSettings = !settings.equals(BucketSettings.NONE);
+    if (hasSettings
+        && (holds || settings.needAdmin())
+        && token.filter(it -> !it.has(AccessToken.Right.ADMIN)).isPresent()) {
+      throw new KittenException(
+          ErrorCode.FORBIDDEN,
+          "This bucket has settings, and removing them needs the admin right. Nothing was changed.");
+    }
+    ListScope scope = ListScope.of(name + "/");
+    if (holds && hasAny(scope.ofUploads())) {
+      return Optional.of(Obstacle.HAS_UPLOADS);
+    }
+    // These go first, so that a later bucket of this name never has them.
+    abortUploads(scope);
+    boolean leavesHistory = hasAny(scope.ofDeleted());
+    if (hasSettings || leavesHistory) {
+      changes.apply(
+          SettingsChange.removing(name, settings).leavingHistory(leavesHistory).by(token));
     }
     keys.delete(
         mark(name), new ChangeOptions(new Precondition.None(), Optional.empty(), holds), !holds);

@@ -13,6 +13,7 @@ import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.tasks.Openable;
 import io.kittenfs.wire.ClusterView;
+import io.kittenfs.wire.Releases;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Instant;
@@ -170,5 +171,12 @@ public final class MasterNode implements Closeable {
   @Override
   public void close() throws IOException {
     store.close();
+  }
+
+  /** Refuses with CONFLICT while a worker runs a release that does not read format 6. */
+  public void requireFormat6() {
+    if (use(store -> store.directory().commonFormat()).orElse(0) < Releases.FORMAT) {
+      throw Releases.notUpgraded();
+    }
   }
 }

@@ -2,13 +2,18 @@ package io.kittenfs.master.registry;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
+import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.PublicPrefixes;
+import io.kittenfs.model.SettingsChange;
 import io.kittenfs.model.Versioning;
 import io.kittenfs.wire.WireJson;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 
 /** Changes the settings of buckets. Refused with CONFLICT when they would be too many. */
-public record ChangeRules(PrefixRules.Change change, Instant time)
+public record ChangeRules(SettingsChange change, Instant time, Duration keepDeleted)
     implements RegistryCommand<Void> {
   /** Limited because every node gets all of them. */
   private static final int MAX_BYTES = 1_000_000;
@@ -21,31 +26,64 @@ public record ChangeRules(PrefixRules.Change change, Instant time)
 
   @Override
   public Applied<Void> applyTo(RegistrySnapshot now) {
-    return now.with(checked(now.rules().with(change, time))).answer(null);
+    PrefixRules next =
+        now.rules().with(change, time, Objects.requireNonNullElse(keepDeleted, Duration.ZERO));
+    return now.with(checked(now.rules(), next, change.isByWriter())).answer(null);
+  }
+
+  private static int size(PrefixRules rules) {
+    return WireJson.write(rules).length - WireJson.write(rules.changes()).length;
+  }
+
+  /** Writers leave a quarter of the room to admins. Settings may always shrink. */
+  private static void requireRoom(
+      String what, int before, int after, int limit, boolean isByWriter) {
+    if (after > before && after > (isByWriter ? limit / 4 * 3 : limit)) {
+      throw conflict(
+          "The settings of %s take at most %s%s."
+              .formatted(
+                  what,
+                  limit == MAX_BYTES ? "1 MB together" : "64 kB",
+                  isByWriter ? ", and the last quarter needs the admin right" : ""));
+    }
   }
 
   /** Returns these rules, unless they are beyond a limit, or contradict each other. */
-  static PrefixRules checked(PrefixRules rules) {
-    if (rules.buckets().values().stream()
-        .anyMatch(it -> WireJson.write(it).length > MAX_BYTES_OF_ONE)) {
-      throw tooMany("The settings of a bucket take at most 64 kB.");
-    }
-    if (WireJson.write(rules).length - WireJson.write(rules.changes()).length > MAX_BYTES) {
-      throw tooMany("The settings of all buckets take at most 1 MB together.");
-    }
-    if (rules.buckets().values().stream()
-        .anyMatch(it -> it.lock().enabled() && it.versioning() != Versioning.ENABLED)) {
-      throw new Refusal(
-          ErrorCode.CONFLICT,
-          "A bucket with object lock always keeps versions. Nothing was changed.");
-    }
+  static PrefixRules checked(PrefixRules before, PrefixRules rules, boolean isByWriter) {
+    rules
+        .buckets()
+        .forEach(
+            (name, next) -> {
+              if (!next.equals(before.ofBucket(name))) {
+                requireRoom(
+                    "a bucket",
+                    WireJson.write(before.ofBucket(name)).length,
+                    WireJson.write(next).length,
+                    MAX_BYTES_OF_ONE,
+                    isByWriter);
+                requireConsistent(name, next);
+              }
+            });
+    requireRoom("all buckets", size(before), size(rules), MAX_BYTES, isByWriter);
     if (rules.writeRules().buckets().size() > MAX_WITH_WRITE_RULES) {
-      throw tooMany("At most 2,000 buckets can have a quota or versions.");
+      throw conflict("At most 2,000 buckets can have a quota or versions.");
     }
     return rules;
   }
 
-  private static Refusal tooMany(String limit) {
+  private static void requireConsistent(String bucket, BucketSettings settings) {
+    if (settings.lock().enabled() && settings.versioning() != Versioning.ENABLED) {
+      throw conflict("A bucket with object lock always keeps versions.");
+    }
+    if (settings.block().keepsPrivate() && !settings.open().equals(PublicPrefixes.NONE)) {
+      throw new Refusal(
+          ErrorCode.FORBIDDEN,
+          "The bucket %1$s cannot have both public folders and a public access block. First run `kittenfs public kv:%1$s/ --off`, or `aws s3api delete-public-access-block --bucket %1$s`. Nothing was changed."
+              .formatted(bucket));
+    }
+  }
+
+  private static Refusal conflict(String limit) {
     return new Refusal(ErrorCode.CONFLICT, limit + " Nothing was changed.");
   }
 

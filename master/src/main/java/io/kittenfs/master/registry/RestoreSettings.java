@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
@@ -36,6 +37,8 @@ public record RestoreSettings(
     boolean isForced,
     Instant time)
     implements RegistryCommand<RestoreSettings.Report> {
+
+  private static final String BLOCK = "public access block";
 
   /**
    * The tokens of a cluster at one time.
@@ -96,7 +99,7 @@ public record RestoreSettings(
     boolean mayChangeRules = mayChange && (isForced || now.rules().version() == 0);
     (mayChangeRules ? restored : needsForce).addAll(ofRules);
     if (mayChangeRules) {
-      after = after.with(ChangeRules.checked(rules));
+      after = after.with(ChangeRules.checked(now.rules(), rules, false));
     }
     return after.answer(
         new Report(restored, needsForce, leftOut, List.of()).with(failed, mayChange));
@@ -170,7 +173,22 @@ public record RestoreSettings(
     buckets.forEach(
         (name, saved) ->
             others.put(name, merged(name, own.ofBucket(name), saved, changed, leftOut)));
-    return own.with(PrefixRules.byBucket(both, all, others), time);
+    NavigableMap<String, BucketSettings> next = PrefixRules.byBucket(both, all, others);
+    next.replaceAll(
+        (name, merged) -> {
+          if (!merged.block().keepsPrivate() || merged.open().equals(PublicPrefixes.NONE)) {
+            return merged;
+          }
+          changed.removeIf(
+              it ->
+                  it.startsWith("public folder kv:" + name + "/")
+                      || it.equals(BLOCK + " of the bucket " + name));
+          leftOut.add("public access of the bucket " + name + " (this cluster has the opposite)");
+          return merged
+              .with(own.ofBucket(name).open(), merged.expiries())
+              .with(own.ofBucket(name).block());
+        });
+    return own.with(next, time);
   }
 
   private static BucketSettings merged(
@@ -185,6 +203,7 @@ public record RestoreSettings(
     return own.with(merge.of("quota", BucketSettings::quota))
         .with(lock.enabled() ? Versioning.ENABLED : versioning)
         .with(lock)
+        .with(merge.of(BLOCK, BucketSettings::block))
         .withRestoredGaps(own.restoredGaps().isEmpty() ? saved.restoredGaps() : own.restoredGaps())
         .with(merge.of("CORS rules", BucketSettings::cors), merge.of("tags", BucketSettings::tags));
   }

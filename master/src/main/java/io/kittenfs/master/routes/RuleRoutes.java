@@ -7,11 +7,12 @@ import io.kittenfs.http.JsonBodies;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.RuleChanges;
 import io.kittenfs.master.node.MasterNode;
+import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.master.node.MasterStore;
 import io.kittenfs.master.node.ViewPropagation;
 import io.kittenfs.master.registry.ChangeRules;
 import io.kittenfs.model.LockRule;
-import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.SettingsChange;
 import java.io.IOException;
 import java.time.Duration;
 
@@ -25,7 +26,7 @@ public final class RuleRoutes implements RuleChanges {
   private final MasterProxy proxy;
   private final ViewPropagation nodes;
   private final RuleConfirmation confirmation;
-  private final Duration maxRetention;
+  private final MasterSettings settings;
   private final Runnable changed;
 
   /**
@@ -36,9 +37,9 @@ public final class RuleRoutes implements RuleChanges {
       MasterProxy proxy,
       ViewPropagation nodes,
       RuleConfirmation confirmation,
-      Duration maxRetention,
+      MasterSettings settings,
       Runnable changed) {
-    this.maxRetention = maxRetention;
+    this.settings = settings;
     this.confirmation = confirmation;
     this.node = node;
     this.proxy = proxy;
@@ -47,7 +48,7 @@ public final class RuleRoutes implements RuleChanges {
   }
 
   public void addTo(Routes forwarded) {
-    forwarded.post(RemoteRules.PATH, this::answer);
+    forwarded.post(RemoteRules.PATH, this::answer).post(RemoteRules.PATH_OF_FORMAT_6, this::answer);
     RemoteRules.PATHS_OF_PREVIOUS_RELEASE.forEach(path -> forwarded.post(path, this::answer));
   }
 
@@ -55,14 +56,14 @@ public final class RuleRoutes implements RuleChanges {
     decide(
         JsonBodies.read(
             exchange,
-            PrefixRules.Change.class,
+            SettingsChange.class,
             MAX_BODY_BYTES,
             "These rules are too many, or malformed."));
     exchange.status(204);
   }
 
   @Override
-  public void apply(PrefixRules.Change change) {
+  public void apply(SettingsChange change) {
     String other = node.use(MasterStore::election).role().target();
     if (other == null) {
       decide(change);
@@ -71,11 +72,15 @@ public final class RuleRoutes implements RuleChanges {
     }
   }
 
-  private void decide(PrefixRules.Change change) {
-    if (change.lock() != null && change.lock().length().compareTo(maxRetention) > 0) {
+  private void decide(SettingsChange change) {
+    if (change.needsFormat6()) {
+      node.requireFormat6();
+    }
+    Duration maxRetention = settings.http().s3().maxRetention();
+    if (change.newLock().filter(lock -> lock.length().compareTo(maxRetention) > 0).isPresent()) {
       throw KittenException.invalid(LockRule.tooLong(maxRetention));
     }
-    nodes.change(node, new ChangeRules(change, node.now()));
+    nodes.change(node, new ChangeRules(change, node.now(), settings.keepDeleted()));
     changed.run();
     if (change.concernsWrites()) {
       confirmation.await(change.concernsQuota());

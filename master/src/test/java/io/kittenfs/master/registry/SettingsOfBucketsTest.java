@@ -9,14 +9,16 @@ import io.kittenfs.model.CorsRule;
 import io.kittenfs.model.Gap;
 import io.kittenfs.model.LockRule;
 import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.PublicAccessBlock;
 import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.model.Quota;
+import io.kittenfs.model.SettingsChange;
 import io.kittenfs.model.Span;
-import io.kittenfs.model.Versioning;
 import io.kittenfs.wire.SavedSettings;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -33,31 +35,31 @@ class SettingsOfBucketsTest {
   private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
   /** Sets each setting. */
-  private static PrefixRules.Change everything(String name) {
-    return new PrefixRules.Change(
-        name + "/",
-        new PublicPrefixes(List.of(name + "/public/"), List.of()),
-        List.of(
-            new PrefixRules.Expiry("uploads", name + "/", 0, true, true, 0, 3, 0, false),
-            new PrefixRules.Expiry("tmp", name + "/tmp/", 30, true, true)),
-        50_000_000_000L,
-        1_000L,
-        List.of(
-            new CorsRule(
-                null,
-                List.of("https://" + name + ".example"),
-                List.of("GET", "PUT"),
-                List.of("*"),
-                List.of("ETag"),
-                600)),
-        Map.of("team", name),
-        Versioning.ENABLED,
-        30,
-        LockRule.renewing(30));
+  private static SettingsChange everything(String name) {
+    return SettingsChange.of(name)
+        .open(new PublicPrefixes(List.of(name + "/public/"), List.of()))
+        .expiries(
+            List.of(
+                new PrefixRules.Expiry("uploads", name + "/", 0, true, true, 0, 3, 0, false),
+                new PrefixRules.Expiry("tmp", name + "/tmp/", 30, true, true)))
+        .quota(50_000_000_000L, 1_000L)
+        .cors(
+            List.of(
+                new CorsRule(
+                    null,
+                    List.of("https://" + name + ".example"),
+                    List.of("GET", "PUT"),
+                    List.of("*"),
+                    List.of("ETag"),
+                    600)))
+        .tags(Map.of("team", name))
+        .versionDays(30)
+        .block(new PublicAccessBlock(Map.of("BlockPublicAcls", true)))
+        .lock(LockRule.renewing(30));
   }
 
-  private static RegistrySnapshot with(RegistrySnapshot now, PrefixRules.Change change) {
-    return new ChangeRules(change, NOW).applyTo(now).state();
+  private static RegistrySnapshot with(RegistrySnapshot now, SettingsChange change) {
+    return new ChangeRules(change, NOW, Duration.ZERO).applyTo(now).state();
   }
 
   private final RegistrySnapshot two =
@@ -83,7 +85,7 @@ class SettingsOfBucketsTest {
   @Test
   void allGoWithTheirBucket() {
     PrefixRules after =
-        with(two, PrefixRules.Change.removing("box", two.rules().ofBucket("box"))).rules();
+        with(two, SettingsChange.removing("box", two.rules().ofBucket("box"))).rules();
 
     assertThat(after.buckets()).isEqualTo(Map.of("box.2", two.rules().ofBucket("box.2")));
     assertThat(after.writeVersion()).isGreaterThan(two.rules().writeVersion());
@@ -91,10 +93,10 @@ class SettingsOfBucketsTest {
 
   @Test
   void onlyAQuotaConcernsTheStores() {
-    assertThat(with(two, PrefixRules.Change.ofTags("box", Map.of())).rules().writeRules())
+    assertThat(with(two, SettingsChange.of("box").tags(Map.of())).rules().writeRules())
         .isEqualTo(two.rules().writeRules());
     assertThat(
-            with(two, PrefixRules.Change.ofQuota("box", null, Quota.UNLIMITED))
+            with(two, SettingsChange.of("box").quota(null, Quota.UNLIMITED))
                 .rules()
                 .ofBucket("box")
                 .quota())
@@ -141,7 +143,10 @@ class SettingsOfBucketsTest {
     for (int i = 0; i < 1_000; i++) {
       all.putAll(
           PrefixRules.NONE
-              .with(everything("application-" + Long.toHexString(random.nextLong())), NOW)
+              .with(
+                  everything("application-" + Long.toHexString(random.nextLong())),
+                  NOW,
+                  Duration.ZERO)
               .buckets());
     }
 
@@ -155,10 +160,10 @@ class SettingsOfBucketsTest {
   void aFolderThatIsNoBucketKeepsItsRules() {
     PublicPrefixes open = new PublicPrefixes(List.of("My Photos/2026/"), List.of());
 
-    PrefixRules rules = with(two, new PrefixRules.Change("My Photos/", open, null)).rules();
+    PrefixRules rules = with(two, new SettingsChange("My Photos/").open(open)).rules();
 
     assertThat(rules.of("My Photos/2026/cat.jpg").open()).isEqualTo(open);
-    assertThatThrownBy(() -> with(two, PrefixRules.Change.ofQuota("My Photos", 1L, null)))
+    assertThatThrownBy(() -> with(two, SettingsChange.of("My Photos").quota(1L, null)))
         .hasMessageContaining("lower-case");
   }
 }

@@ -8,23 +8,29 @@ import io.kittenfs.keys.BucketDirectory;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.AccessToken.Right;
 import io.kittenfs.model.LockRule;
-import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.SettingsChange;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.Versioning;
 import io.kittenfs.s3.body.CheckedBody;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.S3Request;
+import io.kittenfs.s3.protocol.Tags;
 import io.kittenfs.s3.protocol.Target;
 import io.kittenfs.s3.protocol.Xml;
 import io.kittenfs.s3.protocol.XmlBody;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** Creates and deletes buckets. Safe for use by many threads. */
 public final class Buckets {
   private static final ImmutableBiMap<Versioning, String> STATES =
       ImmutableBiMap.of(Versioning.ENABLED, "Enabled", Versioning.SUSPENDED, "Suspended");
+
+  /** The programs that set buckets up, as they name themselves. */
+  private static final Pattern PROVISIONER = Pattern.compile("terraform-provider-aws/|Ansible/");
 
   private static final String WITH_LOCK = "x-amz-bucket-object-lock-enabled";
 
@@ -56,28 +62,47 @@ public final class Buckets {
   /** Refuses a request whose bucket must exist, and does not. */
   public void require(S3Request request, Target target) {
     if (mustExist(request) && !directory.exists(target.bucket())) {
-      throw new S3Error(
-          404,
-          "NoSuchBucket",
-          "There is no bucket "
-              + target.bucket()
-              + ". Create it first."
-              + (mayBeInHost(request)
-                  ? " Is the bucket in the host name? " + Target.USE_PATH_STYLE
-                  : ""));
+      throw noSuchBucket(request, target);
     }
+  }
+
+  private S3Error noSuchBucket(S3Request request, Target target) {
+    return new S3Error(
+        404,
+        "NoSuchBucket",
+        "There is no bucket "
+            + target.bucket()
+            + ". Create it first."
+            + (mayBeInHost(request)
+                ? " Is the bucket in the host name? " + Target.USE_PATH_STYLE
+                : ""));
   }
 
   /** Creates a bucket, or leaves it as it is. */
   public void create(S3Request request, Target bucket) throws IOException {
     bucket.requireNewBucket();
-    refuseObject(request);
+    Map<String, String> tags = tagsIn(configuration(request));
+    if (!tags.isEmpty()
+        && request
+            .signer()
+            .token()
+            .filter(token -> !isFor(token, bucket) || !token.mayDestroy())
+            .isPresent()) {
+      throw S3Error.denied("The tags of a bucket need the write right for all of it.");
+    }
     if (request.fields().header(WITH_LOCK).filter("true"::equalsIgnoreCase).isPresent()
         && !directory.settings(bucket.bucket()).lock().enabled()) {
       request.signer().token().ifPresent(token -> control.require(token, Right.ADMIN));
       // First, so that the bucket is never there without it.
-      directory.changes().apply(PrefixRules.Change.ofLock(bucket.bucket(), LockRule.ON));
+      directory.changes().apply(SettingsChange.of(bucket.bucket()).lock(LockRule.ON));
       request.signer().token().ifPresent(token -> control.log(request, token, 200));
+    }
+    if (!tags.isEmpty()) {
+      Map<String, String> all = new TreeMap<>(directory.settings(bucket.bucket()).tags());
+      all.putAll(tags);
+      directory
+          .changes()
+          .apply(SettingsChange.of(bucket.bucket()).tags(all).by(request.signer().token()));
     }
     if (request.signer().token().map(token -> isFor(token, bucket)).orElse(true)) {
       directory.forRequest(request.requestId()).create(bucket.bucket());
@@ -92,7 +117,7 @@ public final class Buckets {
   }
 
   /** With its bucket in the host name, the upload of an object has the path of a bucket. */
-  private static void refuseObject(S3Request request) throws IOException {
+  private static byte[] configuration(S3Request request) throws IOException {
     byte[] body = CheckedBody.isSent(request) ? CheckedBody.document(request) : new byte[0];
     if (ObjectRoutes.isCopy(request)
         || request.parameters().text("x-id").equals("PutObject")
@@ -102,6 +127,29 @@ public final class Buckets {
           "MalformedXML",
           "This request has an object, but the path of a bucket. " + Target.USE_PATH_STYLE);
     }
+    return body;
+  }
+
+  /** Any region will do, as in signatures. */
+  private static Map<String, String> tagsIn(byte[] configuration) {
+    if (configuration.length == 0) {
+      return Map.of();
+    }
+    XmlBody.Element root = XmlBody.tree(configuration, "CreateBucketConfiguration");
+    root.refuseOthers("a bucket", "LocationConstraint", "Tags");
+    return root.child("Tags").map(tags -> Tags.ofBucket(tags).values()).orElseGet(TreeMap::new);
+  }
+
+  /**
+   * Answers whether a bucket exists. Any does unless they must be created, which would mislead the
+   * programs that ask in order to create one.
+   */
+  public void head(S3Request request, Target bucket) {
+    if (request.header("User-Agent").filter(agent -> PROVISIONER.matcher(agent).find()).isPresent()
+        && !directory.exists(bucket.bucket())) {
+      throw noSuchBucket(request, bucket);
+    }
+    request.status(200);
   }
 
   private static boolean isFor(AccessToken token, Target bucket) {
@@ -129,13 +177,7 @@ public final class Buckets {
       return;
     }
     XmlBody.Element document = XmlBody.tree(CheckedBody.document(request), root);
-    for (XmlBody.Element element : document.children()) {
-      if (!element.name().equals("Status")
-          && !Set.of("", "Disabled", "false")
-              .contains(element.text().strip() + (element.children().isEmpty() ? "" : "?"))) {
-        throw S3Error.notImplemented("versioning with " + element.name());
-      }
-    }
+    document.refuseOthers("versioning", "Status");
     Versioning wanted = STATES.inverse().get(document.text("Status").orElse("").strip());
     if (wanted == null) {
       throw new S3Error(400, "MalformedXML", "The Status of versioning is Enabled or Suspended.");
@@ -151,7 +193,7 @@ public final class Buckets {
       lesser.ifPresent(token -> control.require(token, Right.ADMIN));
     }
     if (lesser.isEmpty() || wanted == Versioning.ENABLED) {
-      directory.changes().apply(PrefixRules.Change.ofVersioning(bucket.bucket(), wanted));
+      directory.changes().apply(SettingsChange.of(bucket.bucket()).versioning(wanted));
       request.signer().token().ifPresent(token -> control.log(request, token, 200));
     }
     request.status(200);

@@ -107,8 +107,8 @@ public final class Deletions {
             request.header("x-amz-if-match-size"),
             request.header("x-amz-if-match-last-modified-time"));
     Optional<KeyCall> call = call(wanted, () -> wanted.read(cluster));
-    Optional<VersionTag> removed =
-        call.flatMap(it -> requireGone(KeyOutcome.attempt(() -> it.runOn(cluster))));
+    // As at AWS, an If-Match for a key without a value fails with 404 here.
+    Optional<VersionTag> removed = call.flatMap(it -> requireGone(it.runOn(cluster)));
     Versions.announce(request, removed.or(() -> version.map(id -> new VersionTag(id, false))));
     request.status(204);
   }

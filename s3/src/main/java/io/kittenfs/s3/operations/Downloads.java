@@ -12,6 +12,7 @@ import io.kittenfs.keys.ReadSource;
 import io.kittenfs.keys.Value;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.keys.ValueReceiver;
+import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.RequestId;
 import io.kittenfs.model.VersionId;
@@ -99,7 +100,7 @@ public final class Downloads {
     @Override
     public CompletableFuture<?> missing() {
       // The bucket may be missing, too, or the key may have a delete marker.
-      needsThread = buckets.mustExist(request) || buckets.hasVersions(target);
+      needsThread = buckets.mustExist(request) || showsMarkers(request, target);
       return needsThread
           ? NonBlockingRoute.NEEDS_THREAD
           : S3Error.noSuchKey().about(target).answerNow(request);
@@ -114,7 +115,7 @@ public final class Downloads {
     try {
       Optional<VersionId> id = Versions.named(request);
       Optional<Value> value = open(request, target, Versions.source(id));
-      if (value.isEmpty() && id.isEmpty() && buckets.hasVersions(target)) {
+      if (value.isEmpty() && id.isEmpty() && showsMarkers(request, target)) {
         value = open(request, target, new ReadSource.Version(Optional.empty(), false));
       }
       if (value.isEmpty()) {
@@ -127,6 +128,16 @@ public final class Downloads {
     } catch (NotModifiedException e) {
       ObjectFields.answerNotModified(request, e.validators(), settings);
     }
+  }
+
+  /** Readers of a public folder must not learn what was deleted. */
+  private boolean showsMarkers(S3Request request, Target target) {
+    return buckets.hasVersions(target)
+        && request
+            .signer()
+            .token()
+            .map(token -> token.has(AccessToken.Right.READ) && token.isFor(target.text()))
+            .orElse(true);
   }
 
   private Optional<Value> open(S3Request request, Target target, ReadSource source) {

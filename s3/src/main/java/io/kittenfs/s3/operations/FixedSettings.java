@@ -32,8 +32,6 @@ public final class FixedSettings {
       Map.of(
           "encryption",
           "ServerSideEncryptionConfigurationNotFoundError",
-          "publicAccessBlock",
-          "NoSuchPublicAccessBlockConfiguration",
           "ownershipControls",
           "OwnershipControlsNotFoundError",
           "replication",

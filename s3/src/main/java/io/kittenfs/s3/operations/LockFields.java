@@ -8,7 +8,7 @@ import io.kittenfs.s3.protocol.RequestFields;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.S3Request;
 import java.time.Instant;
-import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.DateTimeParseException;
@@ -58,7 +58,11 @@ final class LockFields {
 
   static Instant date(String text) {
     try {
-      Instant date = OffsetDateTime.parse(text.strip()).toInstant();
+      // Without a zone it is UTC, as at AWS.
+      Instant date =
+          DateTimeFormatter.ISO_DATE_TIME
+              .withZone(ZoneOffset.UTC)
+              .parse(text.strip(), Instant::from);
       return Comparators.max(Instant.EPOCH, Comparators.min(date, LAST));
     } catch (DateTimeParseException e) {
       throw S3Error.invalid("Write the end of a lock as in 2027-01-01T00:00:00Z.");

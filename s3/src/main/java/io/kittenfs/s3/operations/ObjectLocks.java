@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Reads and changes the locks of versions. The owner of a key decides what a lock allows. Safe for
@@ -68,7 +67,7 @@ public record ObjectLocks(
           .write(request, 200);
       return;
     }
-    Element document = document(request, root, Set.of("Mode", "RetainUntilDate"));
+    Element document = document(request, root, "Mode", "RetainUntilDate");
     Optional<String> mode = document.text("Mode").map(String::strip).filter(it -> !it.isEmpty());
     Optional<String> until = document.text("RetainUntilDate").filter(it -> !it.isBlank());
     if (mode.isPresent() != until.isPresent()
@@ -94,7 +93,7 @@ public record ObjectLocks(
       return;
     }
     Optional<Boolean> hold =
-        document(request, root, Set.of("Status"))
+        document(request, root, "Status")
             .text("Status")
             .map(status -> LockFields.HOLDS.get(status.strip()));
     if (!hold.orElseThrow(XmlBody::malformed)) {
@@ -103,14 +102,10 @@ public record ObjectLocks(
     change(request, target, new ObjectLock(Optional.empty(), hold, 0));
   }
 
-  private static Element document(S3Request request, String root, Set<String> known)
+  private static Element document(S3Request request, String root, String... known)
       throws IOException {
     Element document = XmlBody.tree(CheckedBody.document(request), root);
-    for (Element element : document.children()) {
-      if (!known.contains(element.name())) {
-        throw S3Error.notImplemented("a lock with " + element.name());
-      }
-    }
+    document.refuseOthers("a lock", known);
     return document;
   }
 

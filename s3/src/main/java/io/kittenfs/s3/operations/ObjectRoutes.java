@@ -11,6 +11,7 @@ import io.kittenfs.keys.CopiedValues;
 import io.kittenfs.keys.CopySteps;
 import io.kittenfs.keys.PutOptions;
 import io.kittenfs.keys.ReadOptions;
+import io.kittenfs.keys.ReadSource;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.keys.ValueTags;
 import io.kittenfs.keys.WriteResult;
@@ -203,9 +204,15 @@ public final class ObjectRoutes {
     boolean hasVersions = buckets.hasVersions(target);
     Optional<VersionId> id = buckets.version(target, Versions.named(request));
     if (request.method().equals("GET")) {
+      Optional<ValueInfo> found =
+          cluster.head(
+              target.key(),
+              ReadOptions.NONE.from(
+                  hasVersions ? new ReadSource.Version(id, false) : Versions.source(id)));
+      // As at AWS, a delete marker gets a 405 even if the request does not name it.
       ValueInfo value =
           Versions.require(
-              cluster.head(target.key(), ReadOptions.NONE.from(Versions.source(id))), id);
+              found, id.or(() -> found.flatMap(ValueInfo::version).map(VersionTag::id)));
       Versions.announce(request, value, hasVersions);
       Tags.of(value).xml().write(request, 200);
       return;

@@ -48,13 +48,19 @@ public record Tags(SortedMap<String, String> values) {
     return ofXml(document, MAX_TAGS_OF_BUCKET);
   }
 
+  /** The tags of a bucket that are the children of an element. */
+  public static Tags ofBucket(XmlBody.Element set) {
+    return ofSet(set, MAX_TAGS_OF_BUCKET);
+  }
+
   private static Tags ofXml(byte[] document, int most) {
+    return ofSet(
+        XmlBody.tree(document, "Tagging").child("TagSet").orElseThrow(XmlBody::malformed), most);
+  }
+
+  private static Tags ofSet(XmlBody.Element set, int most) {
     SortedMap<String, String> tags = new TreeMap<>();
-    for (XmlBody.Element tag :
-        XmlBody.tree(document, "Tagging")
-            .child("TagSet")
-            .orElseThrow(XmlBody::malformed)
-            .children()) {
+    for (XmlBody.Element tag : set.children()) {
       add(tags, tag.text("Key").orElse(""), tag.text("Value").orElse(""), most);
     }
     return new Tags(tags);

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
@@ -13,7 +14,9 @@ import javax.xml.stream.XMLStreamReader;
 
 /** Reads the XML in the bodies of requests. */
 public final class XmlBody {
-  private static final int MAX_TREE_BYTES = 256 << 10;
+  /** The longest document of a setting. */
+  public static final int MAX_TREE_BYTES = 256 << 10;
+
   private static final int MAX_DEPTH = 8;
 
   private XmlBody() {}
@@ -74,6 +77,34 @@ public final class XmlBody {
     public Optional<String> text(String child) {
       return child(child).map(Element::text);
     }
+
+    /** A child that is true or false; false if it is missing. */
+    public boolean flag(String child) {
+      String value = text(child).orElse("false").strip();
+      if (!value.matches("(?i)true|false")) {
+        throw malformed();
+      }
+      return Boolean.parseBoolean(value);
+    }
+
+    /** Whether it asks for nothing, as an extension does that is switched off. */
+    public boolean isOff() {
+      return Set.of("", "false", "Disabled").contains(text.strip())
+          && children.stream().allMatch(Element::isOff);
+    }
+
+    /**
+     * Refuses children with other names, unless they are switched off.
+     *
+     * @param what this element stands for, in the message
+     */
+    public void refuseOthers(String what, String... known) {
+      for (Element child : children) {
+        if (!List.of(known).contains(child.name) && !child.isOff()) {
+          throw S3Error.notImplemented(what + " with " + child.name);
+        }
+      }
+    }
   }
 
   /** Reads a whole document of a setting, with this outermost element. */
@@ -84,22 +115,19 @@ public final class XmlBody {
     try {
       XMLStreamReader xml = open(document);
       xml.nextTag();
-      return element(xml, 0);
+      return element(xml);
     } catch (XMLStreamException e) {
       throw malformed();
     }
   }
 
-  private static Element element(XMLStreamReader xml, int depth) throws XMLStreamException {
-    if (depth > MAX_DEPTH) {
-      throw malformed();
-    }
+  private static Element element(XMLStreamReader xml) throws XMLStreamException {
     String name = xml.getLocalName();
     StringBuilder text = new StringBuilder();
     List<Element> children = new ArrayList<>();
     while (xml.next() != XMLStreamConstants.END_ELEMENT) {
       if (xml.isStartElement()) {
-        children.add(element(xml, depth + 1));
+        children.add(element(xml));
       } else if (xml.isCharacters()) {
         text.append(xml.getText());
       }
@@ -134,7 +162,8 @@ public final class XmlBody {
   }
 
   private static XMLStreamReader open(byte[] document) throws XMLStreamException {
-    XMLInputFactory factory = XMLInputFactory.newFactory();
+    XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
+    factory.setProperty("jdk.xml.maxElementDepth", MAX_DEPTH + 1);
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
     factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
     return factory.createXMLStreamReader(new ByteArrayInputStream(document));

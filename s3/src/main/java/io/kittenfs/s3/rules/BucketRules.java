@@ -1,19 +1,25 @@
 package io.kittenfs.s3.rules;
 
+import com.google.common.collect.Maps;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.keys.RuleChanges;
+import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.CorsRule;
 import io.kittenfs.model.LockRule;
 import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.PublicAccessBlock;
 import io.kittenfs.model.PublicPrefixes;
+import io.kittenfs.model.SettingsChange;
 import io.kittenfs.model.Versioning;
 import io.kittenfs.s3.body.CheckedBody;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Tags;
 import io.kittenfs.s3.protocol.Target;
+import io.kittenfs.s3.protocol.Xml;
+import io.kittenfs.s3.protocol.XmlBody;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +27,11 @@ import java.util.TreeMap;
 
 /** Reads and changes the settings of a bucket. Safe for use by many threads. */
 public final class BucketRules {
+  /** AWS's default for transitions. There are none here, but Terraform waits to read it. */
+  private static final String MINIMUM_SIZE = "x-amz-transition-default-minimum-object-size";
+
+  private static final String DEFAULT_MINIMUM = "all_storage_classes_128K";
+
   private final AccessControl control;
   private final RuleChanges changes;
   private final boolean likeMinio;
@@ -44,10 +55,14 @@ public final class BucketRules {
         request.method().equals("PUT")
             ? BucketPolicy.parse(bucket.bucket(), CheckedBody.document(request), likeMinio)
             : PublicPrefixes.NONE;
-    change(request, new PrefixRules.Change(bucket.text(), open, null), 204);
+    change(request, SettingsChange.of(bucket.bucket()).open(open), 204);
   }
 
   public void lifecycle(S3Request request, Target bucket) throws IOException {
+    if (!request.fields().nonEmpty(MINIMUM_SIZE).orElse(DEFAULT_MINIMUM).equals(DEFAULT_MINIMUM)) {
+      throw S3Error.notImplemented("transitions, and so no other " + MINIMUM_SIZE);
+    }
+    request.header(MINIMUM_SIZE, DEFAULT_MINIMUM);
     if (request.method().equals("GET")) {
       List<PrefixRules.Expiry> rules = settings(bucket).expiries();
       if (rules.isEmpty()) {
@@ -60,7 +75,7 @@ public final class BucketRules {
     boolean isPut = request.method().equals("PUT");
     List<PrefixRules.Expiry> rules =
         isPut ? Lifecycle.parse(bucket, CheckedBody.document(request)).rules() : List.of();
-    change(request, new PrefixRules.Change(bucket.text(), null, rules), isPut ? 200 : 204);
+    change(request, SettingsChange.of(bucket.bucket()).expiries(rules), isPut ? 200 : 204);
   }
 
   public void cors(S3Request request, Target bucket) throws IOException {
@@ -75,7 +90,7 @@ public final class BucketRules {
     boolean isPut = request.method().equals("PUT");
     List<CorsRule> rules =
         isPut ? CorsConfiguration.parse(CheckedBody.document(request)) : List.of();
-    change(request, PrefixRules.Change.ofCors(bucket.bucket(), rules), isPut ? 200 : 204);
+    change(request, SettingsChange.of(bucket.bucket()).cors(rules), isPut ? 200 : 204);
   }
 
   public void tags(S3Request request, Target bucket) throws IOException {
@@ -90,7 +105,7 @@ public final class BucketRules {
     boolean isPut = request.method().equals("PUT");
     Map<String, String> tags =
         isPut ? Tags.ofBucket(CheckedBody.document(request)).values() : Map.of();
-    change(request, PrefixRules.Change.ofTags(bucket.bucket(), tags), isPut ? 200 : 204);
+    change(request, SettingsChange.of(bucket.bucket()).tags(tags), isPut ? 200 : 204);
   }
 
   public void lock(S3Request request, Target bucket) throws IOException {
@@ -108,15 +123,42 @@ public final class BucketRules {
       throw new S3Error(
           409, "InvalidBucketState", "Object lock needs versioning. Enable that first.");
     }
-    change(request, PrefixRules.Change.ofLock(bucket.bucket(), rule), 200);
+    change(request, SettingsChange.of(bucket.bucket()).lock(rule), 200);
+  }
+
+  public void block(S3Request request, Target bucket) throws IOException {
+    String root = "PublicAccessBlockConfiguration";
+    Map<String, Boolean> switches = settings(bucket).block().switches();
+    SettingsChange change = SettingsChange.of(bucket.bucket());
+    if (request.method().equals("PUT")) {
+      XmlBody.Element document = XmlBody.tree(CheckedBody.document(request), root);
+      document.refuseOthers(
+          "a public access block", PublicAccessBlock.NAMES.toArray(String[]::new));
+      change(
+          request,
+          change.block(new PublicAccessBlock(Maps.toMap(PublicAccessBlock.NAMES, document::flag))),
+          200);
+    } else if (request.method().equals("GET")) {
+      if (switches.isEmpty()) {
+        throw new S3Error(404, "NoSuch" + root, "This bucket has no public access block.");
+      }
+      Xml answer = Xml.of(root);
+      switches.forEach(answer::add);
+      answer.write(request, 200);
+    } else if (switches.isEmpty()) {
+      request.status(204);
+    } else {
+      request.signer().token().ifPresent(token -> control.require(token, AccessToken.Right.ADMIN));
+      change(request, change.block(PublicAccessBlock.NONE), 204);
+    }
   }
 
   private BucketSettings settings(Target bucket) {
     return control.rules().ofBucket(bucket.bucket());
   }
 
-  private void change(S3Request request, PrefixRules.Change change, int status) {
-    changes.apply(change);
+  private void change(S3Request request, SettingsChange change, int status) {
+    changes.apply(change.by(request.signer().token()));
     request.status(status);
     request.signer().token().ifPresent(token -> control.log(request, token, status));
   }

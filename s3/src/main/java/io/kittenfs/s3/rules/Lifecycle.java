@@ -1,9 +1,7 @@
 package io.kittenfs.s3.rules;
 
-import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.PrefixRules.Expiry;
-import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Target;
 import io.kittenfs.s3.protocol.Xml;
@@ -24,6 +22,15 @@ record Lifecycle(List<Expiry> rules) {
   private static final String MARKERS = "ExpiredObjectDeleteMarker";
   private static final String NEWER = "NewerNoncurrentVersions";
   private static final int MAX_ID_LENGTH = 255;
+
+  /** Further actions, which clients also send when they are switched off. */
+  private static final Set<String> EXTENSIONS =
+      Set.of(
+          "ExpiredObjectAllVersions",
+          "DelMarkerExpiration",
+          "AllVersionsExpiration",
+          "Transition",
+          "NoncurrentVersionTransition");
 
   /** Within the longest time to live. */
   private static final int MAX_UPLOAD_DAYS = 36_500;
@@ -80,11 +87,7 @@ record Lifecycle(List<Expiry> rules) {
   }
 
   private static boolean removesMarkers(Element expiration) {
-    String text = expiration.text(MARKERS).orElse("false").strip();
-    if (!Set.of("true", "false").contains(text)) {
-      throw XmlBody.malformed();
-    }
-    return text.equals("true");
+    return expiration.flag(MARKERS);
   }
 
   Lifecycle {
@@ -132,9 +135,11 @@ record Lifecycle(List<Expiry> rules) {
     if (rules.isEmpty()) {
       throw XmlBody.malformed();
     }
-    Lifecycle lifecycle = new Lifecycle(List.copyOf(rules.values()));
-    lifecycle.requireOneTimeForUploads();
-    return lifecycle;
+    if (rules.values().stream()
+        .anyMatch(rule -> rule.enabled() && rule.abortUploadsAfterDays() > MAX_UPLOAD_DAYS)) {
+      throw unsupported(Action.ABORT.element + " after more than " + MAX_UPLOAD_DAYS + " days");
+    }
+    return new Lifecycle(List.copyOf(rules.values()));
   }
 
   private static Expiry parse(Target bucket, String id, Element rule) {
@@ -176,27 +181,6 @@ record Lifecycle(List<Expiry> rules) {
         removesMarkers);
   }
 
-  /** All uploads of a bucket end after the same time, and no rule may promise another. */
-  private void requireOneTimeForUploads() {
-    int ofAll = BucketSettings.NONE.with(PublicPrefixes.NONE, rules).uploadDays();
-    // Of two rules for an upload, the earlier one acts.
-    boolean isOverruled =
-        rules.stream()
-            .anyMatch(
-                rule ->
-                    rule.enabled() && rule.abortUploadsAfterDays() == ofAll && rule.coversBucket());
-    for (Expiry rule : rules) {
-      int days = rule.enabled() ? rule.abortUploadsAfterDays() : 0;
-      if (days > 0 && (days < ofAll || (days > ofAll && !isOverruled))) {
-        throw unsupported(
-            Action.ABORT.element + " for a Prefix. Give it a rule of its own, without one");
-      }
-    }
-    if (ofAll > MAX_UPLOAD_DAYS) {
-      throw unsupported(Action.ABORT.element + " after more than " + MAX_UPLOAD_DAYS + " days");
-    }
-  }
-
   private static S3Error unsupported(String what) {
     return S3Error.notImplemented("lifecycle rules with " + what + ". Nothing was changed");
   }
@@ -207,7 +191,8 @@ record Lifecycle(List<Expiry> rules) {
       throw XmlBody.malformed();
     }
     for (Element child : element.children()) {
-      if (!List.of(names).contains(child.name())) {
+      if (!List.of(names).contains(child.name())
+          && !(EXTENSIONS.contains(child.name()) && child.isOff())) {
         throw unsupported(child.name() + ". A rule selects by Prefix, and acts after some days");
       }
       if (child.name().equals("Prefix") && !child.children().isEmpty()) {

@@ -8,7 +8,6 @@ import io.kittenfs.s3.protocol.Xml;
 import io.kittenfs.s3.protocol.XmlBody;
 import io.kittenfs.s3.protocol.XmlBody.Element;
 import java.util.Optional;
-import java.util.Set;
 
 /** The document with the {@link LockRule} of a bucket. */
 final class LockConfiguration {
@@ -45,11 +44,7 @@ final class LockConfiguration {
     if (retention.isEmpty()) {
       return LockRule.ON;
     }
-    for (Element element : retention.get().children()) {
-      if (!Set.of("Mode", "Days", "Years").contains(element.name())) {
-        throw S3Error.notImplemented("a default retention with " + element.name());
-      }
-    }
+    retention.get().refuseOthers("a default retention", "Mode", "Days", "Years");
     ObjectLock.Mode mode =
         Enums.getIfPresent(ObjectLock.Mode.class, retention.get().text("Mode").orElse("").strip())
             .toJavaUtil()

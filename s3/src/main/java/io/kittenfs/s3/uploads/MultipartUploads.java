@@ -159,7 +159,9 @@ public final class MultipartUploads {
     keys.put(
         Key.of(PLACE + id),
         ObjectFields.stored(request)
-            .withTtl(Optional.of(Duration.ofDays(buckets.settings(target.bucket()).uploadDays()))),
+            .withTtl(
+                Optional.of(
+                    Duration.ofDays(buckets.settings(target.bucket()).uploadDays(target.text())))),
         ReplayableBody.of(target.text().getBytes(StandardCharsets.UTF_8)));
     algorithm.ifPresent(name -> request.header(ALGORITHM, name));
     Xml.of("InitiateMultipartUploadResult")

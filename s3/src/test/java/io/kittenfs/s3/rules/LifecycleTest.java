@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.google.common.base.Splitter;
 import io.kittenfs.model.PrefixRules;
-import io.kittenfs.model.PublicPrefixes;
+import io.kittenfs.model.SettingsChange;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Target;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,6 +52,9 @@ class LifecycleTest {
   @ParameterizedTest
   @CsvSource({
     "* - - 7, 0, 7",
+    "tmp/ - - 8, 0, 8",
+    "other/ - - 1, 0, 7",
+    "* - - 3; tmp/ - - 2, 0, 2",
     "* - - 30, 0, 30",
     "* 30 - 1, 1, 1",
     "* 30 3 -, 1, 7",
@@ -58,13 +63,15 @@ class LifecycleTest {
     "(* 1 1 1); (tmp/ - - 30), 1, 7"
   })
   void accepted(String rules, int expirations, int uploadDays) throws IOException {
-    PrefixRules sent = new PrefixRules(1, PublicPrefixes.NONE, parse(rules).rules());
+    PrefixRules sent =
+        PrefixRules.NONE.with(
+            SettingsChange.of("box").expiries(parse(rules).rules()), Instant.EPOCH, Duration.ZERO);
     PrefixRules stored = WireJson.read(WireJson.write(sent), PrefixRules.class);
 
     assertThat(new Lifecycle(stored.ofBucket("box").expiries()).xml(BUCKET).element())
         .isEqualTo(document(rules));
     assertThat(stored.expiries()).hasSize(expirations);
-    assertThat(stored.ofBucket("box").uploadDays()).isEqualTo(uploadDays);
+    assertThat(stored.ofBucket("box").uploadDays("box/tmp/a")).isEqualTo(uploadDays);
   }
 
   @ParameterizedTest
@@ -72,10 +79,7 @@ class LifecycleTest {
     "* - - -, MalformedXML",
     "* - - 0, InvalidArgument",
     "* - x -, InvalidArgument",
-    "* - - 40000, NotImplemented",
-    "tmp/ - - 8, NotImplemented",
-    "tmp/ - - 1, NotImplemented",
-    "* - - 3; tmp/ - - 2, NotImplemented"
+    "* - - 40000, NotImplemented"
   })
   void refused(String rules, String code) {
     assertThatExceptionOfType(S3Error.class)

@@ -94,6 +94,7 @@ public record S3Sample(String method, String target, String body, Map<String, St
           xml(
               "CORSConfiguration/CORSRule",
               xml("AllowedOrigin", "*") + xml("AllowedMethod", "GET"));
+      case PUT_PUBLIC_ACCESS_BLOCK -> xml("PublicAccessBlockConfiguration/BlockPublicAcls", true);
       case PUT_BUCKET_POLICY -> "{\"Statement\": []}";
       case PUT_BUCKET_ENCRYPTION ->
           xml(
