@@ -7,6 +7,7 @@ export PATH="$PATH:/usr/sbin:/sbin:$CACHE/programs/bin"
 is_installed() { # PROGRAM
   case $1 in
     boto3) /usr/bin/python3 -c 'import boto3' 2>/dev/null ;;
+    terraform-provider-aws) [ -d "$CACHE/programs/plugins/registry.terraform.io/hashicorp/aws" ] ;;
     faketime) ls /usr/lib/*/faketime >/dev/null 2>&1 ;;
     *) type -P "$1" >/dev/null ;;
   esac
@@ -27,7 +28,7 @@ packages_of() { # PROGRAM
     promtool) echo apt prometheus ;;
     wine) echo apt wine wine64 ;;
     duckdb) echo conda duckdb-cli duckdb-extension-httpfs ;;
-    gitea | litestream | s5cmd) echo conda "$1" ;;
+    gitea | litestream | s5cmd | terraform-provider-aws) echo conda "$1" ;;
     mc) echo conda minio-client ;;
     minio) echo conda minio-server ;;
     npm) echo conda nodejs ;;

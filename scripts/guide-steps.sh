@@ -149,6 +149,16 @@ before_cluster_end() { kittenfs cat kv:photos/cat.jpg | cmp - cat.jpg; }
 
 # ---------------------------------------------------------------- applications
 
+before_provisioning() {
+  printf 'provider_installation {\n  filesystem_mirror { path = "%s" }\n}\n' "$PWD/mirror" >~/.tofurc
+  mkdir -p mirror/registry.opentofu.org/hashicorp
+  cp -rs "$(dirname "$(type -P tofu)")/../plugins/registry.terraform.io/hashicorp/aws" mirror/registry.opentofu.org/hashicorp
+  export ANSIBLE_GATHERING=explicit LC_ALL=C.UTF-8
+  serve "kittenfs serve --plain-http"
+}
+before_provisioning_ansible() { expect "no bucket logs" "kittenfs bucket info logs"; }
+before_provisioning_end() { expect changed=0 "ansible-playbook bucket.yaml"; }
+
 # The extension that conda-forge builds has no signature of DuckDB.
 duckdb() { command duckdb -unsigned -cmd 'SET autoinstall_known_extensions = false' "$@"; }
 

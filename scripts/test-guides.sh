@@ -14,7 +14,7 @@ self=$(readlink -f "${BASH_SOURCE[0]}")
 help_if_asked "$@"
 PATH=$PATH:/usr/sbin:/sbin
 PAGES=(applications cluster domain security recipes recovery changes tour README minio s3 python javascript backup monitoring tls
-  node-local-keys api versions lock disks)
+  node-local-keys api versions lock disks provisioning)
 
 run_pages() { # PAGE...
   local program

@@ -13,6 +13,7 @@ import io.kittenfs.keys.KeyOutcome;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
+import io.kittenfs.model.VersionId;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -78,7 +79,15 @@ final class BatchRun {
               !exchange.mayDestroy(),
               WriteHeaders.author(exchange));
       pending.add(
-          new Pending(line, change, exchange.notes().list(line.method(), line.key().text())));
+          new Pending(
+              line,
+              change,
+              exchange
+                  .notes()
+                  .list(
+                      line.method(),
+                      line.key().text(),
+                      line.version().map(VersionId::text).orElse(""))));
     }
   }
 
@@ -115,6 +124,9 @@ final class BatchRun {
     for (Pending next : round) {
       try {
         control.requireForKey(exchange, next.line.method(), next.line.key().text());
+        if (next.line.isUndo()) {
+          control.requireOwnHistory(exchange, next.line.key().text());
+        }
         calls.add(next.line.call(next.change, Math.max(smallBytes, next.largeBytes)));
         allowed.add(next);
       } catch (KittenException e) {

@@ -5,6 +5,7 @@ import com.google.common.collect.Multiset;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Problem;
+import io.kittenfs.http.RequestNotes;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.KeyCall;
 import io.kittenfs.keys.KeyOutcome;
@@ -12,6 +13,7 @@ import io.kittenfs.kv.FolderPlans.Note;
 import io.kittenfs.kv.FolderPlans.Planned;
 import io.kittenfs.model.Gap;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.VersionId;
 import io.kittenfs.model.WireName;
 import io.kittenfs.wire.FolderTotals;
 import io.kittenfs.wire.WireJson;
@@ -21,7 +23,9 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -97,7 +101,10 @@ final class FolderRun {
   void change(ClusterKeys keys, Exchange exchange) throws IOException {
     try {
       do {
-        change(keys, nextStep());
+        if (found > 0) {
+          exchange.notes().flush(exchange.requestId());
+        }
+        change(keys, nextStep(), exchange.notes());
         writeProgress(exchange);
       } while (plan.hasNext());
     } catch (KittenException e) {
@@ -118,8 +125,9 @@ final class FolderRun {
     }
   }
 
-  private void change(ClusterKeys keys, List<Planned> step) {
+  private void change(ClusterKeys keys, List<Planned> step, RequestNotes log) {
     List<KeyCall> calls = step.stream().map(it -> it.call().orElseThrow()).toList();
+    List<IntConsumer> statuses = calls.stream().map(call -> list(call, log)).toList();
     List<KeyOutcome> outcomes = keys.runAll(calls);
     List<KittenException> failures = new ArrayList<>();
     for (int i = 0; i < calls.size(); i++) {
@@ -128,10 +136,13 @@ final class FolderRun {
         if ((kind == Kind.RESTORED ? outcomes.get(i).ignoringUnmet() : outcomes.get(i))
             .hasChanged()) {
           changes.add(calls.get(i) instanceof KeyCall.Delete ? Kind.DELETED : kind);
+          statuses.get(i).accept(calls.get(i) instanceof KeyCall.Delete ? 204 : 200);
         } else {
           notes.add(step.get(i).ifUnchanged());
+          statuses.get(i).accept(304);
         }
       } catch (KittenException e) {
+        statuses.get(i).accept(e.code().status());
         failures.add(naming(calls.get(i).key(), e));
       }
     }
@@ -139,6 +150,17 @@ final class FolderRun {
       // "Nothing was stored" about one key must not hide that another may have changed.
       throw Collections.max(failures, Comparator.comparing(it -> it.code().mayHaveWritten()));
     }
+  }
+
+  private static IntConsumer list(KeyCall call, RequestNotes log) {
+    Optional<VersionId> version =
+        call instanceof KeyCall.Delete delete
+            ? Optional.of(delete.removal().version()).filter(id -> !id.isNull())
+            : call instanceof KeyCall.Undo undo ? undo.id() : Optional.empty();
+    return log.list(
+        call instanceof KeyCall.Delete ? "DELETE" : "POST",
+        call.key().text(),
+        version.map(VersionId::text).orElse(""));
   }
 
   private static KittenException naming(Key key, KittenException failure) {

@@ -67,6 +67,7 @@ final class KeyCopy {
   void copy(Exchange exchange, Key to, AccessControl control) throws IOException {
     requireOnlyCopy(exchange);
     Key from = KeyPath.ofCopy(exchange.header(FROM).orElseThrow());
+    exchange.notes().copies(from.text(), exchange.header(VERSION).orElse(""));
     ChangeOptions change =
         new ChangeOptions(
             Conditions.ofPut(exchange),

@@ -5,6 +5,7 @@ import static io.kittenfs.error.KittenException.invalid;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Bulkhead;
+import io.kittenfs.http.Documents;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.keys.ClusterKeys;
@@ -55,8 +56,8 @@ final class KvBatch {
   }
 
   private static List<BatchLine> lines(Exchange exchange) throws IOException {
-    byte[] body = exchange.contentLength() > BODY_BYTES ? null : read(exchange);
-    if (body == null || body.length > BODY_BYTES) {
+    byte[] body = Documents.read(exchange, BODY_BYTES).orElse(null);
+    if (body == null) {
       throw new KittenException(
           ErrorCode.VALUE_TOO_LARGE,
           "A batch has at most " + BODY_BYTES + " bytes. Nothing was done; split it into several.");
@@ -90,10 +91,6 @@ final class KvBatch {
   private static KittenException wrongNumber() {
     return invalid(
         "A batch has 1 to " + LINES + " lines, such as {\"get\": \"KEY\"}. Nothing was done.");
-  }
-
-  private static byte[] read(Exchange exchange) throws IOException {
-    return exchange.body().readNBytes(BODY_BYTES + 1);
   }
 
   private static boolean isBlank(byte[] line) {

@@ -260,7 +260,15 @@ public final class MasterServer implements Closeable {
                   new CredentialRoutes(routes.control(), tls, settings.http().s3().buckets())
                       .addTo(routes);
                   new StandbyRoutes(node, figures).addTo(routes, forwarded);
-                  new AdminRoutes(node, proxy, figures, buckets, clock, engine.name(), fsync)
+                  new AdminRoutes(
+                          node,
+                          proxy,
+                          routes.control(),
+                          figures,
+                          buckets,
+                          clock,
+                          engine.name(),
+                          fsync)
                       .addTo(routes);
                   routes
                       .openTo(Access.EVERYBODY)

@@ -38,7 +38,7 @@ record ConsoleUploads(
     routes
         .openTo(Access.PER_KEY)
         .postKey(PATH, (exchange, key) -> answer(exchange, key, Operation.CREATE_MULTIPART_UPLOAD))
-        .putKey(PATH, this::put, UPLOAD, PART)
+        .putKey(PATH, routes.withDocument(this::put), UPLOAD, PART)
         .deleteKey(
             PATH,
             (exchange, key) -> answer(exchange, key, Operation.ABORT_MULTIPART_UPLOAD),
@@ -68,7 +68,7 @@ record ConsoleUploads(
                   .header(SIZE)
                   .map(Longs::tryParse)
                   .filter(size -> size > 0)
-                  .ifPresent(size -> handlers.uploads.requireQuotaFor(target, size));
+                  .ifPresent(size -> handlers.uploads.requireQuotaFor(request, target, size));
             }
             operation.handlerIn(handlers).answer(request, target);
           });

@@ -17,7 +17,6 @@ import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Usage;
 import io.kittenfs.model.VersionId;
-import io.kittenfs.s3.Operation;
 import io.kittenfs.simulation.TokenUser.Target;
 import io.kittenfs.simulation.checks.Reply;
 import io.kittenfs.simulation.checks.S3Requests;
@@ -234,8 +233,7 @@ final class StoreLife {
     // The tenant aims at the buckets of the owner, too.
     TokenUser neighbour = new TokenUser(test, tenant);
     neighbour.setClockError(store.ahead());
-    List<String> requests = new ArrayList<>(thief.routeNames());
-    Stream.of(Operation.values()).forEach(it -> requests.add(it.name()));
+    List<String> requests = new ArrayList<>(thief.allRequests());
     // Most are refused for the other tokens, so those send all only over several seeds.
     requests.removeIf(each -> !right.equals("admin") && random.nextInt(4) > 0);
     IntStream.range(0, right.equals("read") ? 0 : right.equals("admin") ? 60 : 30)

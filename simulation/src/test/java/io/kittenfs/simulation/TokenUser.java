@@ -16,6 +16,7 @@ import io.kittenfs.s3.Operation;
 import io.kittenfs.simulation.checks.Reply;
 import io.kittenfs.simulation.checks.S3Requests;
 import io.kittenfs.simulation.checks.S3Sample;
+import io.kittenfs.simulation.checks.TestedCluster;
 import io.kittenfs.wire.SavedSettings;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
@@ -26,8 +27,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Sends what the owner or the thief of a token could: each route of {@code openapi.yaml} with any
@@ -37,13 +40,18 @@ import java.util.stream.Collectors;
 final class TokenUser {
   private static final String BYPASS = "x-amz-bypass-governance-retention";
 
-  private final Scenario test;
+  private final TestedCluster cluster;
+
+  /** By the {@code x-node} of a route. */
+  private final Function<String, List<String>> nodes;
+
   private final JsonNode token;
   private final RandomGenerator random;
   private final JsonNode api;
   private final List<Route> routes = new ArrayList<>();
   private Duration clockError = Duration.ZERO;
   private int values;
+  private Map<String, String> furtherHeaders = Map.of();
 
   /** A version of a key. */
   record Target(String key, String id) {
@@ -56,20 +64,21 @@ final class TokenUser {
     String name() {
       return method + " " + path;
     }
-
-    List<Host> nodesOf(SimulatedCluster cluster) {
-      return switch (node) {
-        case "master" -> cluster.masters();
-        case "worker" -> cluster.workers();
-        default -> cluster.nodes();
-      };
-    }
   }
 
   TokenUser(Scenario test, JsonNode token) throws IOException {
-    this.test = test;
+    this(
+        new SimulatedAccess(test.cluster()),
+        kind -> nodesOf(test.cluster(), kind).stream().map(host -> host.url().toString()).toList(),
+        token);
+  }
+
+  TokenUser(TestedCluster cluster, Function<String, List<String>> nodes, JsonNode token)
+      throws IOException {
+    this.cluster = cluster;
+    this.nodes = nodes;
     this.token = token;
-    this.random = new SimulatedAccess(test.cluster()).random();
+    this.random = cluster.random();
     this.api =
         new YAMLMapper()
             .readTree(Resources.getResource(ApiDescription.class, "openapi.yaml").openStream());
@@ -85,6 +94,25 @@ final class TokenUser {
         }
       }
     }
+  }
+
+  private static List<Host> nodesOf(SimulatedCluster cluster, String kind) {
+    return switch (kind) {
+      case "master" -> cluster.masters();
+      case "worker" -> cluster.workers();
+      default -> cluster.nodes();
+    };
+  }
+
+  /** Gives the objects that it stores from now on this metadata. */
+  void setMetadata(String text) {
+    furtherHeaders = Map.of("x-amz-meta-a", text, "Kitten-Metadata", "a=" + text);
+  }
+
+  /** Its {@link #routeNames}, and the operations of S3. */
+  List<String> allRequests() {
+    return Stream.concat(routeNames().stream(), Stream.of(Operation.values()).map(Operation::name))
+        .toList();
   }
 
   private List<JsonNode> parameters(JsonNode operation) {
@@ -114,10 +142,7 @@ final class TokenUser {
   @CanIgnoreReturnValue
   Reply send(String name, Target target) {
     Optional<Route> route = routes.stream().filter(it -> it.name().equals(name)).findAny();
-    String node =
-        any(route.isEmpty() ? test.cluster().nodes() : route.get().nodesOf(test.cluster()))
-            .url()
-            .toString();
+    String node = any(nodes.apply(route.map(Route::node).orElse("")));
     return route.isPresent()
         ? send(node, route.get(), target)
         : send(node, Operation.valueOf(name), target);
@@ -131,12 +156,12 @@ final class TokenUser {
   }
 
   private Instant now() {
-    return test.cluster().clock().instant().plus(clockError);
+    return cluster.clock().instant().plus(clockError);
   }
 
   /** Sends one request. Half are of the kinds that exist to remove versions or change locks. */
   void attack(Target target) {
-    String node = any(test.cluster().nodes()).url().toString();
+    String node = any(cluster.nodes());
     switch (random.nextInt(4)) {
       case 0 ->
           send(
@@ -203,13 +228,15 @@ final class TokenUser {
                   ? newValue()
                   : "";
         };
-    return new SimulatedAccess(test.cluster())
-        .send(
-            node,
-            route.method(),
-            path + "?" + query,
-            body,
-            "Authorization: Bearer " + token.path("token").asText());
+    return cluster.send(
+        node,
+        route.method(),
+        path + "?" + query,
+        body,
+        Stream.concat(
+                Stream.of("Authorization: Bearer " + token.path("token").asText()),
+                furtherHeaders.entrySet().stream().map(it -> it.getKey() + ": " + it.getValue()))
+            .toArray(String[]::new));
   }
 
   private String value(Route route, JsonNode parameter, Target target) {
@@ -240,12 +267,12 @@ final class TokenUser {
 
   @CanIgnoreReturnValue
   private Reply send(String node, Operation operation, Target target) {
-    S3Requests s3 = new S3Requests(new SimulatedAccess(test.cluster()), token, clockError);
+    S3Requests s3 = new S3Requests(cluster, token, clockError);
     String upload = "none";
     String etag = "none";
     if (operation.parameter().equals("uploadId")) {
       S3Requests.Response begun =
-          s3.send(node, "POST", "/" + target.key() + "?uploads", "", Map.of());
+          s3.send(node, "POST", "/" + target.key() + "?uploads", "", furtherHeaders);
       upload = begun.isDone() ? begun.element("UploadId") : upload;
       etag =
           s3.send(
@@ -271,6 +298,7 @@ final class TokenUser {
         };
     Map<String, String> headers = new TreeMap<>(sample.headers());
     headers.put(BYPASS, "true");
+    headers.putAll(furtherHeaders);
     return s3.send(node, sample.method(), sample.target(), body, headers).reply();
   }
 }

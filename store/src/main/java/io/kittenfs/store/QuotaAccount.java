@@ -5,6 +5,7 @@ import io.kittenfs.model.Usage;
 import io.kittenfs.tasks.Mutex;
 import io.kittenfs.tasks.Scheduler;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** What a leader has admitted to one bucket, and what it may admit without asking. Thread-safe. */
 final class QuotaAccount {
@@ -13,6 +14,9 @@ final class QuotaAccount {
 
   /** Held while the other groups are asked. */
   final Mutex asking;
+
+  /** The bytes of the bodies that are arriving. */
+  final AtomicLong receiving = new AtomicLong();
 
   private Usage reserved = Usage.ZERO;
   private Usage allowance = Usage.ZERO;
@@ -44,7 +48,8 @@ final class QuotaAccount {
   synchronized boolean covers(Usage size, Basis now) {
     return basis.equals(Optional.of(now))
         && size.bytes() <= allowance.bytes()
-        && size.objects() <= allowance.objects();
+        && size.objects() <= allowance.objects()
+        && size.overheadBytes() <= allowance.overheadBytes();
   }
 
   /** Reserves room from the allowance, if it has enough. */

@@ -7,6 +7,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.log.CommandLog;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.PartKey;
 import io.kittenfs.model.Quota;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.ThreadBudget;
@@ -15,6 +16,7 @@ import io.kittenfs.model.Versioning;
 import io.kittenfs.store.database.OwnedSlots;
 import io.kittenfs.store.record.BucketShare;
 import io.kittenfs.store.record.Layer;
+import io.kittenfs.store.record.Overhead;
 import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.record.StoredRecord;
 import io.kittenfs.store.runtime.StoreOptions;
@@ -30,7 +32,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongConsumer;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -49,6 +51,10 @@ import java.util.random.RandomGenerator;
  */
 public final class QuotaGuard {
   private static final int PERCENT = 100;
+
+  /** A body of up to this size stays in memory while it arrives. */
+  private static final int SMALL_BYTES = 64 << 10;
+
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final int FIRST_PAUSE_MILLIS = 8;
   private static final int MAX_PAUSE_MILLIS = 500;
@@ -66,9 +72,19 @@ public final class QuotaGuard {
    * A write to a bucket with a quota.
    *
    * @param holds whether it holds the value that it replaces, which then still counts
-   * @param isUndo whether it has the limits of {@link Quota#forUndo}
+   * @param isUndo whether it has the limits of {@link Quota#allowsUndo}
+   * @param credit see {@link PartKey#withCredit}
    */
-  public record Demand(Key key, BucketShare share, boolean holds, boolean isUndo) {}
+  public record Demand(
+      Key key, String bucket, Usage size, boolean holds, boolean isUndo, long credit) {
+    boolean fits(Quota quota, Usage used, Usage growth) {
+      return isUndo ? quota.allowsUndo(used, growth) : quota.allows(credited(used), growth);
+    }
+
+    Usage credited(Usage used) {
+      return used.minus(Usage.of(0, credit));
+    }
+  }
 
   QuotaGuard(
       StoreView view,
@@ -91,60 +107,126 @@ public final class QuotaGuard {
       return Optional.empty();
     }
     BucketShare share = BucketShare.of(key, fields, size);
-    return view.quota(share.bucket()).equals(Quota.NONE)
-        ? Optional.empty()
-        : Optional.of(new Demand(key, share, holds, false));
+    return ifLimited(
+        new Demand(
+            key,
+            share.bucket(),
+            share.usage().withOverhead(Overhead.bytesOf(key, fields)),
+            holds,
+            false,
+            PartKey.creditOf(key, fields)));
+  }
+
+  /** What a write needs that adds only overhead, such as tags or the beginning of an upload. */
+  public Optional<Demand> ofOverhead(Key key, Overhead overhead) {
+    return ifLimited(new Demand(key, overhead.bucket(), overhead.usage(), false, false, 0));
+  }
+
+  private Optional<Demand> ifLimited(Demand demand) {
+    return view.quota(demand.bucket()).equals(Quota.NONE) ? Optional.empty() : Optional.of(demand);
   }
 
   /** By how much a write would change its bucket now. */
   private Usage growth(Demand demand) {
-    Usage size = demand.share().usage();
+    Usage size = demand.size();
     Key key = demand.key();
     int slot = key.hash().slot(options.slots());
     return view.record(Layer.VALUES, slot, view.slot(slot).generation(), key.hash())
         .map(StoredRecord::metadata)
+        .filter(any -> size.objects() > 0 || size.bytes() > 0)
         .filter(replaced -> !replaced.hasId() && view.versioning(key) != Versioning.ENABLED)
-        .map(replaced -> BucketShare.of(Layer.VALUES, replaced).usage())
+        .map(
+            replaced ->
+                BucketShare.of(Layer.VALUES, replaced)
+                    .usage()
+                    .withOverhead(Overhead.bytesOf(key, replaced.fields())))
         .map(freed -> demand.holds() ? Usage.of(freed.objects(), 0) : freed)
         .map(size::minus)
         .orElse(size);
   }
 
-  /**
-   * A check for a value whose bytes are yet to come. It refuses sizes that would not fit now; a
-   * value that passes may still be refused.
-   */
-  public LongConsumer sizeCheck(Key key, RepresentationFields fields, boolean holds) {
-    AtomicLong fits = new AtomicLong(-1);
-    return size -> {
-      if (size > fits.get()) {
-        fits.set(ofPut(key, fields, size, holds).map(this::largestSize).orElse(Long.MAX_VALUE));
-      }
-    };
+  /** Begins to watch a value whose bytes are yet to come. */
+  public Arrival arrival(Key key, RepresentationFields fields, boolean holds) {
+    return new Arrival(size -> ofPut(key, fields, size, holds));
   }
 
-  /** Refuses a write that does not fit, and otherwise returns a size up to which it would. */
-  private long largestSize(Demand demand) {
-    String bucket = demand.share().bucket();
-    long size = demand.share().usage().bytes();
-    if (!hasAllSlots() && account(bucket).covers(demand.share().usage(), basis(bucket))) {
+  /**
+   * A body that is arriving. Those of a bucket together take no more than its quota. Used by one
+   * thread, which closes it once the value is stored or given up.
+   */
+  public final class Arrival implements AutoCloseable {
+    private final LongFunction<Optional<Demand>> demands;
+    private AtomicLong ofBucket = new AtomicLong();
+    private long counted;
+    private long checked = -1;
+
+    private Arrival(LongFunction<Optional<Demand>> demands) {
+      this.demands = demands;
+    }
+
+    /** Refuses a size that would not fit now. A value that passes may still be refused. */
+    public void expect(long size) {
+      if (size > counted || checked < 0) {
+        demands.apply(size).ifPresent(demand -> expect(demand, size));
+      }
+    }
+
+    private void expect(Demand demand, long size) {
+      if (size > SMALL_BYTES) {
+        ofBucket = account(demand.bucket()).receiving;
+        ofBucket.addAndGet(size - counted);
+        counted = size;
+      }
+      if (size > checked) { // A body of unknown length is checked again when it has doubled.
+        checked = Math.min(LongMath.saturatedMultiply(2, size), largestSize(demand, counted));
+      }
+    }
+
+    @Override
+    public void close() {
+      ofBucket.addAndGet(-counted);
+      counted = 0;
+    }
+  }
+
+  /**
+   * Refuses a write that does not fit, and otherwise returns a size up to which it would.
+   *
+   * @param own its part of the bodies that are arriving
+   */
+  private long largestSize(Demand demand, long own) {
+    String bucket = demand.bucket();
+    long size = demand.size().bytes();
+    if (!hasAllSlots()
+        && account(bucket)
+            .covers(demand.size().plus(Usage.of(0, receiving(bucket) - own)), basis(bucket))) {
       return size;
     }
     Quota quota = view.quota(bucket);
-    Usage used =
+    Optional<UsagePage> all =
         hasAllSlots()
-            ? log.read(() -> view.usage(bucket))
-            : waitingForOthers(() -> options.buckets().usage().apply(bucket).of(bucket));
+            ? Optional.empty()
+            : Optional.of(waitingForOthers(() -> options.buckets().usage().apply(bucket)));
+    Usage used =
+        demand.credited(
+            all.map(page -> page.of(bucket)).orElseGet(() -> log.read(() -> view.usage(bucket))));
     Usage growth = growth(demand);
     quota.require(bucket, used, growth);
+    if (own > 0
+        && all.map(UsagePage::receiving).orElse(receiving(bucket))
+            > Math.max(own, quota.maxBytes())) {
+      throw unavailable(
+          "The uploads to the bucket " + bucket + " that are under way fill its quota.");
+    }
     return LongMath.saturatedAdd(
-        Math.max(0, quota.maxBytes() - used.bytes()), size - growth.bytes());
+        Math.max(0, LongMath.saturatedSubtract(quota.maxBytes(), used.bytes())),
+        size - growth.bytes());
   }
 
   /** Admits a write without waiting, if that is possible. */
   public Optional<Admission> tryAdmit(Demand demand) {
     Admission admission = new Admission();
-    return hasAllSlots() || tryAllowance(demand.share().bucket(), demand.share().usage(), admission)
+    return hasAllSlots() || tryAllowance(demand.bucket(), demand.size(), admission)
         ? Optional.of(admission)
         : Optional.empty();
   }
@@ -159,7 +241,7 @@ public final class QuotaGuard {
     }
     log.requireLeader();
     try {
-      Multimaps.index(demands, demand -> demand.share().bucket())
+      Multimaps.index(demands, demand -> demand.bucket())
           .asMap()
           .forEach((bucket, some) -> admit(bucket, some, admission));
       return admission;
@@ -170,7 +252,7 @@ public final class QuotaGuard {
   }
 
   private void admit(String bucket, Collection<Demand> demands, Admission admission) {
-    Usage size = demands.stream().map(it -> it.share().usage()).reduce(Usage.ZERO, Usage::plus);
+    Usage size = demands.stream().map(it -> it.size()).reduce(Usage.ZERO, Usage::plus);
     long end = scheduler.nanoTime() + TIMEOUT.toNanos();
     BooleanSupplier isLate = () -> scheduler.nanoTime() - end >= 0;
     Supplier<Boolean> attempt =
@@ -214,24 +296,21 @@ public final class QuotaGuard {
       UsagePage all = options.buckets().usage().apply(bucket);
       Usage silent = quota.share(all.missingSlots(), options.slots());
       // Without the answer of this group, its reservations are missing, too.
-      Usage underWay =
-          Usage.of(
-              Math.max(0, all.reserved().objects() - size.objects()),
-              Math.max(0, all.reserved().bytes() - size.bytes()));
+      Usage underWay = all.reserved().minus(size).combine(Usage.ZERO, Math::max);
       Usage used = all.of(bucket);
       Usage admitted = Usage.ZERO;
       Map<Key, KittenException> refusals = new HashMap<>();
       for (Demand demand : demands) {
         Usage growth = growth(demand);
-        Quota limit = demand.isUndo() ? quota.forUndo() : quota;
-        if (!limit.allows(used.plus(silent), growth)) {
+
+        if (!demand.fits(quota, used.plus(silent), growth)) {
           refusals.put(demand.key(), refusal(demand, quota, used, growth));
-        } else if (!limit.allows(used.plus(silent).plus(underWay), growth)) {
+        } else if (!demand.fits(quota, used.plus(silent).plus(underWay), growth)) {
           return false;
         } else {
           // A write that shrinks its bucket may yet fail, so it makes no room for others.
-          used = used.plus(Usage.of(Math.max(0, growth.objects()), Math.max(0, growth.bytes())));
-          admitted = admitted.plus(demand.share().usage());
+          used = used.plus(growth.combine(Usage.ZERO, Math::max));
+          admitted = admitted.plus(demand.size());
         }
       }
       refusals.forEach(admission::refuse);
@@ -247,18 +326,16 @@ public final class QuotaGuard {
   private Usage allowance(QuotaAccount.Basis basis, Usage taken) {
     Quota quota = basis.quota();
     Usage share = quota.share(basis.ownedSlots(), (long) PERCENT * options.slots());
-    return Usage.of(
-        Math.min(share.objects(), quota.maxObjects() - taken.objects()),
-        Math.min(share.bytes(), quota.maxBytes() - taken.bytes()));
+    return share.combine(quota.limits().minus(taken), Math::min);
   }
 
   private static KittenException refusal(Demand demand, Quota quota, Usage used, Usage growth) {
-    String bucket = demand.share().bucket();
+    String bucket = demand.bucket();
     try {
       if (demand.isUndo()) {
         quota.requireForUndo(bucket, used, growth);
       } else {
-        quota.require(bucket, used, growth);
+        quota.require(bucket, demand.credited(used), growth);
       }
       return unavailable(
           "Some workers do not answer, and the others hold their share of the quota of the bucket "
@@ -300,5 +377,11 @@ public final class QuotaGuard {
   Usage reserved(String bucket) {
     QuotaAccount account = accounts.get(bucket);
     return account == null ? Usage.ZERO : account.reserved();
+  }
+
+  /** The bytes of the bodies that are arriving here for a bucket. */
+  long receiving(String bucket) {
+    QuotaAccount account = accounts.get(bucket);
+    return account == null ? 0 : account.receiving.get();
   }
 }

@@ -6,12 +6,13 @@ import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.error.SlotFrozenException;
 import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.model.BucketName;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
-import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.Usage;
 import io.kittenfs.model.ValueDigests;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.store.blob.BlobContent;
@@ -25,6 +26,7 @@ import io.kittenfs.store.record.BucketShare;
 import io.kittenfs.store.record.HistoryEntry;
 import io.kittenfs.store.record.KeyHistory;
 import io.kittenfs.store.record.Layer;
+import io.kittenfs.store.record.Overhead;
 import io.kittenfs.store.record.StagedValue;
 import io.kittenfs.store.record.Stored;
 import io.kittenfs.store.record.StoredRecord;
@@ -74,12 +76,12 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
             entry ->
                 new QuotaGuard.Demand(
                     key,
-                    BucketShare.of(
-                        key,
-                        RepresentationFields.NONE,
-                        entry.layer() == Layer.HELD ? 0 : entry.metadata().size()),
+                    BucketName.of(key).orElse(BucketShare.OUTSIDE),
+                    Usage.of(1, entry.layer() == Layer.HELD ? 0 : entry.metadata().size())
+                        .withOverhead(Overhead.of(entry.record()).bytes()),
                     false,
-                    entry.isForUndo()));
+                    entry.isForUndo(),
+                    0));
   }
 
   /**

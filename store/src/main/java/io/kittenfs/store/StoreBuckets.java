@@ -100,6 +100,7 @@ public final class StoreBuckets {
           buckets,
           next,
           reserved,
+          quotas.receiving(from),
           slotStates.of(cursor).owned(),
           view.writeVersion(),
           view.counted().isComplete());

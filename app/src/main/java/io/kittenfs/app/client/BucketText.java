@@ -44,6 +44,16 @@ final class BucketText {
     lines.put("objects", usage.map(it -> number(it.objects())).orElse(COUNTING));
     lines.put("size", usage.map(BucketText::size).orElse(COUNTING));
     lines.put("quota", quota(bucket));
+    usage
+        .filter(it -> it.overheadBytes() > settings.quota().maxOverhead() / 2)
+        .ifPresent(
+            it ->
+                lines.put(
+                    "overhead",
+                    Status.size(it.overheadBytes())
+                        + " of "
+                        + Status.size(settings.quota().maxOverhead())
+                        + " for keys and headers"));
     if (settings.versioning() != Versioning.OFF) {
       lines.put(
           "versions",

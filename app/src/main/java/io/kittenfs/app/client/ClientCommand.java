@@ -1,10 +1,13 @@
 package io.kittenfs.app.client;
 
-import com.google.common.base.CharMatcher;
+import com.google.common.base.Suppliers;
 import io.kittenfs.api.internal.Passwords;
 import io.kittenfs.cli.EnvironmentDefaults;
 import io.kittenfs.client.KittenClientException;
+import io.kittenfs.client.internal.Call;
 import io.kittenfs.error.ErrorCode;
+import io.kittenfs.model.BucketName;
+import io.kittenfs.wire.KvProtocol;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -17,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
@@ -58,6 +62,11 @@ public abstract class ClientCommand implements Callable<Integer> {
   }
 
   @Spec private CommandSpec command;
+
+  private final Supplier<PrintWriter> out =
+      Suppliers.memoize(() -> new PrintWriter(new SafeText(command.commandLine().getOut()), true));
+  private final Supplier<PrintWriter> messages =
+      Suppliers.memoize(() -> new PrintWriter(new SafeText(command.commandLine().getErr()), true));
 
   @Override
   public final Integer call() {
@@ -105,12 +114,17 @@ public abstract class ClientCommand implements Callable<Integer> {
 
   /** Standard output, for results that programs may read. */
   public final PrintWriter out() {
-    return command.commandLine().getOut();
+    return out.get();
+  }
+
+  /** Clears the terminal, which nothing that is written to {@link #out} can do. */
+  final void clearScreen() {
+    command.commandLine().getOut().print("\033[H\033[2J");
   }
 
   /** Standard error, for human-readable messages. */
   public final PrintWriter messages() {
-    return command.commandLine().getErr();
+    return messages.get();
   }
 
   /** Runs the command and returns its exit code, {@link ExitCode#OK} on success. */
@@ -166,6 +180,28 @@ public abstract class ClientCommand implements Callable<Integer> {
     }
   }
 
+  /** Warns if the bucket of a folder does not exist, since its name may be misspelled. */
+  final void warnIfNoBucket(RemoteKeys keys, String folder, String consequence) throws IOException {
+    String bucket = folder.substring(0, Math.max(0, folder.indexOf('/')));
+    try {
+      if (BucketName.isValid(bucket)) {
+        keys.ask(Call.of("GET", KvProtocol.BUCKETS + "/" + bucket));
+        return;
+      }
+      if (!keys.isEmpty(bucket + "/")) {
+        return;
+      }
+    } catch (CommandFailure e) {
+      if (!e.is(ErrorCode.NOT_FOUND)) { // The command itself may still work.
+        return;
+      }
+    }
+    messages()
+        .printf(
+            "Warning: there is no bucket %s%s. kittenfs bucket ls lists all.%n",
+            printable(bucket), consequence);
+  }
+
   final ParameterException namesNothing(String place) {
     return wrong(
         place + " has no name; is a variable empty? Name a key, or a folder that ends in a slash.");
@@ -177,7 +213,7 @@ public abstract class ClientCommand implements Callable<Integer> {
 
   /** Text of users that cannot control the terminal. */
   public static String printable(String text) {
-    return CharMatcher.javaIsoControl().replaceFrom(text, '?');
+    return SafeText.UNSAFE.replaceFrom(text, '?');
   }
 
   /** Asks a question; no answer is a no. */

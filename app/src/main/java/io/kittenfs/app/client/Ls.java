@@ -209,7 +209,7 @@ public final class Ls extends ClientCommand {
               printable(key),
               times.expires().map(end -> "  (expires " + seconds(end) + ")").orElse(""));
     } else {
-      out().printf("%15s  %s%n", size, key);
+      out().printf("%15s  %s%n", size, printable(key));
     }
   }
 

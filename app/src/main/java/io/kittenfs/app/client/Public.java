@@ -56,6 +56,7 @@ public final class Public extends ClientCommand {
             "Nothing below kv:" + folder + " is public.", CommandFailure.NOT_FOUND);
       }
     } else {
+      warnIfNoBucket(keys, folder, "");
       keys.ask(call.with("list", isListed));
       messages().println("Anyone can read the keys below " + keys.liveUrl(KeyPath.target(folder)));
     }

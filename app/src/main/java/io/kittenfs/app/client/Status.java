@@ -31,7 +31,6 @@ import picocli.CommandLine.Option;
     description = "Shows whether all keys can be read and written, and the state of the workers.")
 public final class Status extends ClientCommand {
   private static final Duration PAUSE = Duration.ofSeconds(2);
-  private static final String CLEAR_SCREEN = "\033[H\033[2J";
 
   @Option(names = "--json", description = "Print a JSON object for programs.")
   private boolean isJson;
@@ -56,7 +55,9 @@ public final class Status extends ClientCommand {
     }
     while (isWatched) {
       Report now = read(keys);
-      out().print(isJson ? "" : CLEAR_SCREEN);
+      if (!isJson) {
+        clearScreen();
+      }
       print(keys, now);
       StandardOutput.check();
       Uninterruptibles.sleepUninterruptibly(PAUSE);

@@ -92,6 +92,9 @@ public final class TokenCommands {
       List<String> prefixes =
           folders.stream().map(folder -> RemoteKeys.folder(keyOrFolder(folder))).toList();
       check(prefixes);
+      for (String prefix : prefixes) {
+        warnIfNoBucket(keys, prefix, ", so no quota limits this token");
+      }
       Token made =
           keys.use(
               client ->

@@ -17,6 +17,7 @@ public record PartKey(String upload, int number) {
   /** The prefix of all keys of uploads. */
   public static final String PREFIX = ".s3/";
 
+  private static final String CREDIT = "replaces=";
   private static final String TYPE = "application/octet-stream; bucket=";
 
   private static final Pattern FORM = Pattern.compile("(\\.s3/[0-9a-f]{32}/)([0-9]{5})(-[0-9]+)?");
@@ -39,6 +40,25 @@ public record PartKey(String upload, int number) {
     return contentType.startsWith(TYPE)
         ? Optional.of(contentType.substring(TYPE.length())).filter(BucketName::isValid)
         : Optional.empty();
+  }
+
+  /**
+   * Notes the size of the object that the upload of a part will replace. Its bucket may exceed its
+   * quota by that much until then.
+   */
+  public static RepresentationFields withCredit(RepresentationFields fields, long bytes) {
+    return bytes == 0 ? fields : fields.with(RepresentationFields.METADATA, CREDIT + bytes);
+  }
+
+  /** Reads {@link #withCredit}; 0 for any value but a part. */
+  public static long creditOf(Key key, RepresentationFields fields) {
+    String note =
+        key.text().startsWith(PREFIX) && of(key).isPresent()
+            ? fields.values().get(RepresentationFields.METADATA)
+            : null;
+    return note != null && note.matches(CREDIT + "[0-9]{1,18}")
+        ? Long.parseLong(note.substring(CREDIT.length()))
+        : 0;
   }
 
   /** The key without its N. */

@@ -2,6 +2,7 @@ package io.kittenfs.model;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.google.common.math.LongMath;
+import com.google.common.primitives.Longs;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.Refusal;
@@ -20,6 +21,11 @@ import java.util.Optional;
 public record Quota(Long bytes, Long objects) {
   /** Stands for a limit that is not set. */
   public static final long UNLIMITED = Long.MAX_VALUE;
+
+  private static final long MIN_OVERHEAD = 1_000_000;
+
+  /** More than the longest key and headers take. */
+  private static final long OVERHEAD_OF_OBJECT = 8_000;
 
   /** No limit at all. */
   public static final Quota NONE = new Quota(null, null);
@@ -47,10 +53,24 @@ public record Quota(Long bytes, Long objects) {
     return Objects.requireNonNullElse(objects, UNLIMITED);
   }
 
+  /** The limit of {@link Usage#overheadBytes}. The objects that it allows by number always fit. */
+  public long maxOverhead() {
+    return Longs.max(
+        MIN_OVERHEAD,
+        maxBytes(),
+        objects == null ? 0 : LongMath.saturatedMultiply(objects, OVERHEAD_OF_OBJECT));
+  }
+
+  /** The three limits. */
+  public Usage limits() {
+    return Usage.of(maxObjects(), maxBytes()).withOverhead(maxOverhead());
+  }
+
   /** Whether a bucket may change like this. It may always shrink, also above its limit. */
   public boolean allows(Usage used, Usage growth) {
     return fits(used.bytes(), growth.bytes(), maxBytes())
-        && fits(used.objects(), growth.objects(), maxObjects());
+        && fits(used.objects(), growth.objects(), maxObjects())
+        && fits(used.overheadBytes(), growth.overheadBytes(), maxOverhead());
   }
 
   private static boolean fits(long used, long growth, long limit) {
@@ -79,29 +99,36 @@ public record Quota(Long bytes, Long objects) {
           bytesText(used) + ", so " + number(growth.bytes()) + " more do not fit." + hidden(used),
           "--quota SIZE");
     }
+    if (!fits(used.overheadBytes(), growth.overheadBytes(), maxOverhead())) {
+      throw exceeded(
+          bucket,
+          used,
+          overheadText(used)
+              + ". Those of unfinished uploads, old versions and held values count, too.",
+          "--quota SIZE");
+    }
   }
 
   /**
-   * The limits for values that undo has kept: twice these. What a bucket had at some time and what
-   * was stored since each fit into its quota, so going back needs no more. Without a limit,
-   * deleting and undoing would store any amount.
+   * Whether undo may change a bucket like this: up to twice the limits. What a bucket had at some
+   * time and what was stored since each fit into its quota, so going back needs no more. Without a
+   * limit, deleting and undoing would store any amount.
    */
-  public Quota forUndo() {
-    return new Quota(
-        LongMath.saturatedMultiply(2, maxBytes()), LongMath.saturatedMultiply(2, maxObjects()));
+  public boolean allowsUndo(Usage used, Usage growth) {
+    return allows(used.minus(limits()), growth);
   }
 
   /** As {@link #require}, for a value that undo brings back. It advises no deletion. */
   public void requireForUndo(String bucket, Usage used, Usage growth) {
-    if (!forUndo().allows(used, growth)) {
+    if (!allowsUndo(used, growth)) {
       throw new Refusal(
           ErrorCode.QUOTA_EXCEEDED,
           "Undo would take the bucket %1$s beyond twice its quota, so this was not restored. Raise the quota with `kittenfs bucket set %1$s %2$s`."
               .formatted(
                   bucket,
-                  fits(used.bytes(), growth.bytes(), forUndo().maxBytes())
-                      ? "--quota-objects COUNT"
-                      : "--quota SIZE"));
+                  allowsUndo(used, Usage.of(growth.objects(), 0))
+                      ? "--quota SIZE"
+                      : "--quota-objects COUNT"));
     }
   }
 
@@ -115,7 +142,11 @@ public record Quota(Long bytes, Long objects) {
   /** What makes room in a bucket that is {@link #nearlyUsedUp}. */
   public String remedies(String bucket, Usage used) {
     return remedies(
-        bucket, used, isNearly(used.bytes(), bytes) ? "--quota SIZE" : "--quota-objects COUNT");
+        bucket,
+        used,
+        isNearly(used.bytes(), bytes) || !isNearly(used.objects(), objects)
+            ? "--quota SIZE"
+            : "--quota-objects COUNT");
   }
 
   /** Those that destroy something come last, and say what. */
@@ -142,7 +173,17 @@ public record Quota(Long bytes, Long objects) {
     if (isNearly(used.bytes(), bytes)) {
       return Optional.of(bytesText(used));
     }
-    return isNearly(used.objects(), objects) ? Optional.of(objectsText(used)) : Optional.empty();
+    return isNearly(used.objects(), objects)
+        ? Optional.of(objectsText(used))
+        : Optional.of(overheadText(used))
+            .filter(any -> isNearly(used.overheadBytes(), maxOverhead()));
+  }
+
+  private String overheadText(Usage used) {
+    return number(used.overheadBytes())
+        + " of the "
+        + number(maxOverhead())
+        + " bytes that its quota allows for keys and headers";
   }
 
   private static boolean isNearly(long used, Long limit) {
@@ -163,8 +204,8 @@ public record Quota(Long bytes, Long objects) {
 
   /** The given share of each limit, rounded down. */
   public Usage share(long parts, long whole) {
-    return Usage.of(
-        maxObjects() / whole * parts + maxObjects() % whole * parts / whole,
-        maxBytes() / whole * parts + maxBytes() % whole * parts / whole);
+    return limits()
+        .combine(
+            Usage.ZERO, (limit, zero) -> limit / whole * parts + limit % whole * parts / whole);
   }
 }

@@ -2,6 +2,7 @@ package io.kittenfs.model;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import java.util.function.LongBinaryOperator;
 
 /**
  * What a bucket holds, or a change of that. Immutable.
@@ -11,6 +12,8 @@ import com.fasterxml.jackson.annotation.Nulls;
  * @param heldBytes of values that the right safe_write has deleted or replaced
  * @param uploadBytes of the parts of unfinished uploads
  * @param versions how many of the objects are old versions or delete markers
+ * @param overheadBytes what the keys, headers and indexes of all these take; not part of {@code
+ *     bytes}
  */
 public record Usage(
     long objects,
@@ -18,18 +21,19 @@ public record Usage(
     long heldBytes,
     long uploadBytes,
     @JsonSetter(nulls = Nulls.AS_EMPTY) long versions,
-    @JsonSetter(nulls = Nulls.AS_EMPTY) long versionBytes) {
+    @JsonSetter(nulls = Nulls.AS_EMPTY) long versionBytes,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) long overheadBytes) {
   /** Nothing. */
   public static final Usage ZERO = new Usage(0, 0, 0, 0);
 
   /** That of a bucket without old versions. */
   public Usage(long objects, long bytes, long heldBytes, long uploadBytes) {
-    this(objects, bytes, heldBytes, uploadBytes, 0, 0);
+    this(objects, bytes, heldBytes, uploadBytes, 0, 0, 0);
   }
 
   /** That of one old version. */
   public static Usage ofVersion(long bytes) {
-    return new Usage(1, bytes, 0, 0, 1, bytes);
+    return new Usage(1, bytes, 0, 0, 1, bytes, 0);
   }
 
   /** That of objects with this many bytes together. */
@@ -45,7 +49,8 @@ public record Usage(
         heldBytes + other.heldBytes,
         uploadBytes + other.uploadBytes,
         versions + other.versions,
-        versionBytes + other.versionBytes);
+        versionBytes + other.versionBytes,
+        overheadBytes + other.overheadBytes);
   }
 
   /** This without the other. */
@@ -55,6 +60,18 @@ public record Usage(
 
   /** The change that removes this. */
   public Usage negated() {
-    return new Usage(-objects, -bytes, -heldBytes, -uploadBytes, -versions, -versionBytes);
+    return new Usage(
+        -objects, -bytes, -heldBytes, -uploadBytes, -versions, -versionBytes, -overheadBytes);
+  }
+
+  /** This with another overhead. */
+  public Usage withOverhead(long other) {
+    return new Usage(objects, bytes, heldBytes, uploadBytes, versions, versionBytes, other);
+  }
+
+  /** Combines the three figures that a quota limits, and drops the others. */
+  public Usage combine(Usage other, LongBinaryOperator how) {
+    return of(how.applyAsLong(objects, other.objects), how.applyAsLong(bytes, other.bytes))
+        .withOverhead(how.applyAsLong(overheadBytes, other.overheadBytes));
   }
 }

@@ -1,5 +1,7 @@
 package io.kittenfs.wire;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.SlotRange;
@@ -17,6 +19,7 @@ import java.util.TreeMap;
  * @param buckets those that hold anything
  * @param next the name from which to ask for more; null after the last
  * @param reserved for writes that are under way, in the bucket with the name that was asked from
+ * @param receiving the bytes of the bodies that are arriving for that bucket
  * @param slots those that the groups own
  * @param writeVersion the oldest version of the {@link io.kittenfs.model.WriteRules} that they obey
  * @param counted false while a group still counts what it had before, so the figures are too low
@@ -25,6 +28,7 @@ public record UsagePage(
     SortedMap<String, Usage> buckets,
     String next,
     Usage reserved,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) long receiving,
     List<SlotRange> slots,
     long writeVersion,
     boolean counted) {
@@ -33,7 +37,7 @@ public record UsagePage(
 
   /** The usage of a store that is in no cluster. */
   public static final UsagePage UNCOUNTED =
-      new UsagePage(new TreeMap<>(), null, Usage.ZERO, List.of(), 0, false);
+      new UsagePage(new TreeMap<>(), null, Usage.ZERO, 0, List.of(), 0, false);
 
   /** Copies the collections. */
   public UsagePage {
@@ -59,6 +63,7 @@ public record UsagePage(
         sums,
         next,
         pages.stream().map(UsagePage::reserved).reduce(Usage.ZERO, Usage::plus),
+        pages.stream().mapToLong(UsagePage::receiving).sum(),
         pages.stream().flatMap(page -> page.slots.stream()).toList(),
         pages.stream().mapToLong(UsagePage::writeVersion).min().orElse(0),
         pages.stream().allMatch(UsagePage::counted));

@@ -95,6 +95,7 @@ public final class InMemoryKeys implements ClusterKeys {
         buckets.tailMap(from),
         null,
         Usage.ZERO,
+        0,
         List.of(new SlotRange(0, SlotTable.SLOTS - 1, 1)),
         0,
         true);

@@ -81,6 +81,14 @@ public interface Exchange extends RequestHeaders {
     return true;
   }
 
+  /**
+   * Reserves memory for the document of this request, until its route returns.
+   *
+   * @throws KittenException UNAVAILABLE if other documents have it, VALUE_TOO_LARGE if it can never
+   *     fit
+   */
+  default void reserve(long bytes) {}
+
   /** The length of the body in bytes, or -1 when unknown. */
   long contentLength();
 

@@ -96,7 +96,7 @@ public final class Failures {
 
   /** A request as logs show it, without characters that could look like another line. */
   private static String nameOf(Exchange exchange) {
-    String path = LogText.visible(exchange.rawPath());
+    String path = LogText.visible(LogText.withoutCredentials(exchange.rawPath()));
     return exchange.method() + " " + path + " (request " + exchange.requestId() + ")";
   }
 

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.ReadableByteChannel;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** An exchange that leaves everything to another one, but for what a subclass overrides. */
@@ -123,5 +124,15 @@ public abstract class ForwardingExchange implements Exchange {
   @Override
   public void abort(Throwable cause) {
     exchange.abort(cause);
+  }
+
+  @Override
+  public void reserve(long bytes) {
+    exchange.reserve(bytes);
+  }
+
+  @Override
+  public Optional<String> header(String name) {
+    return exchange.header(name);
   }
 }

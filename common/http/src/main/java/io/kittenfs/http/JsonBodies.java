@@ -6,7 +6,6 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -69,12 +68,7 @@ public final class JsonBodies {
 
   /** The body as bytes, empty when there is none; limits as in {@link #read}. */
   public static byte[] body(Exchange exchange, int limit, String whatIsWrong) throws IOException {
-    try (InputStream in = exchange.body()) {
-      byte[] body = in.readNBytes(limit + 1);
-      if (body.length > limit) {
-        throw invalid(whatIsWrong);
-      }
-      return body;
-    }
+    return Documents.forParser(
+        exchange, Documents.read(exchange, limit).orElseThrow(() -> invalid(whatIsWrong)));
   }
 }

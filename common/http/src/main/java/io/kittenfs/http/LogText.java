@@ -1,12 +1,34 @@
 package io.kittenfs.http;
 
 import com.google.common.base.CharMatcher;
+import java.util.regex.Pattern;
 
 /** Makes text from clients safe for logs. */
 public final class LogText {
   private static final CharMatcher NOT_VISIBLE = CharMatcher.inRange('!', '~').negate();
 
+  /** A parameter with a credential, or whose escaped name may be that of one. */
+  private static final Pattern PARAMETER =
+      Pattern.compile(
+          "(?i)(?<=[?&])((?=[^?&=]*(?:signature|token|secret|password|%))[^?&=]*+)=[^&]*+");
+
+  /** Anything longer than the id of a token may be the token itself. */
+  private static final Pattern MISTAKEN_ID = Pattern.compile("(?i)^(/+tokens?/)[^?]{13,}");
+
+  private static final Pattern TOKEN = Pattern.compile("kfs_[\\w-]{43}");
+
   private LogText() {}
+
+  /** The target of a request without the credentials that it may have, also by mistake. */
+  public static String withoutCredentials(String target) {
+    return withoutTokens(
+        PARAMETER.matcher(MISTAKEN_ID.matcher(target).replaceFirst("$1{id}")).replaceAll("$1=..."));
+  }
+
+  /** Any text without the tokens in it. */
+  public static String withoutTokens(String text) {
+    return text.contains("kfs_") ? TOKEN.matcher(text).replaceAll("kfs_...") : text;
+  }
 
   /**
    * The text with a question mark for each space, and for each character that is not visible ASCII.

@@ -1,9 +1,9 @@
 package io.kittenfs.http;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /**
@@ -12,14 +12,18 @@ import java.util.function.IntConsumer;
  */
 public final class RequestNotes {
   /** For a read that is not logged. It keeps nothing. */
-  public static final RequestNotes NONE = new RequestNotes(false);
+  public static final RequestNotes NONE = new RequestNotes();
 
   private final boolean isLogged;
 
   private volatile Sender sender;
   private volatile String operation;
   private volatile String key;
-  private final Queue<NamedKey> listed = new ConcurrentLinkedQueue<>();
+  private volatile NamedKey source;
+  private final Consumer<String> logListed;
+
+  /** Guarded by this; null while there is none. */
+  private List<NamedKey> listed;
 
   /**
    * The owner of valid credentials.
@@ -49,7 +53,10 @@ public final class RequestNotes {
     private final String key;
     private volatile int status;
 
-    private NamedKey(String method, String key) {
+    private final String version;
+
+    private NamedKey(String method, String key, String version) {
+      this.version = version;
       this.method = method;
       this.key = key;
     }
@@ -62,24 +69,35 @@ public final class RequestNotes {
       return key;
     }
 
+    /** Empty text for the present one. */
+    public String version() {
+      return version;
+    }
+
     /** The status of the same request for this key alone; 0 while it is unknown. */
     public int status() {
       return status;
     }
   }
 
-  /** Those of a request that is logged. */
-  public RequestNotes() {
-    this(true);
+  /**
+   * Those of a request that is logged.
+   *
+   * @param logListed writes a line with the keys that are listed so far
+   */
+  public RequestNotes(Consumer<String> logListed) {
+    this.isLogged = true;
+    this.logListed = logListed;
   }
 
-  private RequestNotes(boolean isLogged) {
-    this.isLogged = isLogged;
+  private RequestNotes() {
+    this.isLogged = false;
+    this.logListed = id -> {};
   }
 
   /** Those of any other request. They keep only its sender, whom the history of a key names. */
   public static RequestNotes ofSender() {
-    return new RequestNotes(false);
+    return new RequestNotes();
   }
 
   /** Notes whose credentials the request has. */
@@ -109,13 +127,32 @@ public final class RequestNotes {
    * @param method of the same request for this key alone
    * @return takes the status of such a request
    */
-  public IntConsumer list(String method, String fullKey) {
+  public IntConsumer list(String method, String fullKey, String version) {
     if (!isLogged) {
       return status -> {};
     }
-    NamedKey one = new NamedKey(method, fullKey);
-    listed.add(one);
+    NamedKey one = new NamedKey(method, fullKey, version);
+    synchronized (this) {
+      listed = listed == null ? new ArrayList<>() : listed;
+      listed.add(one);
+    }
     return status -> one.status = status;
+  }
+
+  /** Logs the keys that are listed so far, for a request with any number of them. */
+  public void flush(String requestId) {
+    logListed.accept(requestId);
+  }
+
+  /** Notes the object that a request copies. */
+  public void copies(String fullKey, String version) {
+    if (isLogged) {
+      source = new NamedKey("GET", fullKey, version);
+    }
+  }
+
+  public Optional<NamedKey> source() {
+    return Optional.ofNullable(source);
   }
 
   public Optional<Sender> sender() {
@@ -130,8 +167,10 @@ public final class RequestNotes {
     return Optional.ofNullable(key);
   }
 
-  /** The listed keys, in their order. */
-  public List<NamedKey> listed() {
-    return listed.isEmpty() ? List.of() : List.copyOf(listed);
+  /** Removes the listed keys, and returns them in their order. */
+  public synchronized List<NamedKey> takeListed() {
+    List<NamedKey> taken = listed == null ? List.of() : listed;
+    listed = null;
+    return taken;
   }
 }

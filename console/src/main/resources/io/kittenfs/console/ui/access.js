@@ -11,6 +11,11 @@ const CA_FILE = '~/Downloads/ca.pem';
 
 const certificate = () => h('a.button', {href: `${ROOT}/ca.pem`, download: 'ca.pem'}, icon('download'), 'Download ca.pem');
 
+/** @type {(bucket: string) => Promise<boolean>} */
+const exists = async bucket => !bucket
+  || (await ask('GET', url('/kv', {prefix: `${bucket}/`, limit: 1}))).keys.length > 0
+  || (await ask('GET', url('/kv:buckets', {after: bucket.slice(0, -1)}))).buckets.some((/** @type {{name: string}} */ it) => it.name === bucket);
+
 /** @type {(token: NewToken, caller: Caller) => void} */
 const present = (token, caller) => {
   const configuration = h('div.stack');
@@ -36,6 +41,7 @@ const create = (tokens, caller, draw) => {
     'read,write': 'Read and write', read: 'Only read', write: 'Only write', 'read,safe_write': 'Read and write, but destroy nothing', admin: 'Administer the cluster',
   });
   const ttl = select({'': 'Never', '1d': 'After a day', '30d': 'After 30 days', '365d': 'After a year'});
+  let warned = '';
   confirm({
     title: 'New token',
     content: [field('Name', name), field('Bucket or folder', folder, 'Leave it empty for all files.'), field('It may', rights), field('Expires', ttl)],
@@ -43,6 +49,11 @@ const create = (tokens, caller, draw) => {
     action: async () => {
       if (tokens.some(token => token.name === name.value)) throw new Error('A token has this name already. Choose another one.');
       const prefix = folder.value.trim();
+      const bucket = prefix.split('/')[0];
+      if (bucket !== warned && !await exists(bucket)) {
+        warned = bucket;
+        throw new Error(`There is no bucket ${bucket}, so no quota limits this token. Check the name, or press Create again.`);
+      }
       present(await ask('POST', url('/tokens', {endpoint: location.origin + ROOT, ca_file: caller.has_ca ? CA_FILE : null}), {
         name: name.value,
         rights: rights.value.split(','),

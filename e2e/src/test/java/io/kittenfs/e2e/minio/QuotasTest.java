@@ -1,15 +1,21 @@
 package io.kittenfs.e2e.minio;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.io.Closer;
 import io.kittenfs.cluster.RemoteRules;
 import io.kittenfs.e2e.dev.DevNode;
 import io.kittenfs.e2e.dev.SharedCluster;
 import io.kittenfs.http.Reply;
 import io.kittenfs.http.access.GuardedRoutes;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -236,5 +242,59 @@ class QuotasTest {
                 .send("PUT", "/kv:buckets/" + bucket + "/quota?quota_bytes=none&quota_objects=none")
                 .status())
         .isEqualTo(204);
+  }
+
+  @Test
+  void anUploadInPartsMayReplaceMostOfItsBucket() {
+    store("a", 800);
+    String object = "/" + bucket + "/a";
+    String upload =
+        object
+            + "?uploadId="
+            + SigningClient.uploadId(
+                app.basic(
+                    "POST", "/ui/uploads?key=" + bucket + "/a", "", "x-amz-mp-object-size: 900"));
+    Reply part = app.s3("PUT", upload + "&partNumber=1", "y".repeat(900));
+
+    assertThat(app.s3("PUT", upload + "&partNumber=2", "y".repeat(101)).text())
+        .contains("QuotaExceeded");
+    assertThat(app.s3("POST", upload, SigningClient.completion(part)).status()).isEqualTo(200);
+    assertThat(usage().path("bytes").asInt()).isEqualTo(900);
+  }
+
+  @Test
+  void bodiesUnderWayTakeNoMoreThanTheQuota() throws IOException {
+    admin.send("PUT", "/kv:buckets/" + bucket + "/quota?quota_bytes=10000000");
+    try (Closer sockets = Closer.create()) {
+      List<String> answers = new ArrayList<>();
+      for (int i = 0; i < 3; i++) {
+        Socket socket =
+            sockets.register(new Socket(InetAddress.getLoopbackAddress(), app.client().port()));
+        socket
+            .getOutputStream()
+            .write(
+                "PUT /kv/%s/%d HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer %s:%s\r\nContent-Length: 4000000\r\nExpect: 100-continue\r\n\r\n"
+                    .formatted(bucket, i, app.accessKey(), app.secretKey())
+                    .getBytes(UTF_8));
+        answers.add(new String(socket.getInputStream().readNBytes(12), UTF_8));
+      }
+      assertThat(answers).containsExactly("HTTP/1.1 100", "HTTP/1.1 100", "HTTP/1.1 503");
+    }
+  }
+
+  @Test
+  void aWriterLeavesRoomInTheSettings() {
+    String rule =
+        "<CORSRule><AllowedMethod>GET</AllowedMethod><AllowedOrigin>https://"
+            + "a".repeat(600)
+            + "</AllowedOrigin></CORSRule>";
+
+    assertThat(
+            app.s3(
+                    "PUT",
+                    "/" + bucket + "?cors",
+                    "<CORSConfiguration>" + rule.repeat(85) + "</CORSConfiguration>")
+                .text())
+        .contains("the last quarter needs the admin right");
   }
 }

@@ -39,6 +39,11 @@ record SigningClient(RawClient client, String accessKey, String secretKey, Insta
 
   /** With a signature of version 4. */
   Reply s3(String method, String target, String body, String... headers) {
+    return client.sendText(method, target, body, signed(method, target, body, headers));
+  }
+
+  /** All header lines of such a request. */
+  String[] signed(String method, String target, String body, String... headers) {
     SdkHttpRequest.Builder request =
         SdkHttpRequest.builder().method(SdkHttpMethod.fromValue(method));
     List<String> sent = new ArrayList<>();
@@ -70,7 +75,7 @@ record SigningClient(RawClient client, String accessKey, String secretKey, Insta
                     .putProperty(AwsV4HttpSigner.NORMALIZE_PATH, false))
         .request()
         .forEachHeader((name, values) -> sent.add(name + ": " + values.get(0)));
-    return client.sendText(method, target, body, sent.toArray(String[]::new));
+    return sent.toArray(String[]::new);
   }
 
   /** The id in the answer that begins an upload. */

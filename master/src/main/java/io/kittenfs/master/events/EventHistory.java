@@ -1,11 +1,13 @@
 package io.kittenfs.master.events;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.google.common.base.Ascii;
 import com.google.common.collect.EvictingQueue;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -43,13 +45,24 @@ public final class EventHistory {
    * @param time when this master noticed it
    * @param type machine-readable, such as {@code worker-down}
    * @param text human-readable, as in the log
+   * @param prefix of the keys that it is about, which its readers must be allowed to read
    */
-  public record Event(long id, Instant time, String type, Level level, String text) {}
+  public record Event(
+      long id,
+      Instant time,
+      String type,
+      Level level,
+      String text,
+      @JsonIgnore Optional<String> prefix) {}
 
-  public synchronized void add(String type, Level level, String text) {
+  public void add(String type, Level level, String text) {
+    add(type, level, text, Optional.empty());
+  }
+
+  public synchronized void add(String type, Level level, String text, Optional<String> prefix) {
     Instant now = clock.instant();
     lastId = Math.max(lastId + 1, TimeUnit.MILLISECONDS.toMicros(now.toEpochMilli()));
-    events.add(new Event(lastId, now, type, level, text));
+    events.add(new Event(lastId, now, type, level, text, prefix));
   }
 
   /** The events with a higher id than this, the newest last. */

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -112,11 +113,12 @@ public final class BucketWatch implements Closeable {
   }
 
   /** One for each bucket that has used nine tenths of its quota. */
-  public List<ClusterProblem> problems() {
-    if (rules.get().writeRules().quotas().isEmpty()) {
+  public List<ClusterProblem> problems(Predicate<String> isShown) {
+    if (rules.get().writeRules().quotas().keySet().stream().noneMatch(isShown)) {
       return List.of();
     }
     return figures().bucket().stream()
+        .filter(it -> isShown.test(it.bucket()))
         .flatMap(it -> it.quota().nearlyUsedUp(it.usage()).map(use -> problem(it, use)).stream())
         .limit(MAX_PROBLEMS)
         .toList();
@@ -133,11 +135,12 @@ public final class BucketWatch implements Closeable {
   }
 
   /** One for each bucket in which a stolen token could fill the disks with locked objects. */
-  public List<ClusterProblem> warnings() {
+  public List<ClusterProblem> warnings(Predicate<String> isShown) {
     return Maps.filterValues(
             rules.get().buckets(), it -> it.lock().enabled() && it.quota().bytes() == null)
         .keySet()
         .stream()
+        .filter(isShown)
         .limit(MAX_PROBLEMS)
         .map(
             bucket ->

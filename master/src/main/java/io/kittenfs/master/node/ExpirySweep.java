@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
@@ -164,7 +165,7 @@ public final class ExpirySweep implements Closeable {
         "The lifecycle rule for %s deleted %d %s"
             .formatted(LogText.visible(rule.prefix()), deleted, deleted == 1 ? what : what + "s");
     LOGGER.info("{}", text);
-    history.add("lifecycle-deleted", EventHistory.Level.INFO, text);
+    history.add("lifecycle-deleted", EventHistory.Level.INFO, text, Optional.of(rule.prefix()));
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.access.Access;
+import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.master.events.StatsHistory;
 import io.kittenfs.master.health.BucketWatch;
@@ -36,6 +37,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,6 +50,7 @@ public final class AdminRoutes {
 
   private final MasterNode node;
   private final MasterProxy proxy;
+  private final AccessControl control;
   private final StatsHistory history;
   private final BucketWatch buckets;
   private final InstantSource clock;
@@ -64,6 +67,7 @@ public final class AdminRoutes {
   public AdminRoutes(
       MasterNode node,
       MasterProxy proxy,
+      AccessControl control,
       StatsHistory history,
       BucketWatch buckets,
       InstantSource clock,
@@ -71,6 +75,7 @@ public final class AdminRoutes {
       String fsync) {
     this.node = node;
     this.proxy = proxy;
+    this.control = control;
     this.history = history;
     this.buckets = buckets;
     this.clock = clock;
@@ -100,7 +105,9 @@ public final class AdminRoutes {
         .get("/history", exchange -> Json.write(exchange, 200, history.steps()))
         .get(
             "/stats",
-            exchange -> node.answer(exchange, store -> stats(store, withBuckets(store.status()))));
+            exchange ->
+                node.answer(
+                    exchange, store -> stats(store, withBuckets(exchange, store.status()))));
   }
 
   /** Null while the store is closed. */
@@ -138,27 +145,35 @@ public final class AdminRoutes {
   }
 
   private void status(Exchange exchange) throws IOException {
-    proxy.toActing(here -> Json.write(here, 200, statusNow())).handle(exchange);
+    proxy.toActing(here -> Json.write(here, 200, statusNow(here))).handle(exchange);
   }
 
   private void problems(Exchange exchange) throws IOException {
-    List<ClusterProblem> all = new ArrayList<>(withBuckets(node.use(MasterStore::problems)));
+    List<ClusterProblem> all =
+        new ArrayList<>(withBuckets(exchange, node.use(MasterStore::problems)));
     if (exchange.query().flag("warnings")) {
-      all.addAll(buckets.warnings());
+      all.addAll(buckets.warnings(readableBy(exchange)));
     }
     Json.write(exchange, 200, all);
   }
 
-  private ClusterStatus statusNow() {
-    return node.find(MasterStore::status).map(this::withBuckets).orElse(MasterStatus.CLOSED);
+  private ClusterStatus statusNow(Exchange exchange) {
+    return node.find(MasterStore::status)
+        .map(status -> withBuckets(exchange, status))
+        .orElse(MasterStatus.CLOSED);
   }
 
-  private ClusterStatus withBuckets(ClusterStatus status) {
-    return MasterStatus.with(status, withBuckets(status.problems()));
+  private ClusterStatus withBuckets(Exchange exchange, ClusterStatus status) {
+    return MasterStatus.with(status, withBuckets(exchange, status.problems()));
   }
 
-  private List<ClusterProblem> withBuckets(List<ClusterProblem> problems) {
-    return Stream.concat(problems.stream(), buckets.problems().stream()).toList();
+  private List<ClusterProblem> withBuckets(Exchange exchange, List<ClusterProblem> problems) {
+    return Stream.concat(problems.stream(), buckets.problems(readableBy(exchange)).stream())
+        .toList();
+  }
+
+  private Predicate<String> readableBy(Exchange exchange) {
+    return bucket -> control.mayRead(exchange, bucket + "/");
   }
 
   private void open(Exchange exchange) throws IOException {

@@ -5,9 +5,11 @@ import static io.kittenfs.error.KittenException.invalid;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.access.Access;
+import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.master.events.EventHistory;
 import java.io.IOException;
+import java.util.List;
 
 /** The route {@code GET /events}: the latest events as a list, or a live feed. */
 public final class EventRoutes {
@@ -22,20 +24,27 @@ public final class EventRoutes {
   }
 
   public void addTo(Routes routes) {
-    routes.openTo(Access.READERS).get("/events", this::send);
+    routes.openTo(Access.READERS).get("/events", exchange -> send(exchange, routes.control()));
   }
 
-  private void send(Exchange exchange) throws IOException {
+  private List<EventHistory.Event> after(long id, Exchange exchange, AccessControl control) {
+    return history.after(id).stream()
+        .filter(
+            event -> event.prefix().map(prefix -> control.mayRead(exchange, prefix)).orElse(true))
+        .toList();
+  }
+
+  private void send(Exchange exchange, AccessControl control) throws IOException {
     long last = lastId(exchange);
     if (!LiveFeeds.areAskedFor(exchange)) {
-      Json.write(exchange, 200, history.after(last));
+      Json.write(exchange, 200, after(last, exchange, control));
       return;
     }
     long[] told = {last};
     feeds.run(
         exchange,
         feed -> {
-          for (EventHistory.Event event : history.after(told[0])) {
+          for (EventHistory.Event event : after(told[0], exchange, control)) {
             feed.send(event.id(), event);
             told[0] = event.id();
           }

@@ -5,8 +5,8 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.BufferedExchange;
 import io.kittenfs.http.Bulkhead;
+import io.kittenfs.http.Documents;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.http.JsonBodies;
 import io.kittenfs.http.server.Route;
 import io.kittenfs.keys.RuleChanges;
 import io.kittenfs.master.node.MasterNode;
@@ -91,7 +91,8 @@ public final class MasterProxy implements Closeable {
               dispatch(
                   new BufferedExchange(
                       exchange,
-                      JsonBodies.body(exchange, MAX_BODY_BYTES, "The body is too large.")),
+                      Documents.read(exchange, MAX_BODY_BYTES)
+                          .orElseThrow(() -> KittenException.invalid("The body is too large."))),
                   route,
                   waits));
     }

@@ -2,9 +2,11 @@ package io.kittenfs.s3.body;
 
 import com.google.common.hash.HashCode;
 import com.google.common.primitives.Longs;
+import io.kittenfs.http.Documents;
 import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.S3Request;
+import io.kittenfs.s3.protocol.XmlBody;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -51,25 +53,30 @@ public final class CheckedBody extends ReplayableBody {
   }
 
   /**
-   * A body that is a document.
+   * A body that is the document of a setting.
    *
    * @throws S3Error when it is too long, or damaged
    */
   public static byte[] document(S3Request request) throws IOException {
-    return document(request, Checks.ofValue(request));
+    return document(request, Checks.ofValue(request), XmlBody.MAX_TREE_BYTES);
   }
 
-  /** The same with these checks. */
-  public static byte[] document(S3Request request, Checks checks) throws IOException {
+  /** A body that lists objects or parts, and may be longer. */
+  public static byte[] list(S3Request request, Checks checks) throws IOException {
+    return document(request, checks, MAX_DOCUMENT_BYTES);
+  }
+
+  private static byte[] document(S3Request request, Checks checks, int limit) throws IOException {
     CheckedBody body = new CheckedBody(request, checks);
-    if (body.length <= MAX_DOCUMENT_BYTES) {
-      byte[] document = body.open().readNBytes(MAX_DOCUMENT_BYTES + 1);
-      if (document.length <= MAX_DOCUMENT_BYTES) {
-        return document;
-      }
-    }
-    throw new S3Error(
-        400, "MalformedXML", "The body must be XML of at most " + MAX_DOCUMENT_BYTES + " bytes.");
+    return Documents.forParser(
+        request,
+        Documents.read(request, body::open, body.length, limit)
+            .orElseThrow(
+                () ->
+                    new S3Error(
+                        400,
+                        "MalformedXML",
+                        "The body must be a document of at most " + limit + " bytes.")));
   }
 
   /** Whether a request has a body. */

@@ -48,7 +48,7 @@ public final class Checks {
   private Checks() {}
 
   /** Checks a body to which all checksums of the request belong. */
-  static Checks ofValue(S3Request request) {
+  public static Checks ofValue(S3Request request) {
     Checks checks = ofBody(request);
     checks.addOfValue(request);
     return checks;

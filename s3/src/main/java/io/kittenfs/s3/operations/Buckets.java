@@ -12,6 +12,7 @@ import io.kittenfs.model.SettingsChange;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.Versioning;
 import io.kittenfs.s3.body.CheckedBody;
+import io.kittenfs.s3.body.Checks;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Tags;
@@ -118,7 +119,10 @@ public final class Buckets {
 
   /** With its bucket in the host name, the upload of an object has the path of a bucket. */
   private static byte[] configuration(S3Request request) throws IOException {
-    byte[] body = CheckedBody.isSent(request) ? CheckedBody.document(request) : new byte[0];
+    byte[] body =
+        CheckedBody.isSent(request)
+            ? CheckedBody.list(request, Checks.ofValue(request))
+            : new byte[0];
     if (ObjectRoutes.isCopy(request)
         || request.parameters().text("x-id").equals("PutObject")
         || (body.length > 0 && !XmlBody.hasRoot(body, "CreateBucketConfiguration"))) {

@@ -20,6 +20,7 @@ import io.kittenfs.model.Removal;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.VersionTag;
 import io.kittenfs.s3.body.CheckedBody;
+import io.kittenfs.s3.body.Checks;
 import io.kittenfs.s3.protocol.KeepAliveResponse;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.S3Request;
@@ -177,7 +178,7 @@ public final class Deletions {
 
   /** Deletes the objects that the body lists. */
   public void deleteListed(S3Request request, Target bucket) throws IOException {
-    byte[] document = CheckedBody.document(request);
+    byte[] document = CheckedBody.list(request, Checks.ofValue(request));
     boolean isQuiet = XmlBody.isTrue(document, "Quiet");
     List<Listed> objects =
         XmlBody.read(
@@ -232,7 +233,8 @@ public final class Deletions {
     for (Listed object : objects) {
       object.attempt(() -> object.wanted = admit(request, object, resolved));
       String key = object.wanted == null ? object.named.text() : object.wanted.key().text();
-      object.logged = request.notes().list("DELETE", key);
+      object.logged =
+          request.notes().list("DELETE", key, object.elements.getOrDefault("VersionId", ""));
     }
     Map<Key, KeyOutcome> present =
         cluster.headAll(

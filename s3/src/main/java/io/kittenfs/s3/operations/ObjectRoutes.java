@@ -122,6 +122,9 @@ public final class ObjectRoutes {
   public CopySource source(S3Request request) {
     CopySource source = names.source(request.fields().text(SOURCE).orElseThrow());
     request
+        .notes()
+        .copies(source.object().text(), source.version().map(VersionId::text).orElse(""));
+    request
         .signer()
         .token()
         .ifPresent(token -> control.require(token, "GET", source.object().text()));

@@ -27,6 +27,8 @@ import java.util.TreeMap;
 /** Stores the file of an HTML form that is posted to a bucket. Safe for use by many threads. */
 public final class FormUploads {
 
+  private static final long MEMORY_PER_CHARACTER = 25;
+
   private final Bulkhead unknownSenders = Bulkhead.forUnknownSenders();
   private final ObjectRoutes objects;
   private final ObjectLocks locks;
@@ -76,6 +78,8 @@ public final class FormUploads {
     Unsupported.refuseDemands(
         form.fields().keySet().stream().map(Ascii::toLowerCase).toList(), form::field);
     buckets.require(request, bucket);
+    // The policy and the tags are documents.
+    form.fields().values().forEach(field -> request.reserve(MEMORY_PER_CHARACTER * field.length()));
     FormExchange put = new FormExchange(request, form, allowedLengths(form, named));
     S3Request asPut = new S3Request(put);
     asPut.setSigner(signer);

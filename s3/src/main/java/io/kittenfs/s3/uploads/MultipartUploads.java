@@ -22,6 +22,7 @@ import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.keys.Value;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.keys.WriteResult;
+import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.Checksum;
 import io.kittenfs.model.Digests;
 import io.kittenfs.model.Key;
@@ -30,6 +31,7 @@ import io.kittenfs.model.PartKey;
 import io.kittenfs.model.Quota;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.Usage;
+import io.kittenfs.model.Versioning;
 import io.kittenfs.s3.body.CheckedBody;
 import io.kittenfs.s3.body.Checks;
 import io.kittenfs.s3.operations.CopySource;
@@ -80,7 +82,9 @@ public final class MultipartUploads {
   private static final String DONE = "/done";
 
   private static final Optional<Duration> A_WEEK = Optional.of(Duration.ofDays(7));
-  private static final PutOptions TEMPORARY = PutOptions.ofType(MediaTypes.BYTES).withTtl(A_WEEK);
+
+  /** For the marks of complete uploads in a bucket with a quota, which does not count them. */
+  private static final Optional<Duration> TIME_TO_REPEAT = Optional.of(Duration.ofMinutes(10));
 
   /** More than a key and an ETag take. */
   private static final int MAX_TEXT_BYTES = 4096;
@@ -141,13 +145,26 @@ public final class MultipartUploads {
   }
 
   /** Refuses an upload of this size before its parts fill the quota in vain. */
-  public void requireQuotaFor(Target target, long bytes) {
+  public void requireQuotaFor(S3Request request, Target target, long bytes) {
     String bucket = target.bucket();
     Quota quota = buckets.settings(bucket).quota();
     if (!quota.equals(Quota.NONE)) {
       Usage used = keys.usage(bucket, 1).buckets().getOrDefault(bucket, Usage.ZERO);
-      quota.require(bucket, used, Usage.of(0, bytes));
+      quota.require(bucket, used, Usage.of(0, bytes - freedBy(request, target)));
     }
+  }
+
+  /** The bytes of a quota that become free when an upload replaces its target. */
+  private long freedBy(S3Request request, Target target) {
+    BucketSettings bucket = buckets.settings(target.bucket());
+    return bucket.quota().bytes() == null
+            || bucket.versioning() == Versioning.ENABLED
+            || request.signer().holds()
+        ? 0
+        : keys.head(target.key())
+            .filter(value -> value.version().filter(it -> !it.id().isNull()).isEmpty())
+            .map(ValueInfo::size)
+            .orElse(0L);
   }
 
   /** Begins an upload. */
@@ -195,7 +212,7 @@ public final class MultipartUploads {
   public void put(S3Request request, Target target) throws IOException {
     String id = UploadIds.in(request);
     int number = request.parameters().number("partNumber", 0, 1, MAX_PARTS);
-    PutOptions options = ofPart(upload(id, target), target);
+    PutOptions options = ofPart(upload(id, target), target, freedBy(request, target));
     Key part = part(id, number, target);
     if (!ObjectRoutes.isCopy(request)) {
       CheckedBody body = CheckedBody.of(request);
@@ -243,7 +260,7 @@ public final class MultipartUploads {
   }
 
   /** A part expires with its upload: afterwards it would count, and nobody could delete it. */
-  private PutOptions ofPart(ValueInfo upload, Target target) {
+  private PutOptions ofPart(ValueInfo upload, Target target, long credit) {
     Optional<Duration> left =
         upload
             .expires()
@@ -253,7 +270,9 @@ public final class MultipartUploads {
                         Math.max(
                             MIN_PART_SECONDS,
                             end.getEpochSecond() - clock.instant().getEpochSecond())));
-    return PutOptions.ofType(PartKey.typeFor(target.bucket()))
+    return PutOptions.of(
+            PartKey.withCredit(
+                RepresentationFields.ofType(PartKey.typeFor(target.bucket())), credit))
         .withTtl(left.or(() -> A_WEEK))
         .withMd5(true);
   }
@@ -276,7 +295,7 @@ public final class MultipartUploads {
     String id = UploadIds.in(request);
     List<Map<String, String>> wanted =
         XmlBody.read(
-            CheckedBody.document(request, Checks.ofBody(request)),
+            CheckedBody.list(request, Checks.ofBody(request)),
             "Part",
             Stream.concat(Stream.of("PartNumber", "ETag"), ObjectChecksum.ELEMENTS.stream())
                 .toList(),
@@ -325,7 +344,7 @@ public final class MultipartUploads {
                     PutOptions.of(sums.isEmpty() ? all : Iterables.getLast(sums).addTo(all))
                         .with(change);
                 WriteResult stored = join(cluster, parts, target.key(), options);
-                finish(id, ObjectFields.etag(stored) + target.text());
+                finish(id, target, ObjectFields.etag(stored));
                 return stored;
               });
       Versions.announce(request, object.version());
@@ -427,12 +446,13 @@ public final class MultipartUploads {
    * Marks an upload as complete and deletes it, as far as that is possible now. Its value is
    * stored, so a failure here must not reach the client. Parts that stay expire.
    */
-  private void finish(String id, String result) {
+  private void finish(String id, Target target, String etag) {
+    boolean hasQuota = !buckets.settings(target.bucket()).quota().equals(Quota.NONE);
     try {
       keys.put(
           Key.of(COMPLETED + id),
-          TEMPORARY,
-          ReplayableBody.of(result.getBytes(StandardCharsets.UTF_8)));
+          PutOptions.ofType(MediaTypes.BYTES).withTtl(hasQuota ? TIME_TO_REPEAT : A_WEEK),
+          ReplayableBody.of((etag + target.text()).getBytes(StandardCharsets.UTF_8)));
     } catch (KittenException e) {
       LOG.info("The completion of the upload {} cannot be repeated: {}", id, e.getMessage());
     }

@@ -54,7 +54,7 @@ public final class RoutesInMemory {
       Executor threads) {
     this.threads = threads;
     this.guards = new Guards(new HostNames(List.of(), List.of()), !control.isOpen(), self);
-    this.keys = new KeyRouter(guards, threads);
+    this.keys = new KeyRouter(guards, new DocumentBudget(1 << 30), threads);
     routes.accept(
         new Routes(
             (method, path, handler) ->

@@ -280,6 +280,7 @@ final class StoreTransaction {
     txn.put(RowKeys.record(slot, generation, hash), after.encode());
     putGeneration(slot, generation, state.with(state.counters().minus(before).plus(after)));
     indexes().changed(slot, generation, Optional.of(before), Optional.of(after));
+    usage.rewritten(slot, generation, hash, before, after);
   }
 
   /** Removes a record that the generation holds. */

@@ -36,6 +36,7 @@ public record TagCommand(int slot, KeyHash hash, byte[] tags, long nowMillis)
       return Optional.empty();
     }
     Metadata tagged = tagged(present.get().metadata(), tags);
+    transaction.usage().obeyQuotas();
     transaction.writeKeepingValue(
         slot,
         state.generation(),

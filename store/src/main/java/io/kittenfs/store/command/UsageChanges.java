@@ -2,10 +2,12 @@ package io.kittenfs.store.command;
 
 import io.kittenfs.log.Transaction;
 import io.kittenfs.model.KeyHash;
+import io.kittenfs.model.PartKey;
 import io.kittenfs.model.Usage;
 import io.kittenfs.store.record.BucketRows;
 import io.kittenfs.store.record.BucketShare;
 import io.kittenfs.store.record.Layer;
+import io.kittenfs.store.record.Overhead;
 import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.record.StoredRecord;
@@ -32,6 +34,9 @@ final class UsageChanges {
   private boolean obeysQuotas;
   private boolean isUndo;
 
+  /** See {@link PartKey#withCredit}. */
+  private long credit;
+
   UsageChanges(Transaction txn) {
     this.txn = txn;
     this.view = new StoreView(txn::get);
@@ -42,7 +47,7 @@ final class UsageChanges {
     obeysQuotas = true;
   }
 
-  /** As {@link #obeyQuotas}, with the limits of {@link io.kittenfs.model.Quota#forUndo}. */
+  /** As {@link #obeyQuotas}, with the limits of {@link io.kittenfs.model.Quota#allowsUndo}. */
   void obeyQuotasOfUndo() {
     isUndo = true;
   }
@@ -62,13 +67,33 @@ final class UsageChanges {
     }
   }
 
+  /** Follows a change of the header of a record. */
+  void rewritten(int slot, int generation, KeyHash hash, StoredRecord before, StoredRecord after) {
+    if (BucketShare.counts(Layer.of(generation))
+        && view.counted().hasPassed(RowKeys.record(slot, generation, hash))) {
+      countOverhead(before, false);
+      countOverhead(after, true);
+    }
+  }
+
+  private void countOverhead(StoredRecord record, boolean isAdded) {
+    Overhead overhead = Overhead.of(record);
+    if (!overhead.bucket().equals(BucketShare.OUTSIDE) && view.hasFormat6()) {
+      add(overhead.bucket(), isAdded ? overhead.usage() : overhead.usage().negated());
+    }
+  }
+
   /** Adds a record to the counters, or takes it off. */
   void count(Layer layer, StoredRecord record, boolean isAdded) {
+    countOverhead(record, isAdded);
     BucketShare share = BucketShare.of(layer, record.metadata());
     Usage change = isAdded ? share.usage() : share.usage().negated();
     if (share.upload().isEmpty()) {
       add(share.bucket(), change);
       return;
+    }
+    if (isAdded && view.hasFormat6()) {
+      credit = PartKey.creditOf(record.metadata().key(), record.metadata().fields());
     }
     add(BucketShare.OUTSIDE, Usage.of(isAdded ? 1 : -1, 0));
     // A part that arrives after its upload was joined belongs to no object.
@@ -114,9 +139,13 @@ final class UsageChanges {
           if (isUndo) {
             view.quota(bucket).requireForUndo(bucket, before, change);
           } else if (obeysQuotas) {
-            view.quota(bucket).require(bucket, before, change);
+            view.quota(bucket).require(bucket, before.minus(Usage.of(0, credit)), change);
           }
-          Usage after = before.plus(change);
+          // Records from before format 6 have added no overhead.
+          Usage after =
+              before
+                  .plus(change)
+                  .withOverhead(Math.max(0, before.overheadBytes() + change.overheadBytes()));
           if (after.equals(Usage.ZERO)) {
             txn.delete(RowKeys.usage(bucket));
           } else {

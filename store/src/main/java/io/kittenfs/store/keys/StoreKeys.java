@@ -18,6 +18,7 @@ import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.keys.ValueReceiver;
 import io.kittenfs.keys.WriteReceipt;
 import io.kittenfs.keys.WriteResult;
+import io.kittenfs.model.BucketName;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.ObjectLock;
@@ -25,6 +26,7 @@ import io.kittenfs.model.Precondition;
 import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.UploadName;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.VersionTag;
 import io.kittenfs.store.Admission;
@@ -36,6 +38,7 @@ import io.kittenfs.store.blob.OpenInlineValue;
 import io.kittenfs.store.blob.OpenValue;
 import io.kittenfs.store.blob.RelayedValue;
 import io.kittenfs.store.blob.ValueWriter;
+import io.kittenfs.store.record.Overhead;
 import io.kittenfs.store.record.StagedValue;
 import io.kittenfs.store.record.Stored;
 import io.kittenfs.wire.ValuePart;
@@ -210,20 +213,16 @@ public final class StoreKeys implements KeyOperations {
     // Before the body is requested: it may be large, and after a refusal it can go to another
     // worker.
     checkPut(store, key, options.change());
-    try (ValueWriter writer = store.newValue()) {
+    try (QuotaGuard.Arrival arrival =
+            store.buckets().quotas().arrival(key, options.fields(), options.change().holds());
+        ValueWriter writer = store.newValue()) {
       writer.useSha256(PartDigests.needsSha256(key, options, body.contentLength()));
       store
           .buckets()
           .quotas()
           .ofPut(key, options.fields(), 0, options.change().holds())
           .filter(any -> joins.isEmpty() && !isRepeat(store, key, options.change()))
-          .ifPresent(
-              any ->
-                  writer.checkSizeWith(
-                      store
-                          .buckets()
-                          .quotas()
-                          .sizeCheck(key, options.fields(), options.change().holds())));
+          .ifPresent(any -> writer.checkSizeWith(arrival::expect));
       RepresentationFields fields = bodies.write(key, options, body, writer);
       return commit(store, key, request(writer.finish(), fields, options, joins));
     }
@@ -261,6 +260,12 @@ public final class StoreKeys implements KeyOperations {
 
   /** The bytes of joined parts count already. */
   private static Optional<QuotaGuard.Demand> demand(Store store, Key key, PutRequest request) {
+    if (UploadName.idIn(key).isPresent()) {
+      return store
+          .buckets()
+          .quotas()
+          .ofOverhead(key, Overhead.of(key, request.fields(), request.value()));
+    }
     long size = request.joins().isPresent() ? 0 : request.value().size();
     return store
         .buckets()
@@ -360,7 +365,19 @@ public final class StoreKeys implements KeyOperations {
 
   @Override
   public Optional<VersionTag> tag(Key key, Optional<VersionId> id, String tags) {
-    return change(store -> store.tag(key, id, tags))
+    return change(
+            store ->
+                admitted(
+                    store,
+                    key,
+                    BucketName.of(key)
+                        .flatMap(
+                            bucket ->
+                                store
+                                    .buckets()
+                                    .quotas()
+                                    .ofOverhead(key, new Overhead(bucket, tags.length()))),
+                    () -> store.tag(key, id, tags)))
         .map(tagged -> new VersionTag(tagged.versionId(), tagged.isMarker()));
   }
 

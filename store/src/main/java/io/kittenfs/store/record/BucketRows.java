@@ -31,17 +31,18 @@ public final class BucketRows {
 
   private BucketRows() {}
 
-  /** The row of a bucket's counters. */
+  /** The row of a bucket's counters. Without an overhead, it is that of format 5. */
   public static byte[] encode(Usage usage) {
-    return ByteBuffer.allocate(1 + 6 * Long.BYTES)
-        .put(FORMAT)
-        .putLong(usage.objects())
-        .putLong(usage.bytes())
-        .putLong(usage.heldBytes())
-        .putLong(usage.uploadBytes())
-        .putLong(usage.versions())
-        .putLong(usage.versionBytes())
-        .array();
+    ByteBuffer row =
+        ByteBuffer.allocate(1 + (usage.overheadBytes() == 0 ? 6 : 7) * Long.BYTES)
+            .put(FORMAT)
+            .putLong(usage.objects())
+            .putLong(usage.bytes())
+            .putLong(usage.heldBytes())
+            .putLong(usage.uploadBytes())
+            .putLong(usage.versions())
+            .putLong(usage.versionBytes());
+    return (row.hasRemaining() ? row.putLong(usage.overheadBytes()) : row).array();
   }
 
   /**
@@ -86,7 +87,13 @@ public final class BucketRows {
     ByteBuffer in = open(row);
     LongSupplier next = () -> in.hasRemaining() ? in.getLong() : 0;
     return new Usage(
-        in.getLong(), in.getLong(), in.getLong(), in.getLong(), next.getAsLong(), next.getAsLong());
+        in.getLong(),
+        in.getLong(),
+        in.getLong(),
+        in.getLong(),
+        next.getAsLong(),
+        next.getAsLong(),
+        next.getAsLong());
   }
 
   /** Reads a quota; null stands for none. */

@@ -14,14 +14,16 @@ import io.kittenfs.model.AccessToken.Right;
 import io.kittenfs.model.ChosenKeys;
 import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.PrefixRules;
+import io.kittenfs.wire.KvProtocol;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,10 +37,6 @@ public final class AccessControl {
   private static final String DRY_RUN = "dry_run";
   private static final int MAX_TARGET_LENGTH = 200;
 
-  /** A parameter that signs a URL, or whose escaped name may be that of one. */
-  private static final Pattern SIGNING_PARAMETER =
-      Pattern.compile("(?i)(?<![^&])((?=[^&=]*(?:signature|security-token|%))[^&=]*+)=[^&]*+");
-
   /** Null without a secret. */
   private final Callers callers;
 
@@ -46,6 +44,7 @@ public final class AccessControl {
   private final SignedUrls signed;
 
   private final FailedAttempts failed;
+  private final InstantSource clock;
   private final Supplier<PrefixRules> rules;
   private final Consumer<AccessToken> uses;
 
@@ -79,6 +78,7 @@ public final class AccessControl {
       InstantSource clock) {
     this.rules = rules;
     this.uses = uses;
+    this.clock = clock;
     this.callers =
         secret
             .map(known -> new Callers(known, root.map(AccessToken::ofRoot), tokens, clock))
@@ -129,7 +129,38 @@ public final class AccessControl {
       return ofAnybody.get();
     }
     require(exchange, caller, access, start);
+    if (!rules().deletions().isEmpty() && usesHistory(exchange)) {
+      requireOwnHistory(exchange, start);
+    }
     return restricted(exchange, access, caller);
+  }
+
+  private static boolean usesHistory(Exchange exchange) {
+    return Stream.of(KvProtocol.VERSIONS, "/kv:undo").anyMatch(exchange.rawPath()::startsWith)
+        || exchange.query().get("deleted").isPresent();
+  }
+
+  /** Keeps the next owner of a deleted bucket from the objects that undo still has of it. */
+  public void requireOwnHistory(Exchange exchange, String start) {
+    tokenOf(exchange)
+        .filter(token -> !token.isFor(""))
+        .ifPresent(
+            token ->
+                rules()
+                    .deletions()
+                    .forEach(
+                        (bucket, deletion) -> {
+                          if ((start.startsWith(bucket + "/") || bucket.startsWith(start))
+                              && token.createdAt().isAfter(deletion.time())
+                              && clock.instant().isBefore(deletion.keptUntil())) {
+                            throw new KittenException(
+                                ErrorCode.FORBIDDEN,
+                                "Undo keeps objects of an earlier bucket %s until %s. Until then, its history needs an older token, or one for all keys. Nothing was changed."
+                                    .formatted(
+                                        bucket,
+                                        deletion.keptUntil().truncatedTo(ChronoUnit.SECONDS)));
+                          }
+                        }));
   }
 
   private static Exchange restricted(Exchange exchange, Access access, Caller caller) {
@@ -423,8 +454,9 @@ public final class AccessControl {
    * reader of the log cannot send again.
    */
   private static String target(Exchange exchange) {
-    String query = SIGNING_PARAMETER.matcher(exchange.query().raw()).replaceAll("$1=...");
-    String target = exchange.rawPath() + (query.isEmpty() ? "" : "?" + query);
+    String query = exchange.query().raw();
+    String target =
+        LogText.withoutCredentials(exchange.rawPath() + (query.isEmpty() ? "" : "?" + query));
     return LogText.visible(target.substring(0, Math.min(MAX_TARGET_LENGTH, target.length())));
   }
 }

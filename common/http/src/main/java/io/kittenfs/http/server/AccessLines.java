@@ -2,6 +2,7 @@ package io.kittenfs.http.server;
 
 import com.google.common.base.CaseFormat;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.http.LogText;
 import io.kittenfs.http.PercentDecoding;
 import io.kittenfs.http.Query;
 import io.kittenfs.http.RequestNotes;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 
 /**
  * The format of the access log: a line of JSON for each request. Of a query it shows only the
@@ -31,12 +31,17 @@ final class AccessLines {
 
   /** They tell which keys a request is about, and what happens to these. */
   private static final List<String> PARAMETERS =
-      List.of("prefix", "since", "dry_run", "replaced", KvProtocol.FOREVER, KvProtocol.HELD);
+      List.of(
+          KvProtocol.VERSION,
+          "prefix",
+          "since",
+          "at",
+          "dry_run",
+          "replaced",
+          KvProtocol.FOREVER,
+          KvProtocol.HELD);
 
-  private static final List<String> PARAMETERS_OF_S3 = List.of("prefix");
-
-  /** Anything longer than the id of a token may be the token itself. */
-  private static final Pattern MISTAKEN_ID = Pattern.compile("/tokens/.{13,}", Pattern.DOTALL);
+  private static final List<String> PARAMETERS_OF_S3 = List.of("prefix", "versionId");
 
   private static final String S3 = "s3";
 
@@ -62,6 +67,19 @@ final class AccessLines {
     }
     text(out, "method", request.method());
     subject(out, request);
+    request
+        .notes()
+        .source()
+        .ifPresent(
+            source -> {
+              text(out, "source", source.key());
+              version(out, "source_version", source);
+            });
+    if (end.status() == 0) {
+      listed(out, request.listed());
+      out.append(",\"continues\":true}\n");
+      return;
+    }
     out.append(",\"status\":").append(end.status());
     if (!end.isWhole()) {
       out.append(",\"broken_off\":true");
@@ -71,7 +89,7 @@ final class AccessLines {
     long micros = end.nanos() / 1000;
     out.append(",\"duration_ms\":").append(micros / 1000).append('.');
     out.append(micros / 100 % 10).append(micros / 10 % 10).append(micros % 10);
-    listed(out, request.notes().listed());
+    listed(out, request.listed());
     out.append("}\n");
   }
 
@@ -97,20 +115,25 @@ final class AccessLines {
     Optional<String> key;
     List<String> shown = PARAMETERS;
     if (route.isEmpty()) {
-      text(out, "operation", MISTAKEN_ID.matcher(path).matches() ? "/tokens/{id}" : path);
+      text(out, "operation", LogText.withoutCredentials(path));
       key = Optional.empty();
     } else if (request.isForS3() || route.get().equals(Routes.AWS)) {
       RequestNotes notes = request.notes();
       text(out, "operation", notes.operation().map(AccessLines::ofS3).orElse(S3));
       key = notes.key().or(() -> keyIn(path, route.get()));
       shown = PARAMETERS_OF_S3;
+
     } else {
       text(out, "operation", route.get());
       key = keyIn(path, route.get()).or(() -> parameter(query, "key"));
     }
     key.filter(text -> !text.isEmpty()).ifPresent(text -> text(out, "key", text));
     if (!request.query().isEmpty()) {
-      shown.forEach(name -> parameter(query, name).ifPresent(it -> text(out, name, it)));
+      shown.forEach(
+          name ->
+              parameter(query, name)
+                  .ifPresent(
+                      it -> text(out, name.equals("versionId") ? KvProtocol.VERSION : name, it)));
     }
   }
 
@@ -142,6 +165,7 @@ final class AccessLines {
     for (RequestNotes.NamedKey key : keys) {
       out.append(before).append("{\"method\":\"").append(key.method()).append('"');
       text(out, "key", key.key());
+      version(out, KvProtocol.VERSION, key);
       if (key.status() != 0) {
         out.append(",\"status\":").append(key.status());
       }
@@ -153,8 +177,15 @@ final class AccessLines {
     }
   }
 
+  private static void version(StringBuilder out, String name, RequestNotes.NamedKey key) {
+    if (!key.version().isEmpty()) {
+      text(out, name, key.version());
+    }
+  }
+
   /** Also escapes what JSON allows, but terminals obey or some programs take for a line end. */
-  private static void text(StringBuilder out, String name, String value) {
+  private static void text(StringBuilder out, String name, String raw) {
+    String value = LogText.withoutTokens(raw);
     out.append(",\"").append(name).append("\":\"");
     int start = 0;
     for (int i = 0; i < value.length(); i++) {

@@ -2,6 +2,7 @@ package io.kittenfs.http.server;
 
 import io.kittenfs.http.RequestNotes;
 import java.net.SocketAddress;
+import java.util.List;
 
 /**
  * A request that has ended, as it waits for its line in the access log.
@@ -18,6 +19,7 @@ record AnsweredRequest(
     String query,
     boolean isForS3,
     RequestNotes notes,
+    List<RequestNotes.NamedKey> listed,
     End end) {
 
   /** About what the objects of a request take, without its texts. */
@@ -31,6 +33,7 @@ record AnsweredRequest(
    *
    * @param millis when, since 1970
    * @param nanos how long it took
+   * @param status 0 for a request that goes on
    * @param isWhole false if its response broke off
    */
   record End(long millis, long nanos, int status, long received, long sent, boolean isWhole) {}
@@ -38,8 +41,8 @@ record AnsweredRequest(
   /** About how many bytes of memory it takes. */
   int memory() {
     int bytes = OBJECT_BYTES + 2 * (method.length() + path.length() + query.length());
-    for (RequestNotes.NamedKey listed : notes.listed()) {
-      bytes += KEY_BYTES + 2 * listed.key().length();
+    for (RequestNotes.NamedKey one : listed) {
+      bytes += KEY_BYTES + 2 * (one.key().length() + one.version().length());
     }
     return bytes + 2 * notes.key().orElse("").length();
   }

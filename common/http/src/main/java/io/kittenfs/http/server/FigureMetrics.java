@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -23,11 +24,14 @@ import java.util.stream.Stream;
 final class FigureMetrics implements MultiCollector {
   private final Supplier<Object> figures;
 
+  private final Predicate<String> showsBucket;
+
   /**
    * @param figures the statistics, as Jackson writes them; null when there are none now
    */
-  FigureMetrics(Supplier<Object> figures) {
+  FigureMetrics(Supplier<Object> figures, Predicate<String> showsBucket) {
     this.figures = figures;
+    this.showsBucket = showsBucket;
   }
 
   @Override
@@ -48,7 +52,7 @@ final class FigureMetrics implements MultiCollector {
     return all.build();
   }
 
-  private static void collect(
+  private void collect(
       String name, JsonNode node, Labels labels, Map<String, List<GaugeDataPointSnapshot>> gauges) {
     if (node.isNumber() || node.isBoolean()) {
       double value = node.isBoolean() ? (node.asBoolean() ? 1 : 0) : node.asDouble();
@@ -59,7 +63,9 @@ final class FigureMetrics implements MultiCollector {
       collect(name, node.properties().stream(), labels, gauges);
     } else if (node.isArray()) {
       for (JsonNode element : node) {
-        if (element.isObject() && !element.isEmpty()) {
+        if (element.isObject()
+            && !element.isEmpty()
+            && (!element.has("bucket") || showsBucket.test(element.get("bucket").asText()))) {
           Map.Entry<String, JsonNode> first = element.properties().iterator().next();
           Labels which = Labels.of(first.getKey(), first.getValue().asText());
           collect(name, element.properties().stream().skip(1), which, gauges);
@@ -68,7 +74,7 @@ final class FigureMetrics implements MultiCollector {
     }
   }
 
-  private static void collect(
+  private void collect(
       String name,
       Stream<Map.Entry<String, JsonNode>> members,
       Labels labels,

@@ -153,7 +153,7 @@ final class GetFastPath {
             target,
             same.fields(),
             client.getRemoteSocketAddress(),
-            log.isPresent() ? new RequestNotes() : RequestNotes.NONE);
+            log.isPresent() ? RequestNotes.ofSender() : RequestNotes.NONE);
     if (!keys.read(exchange, route.path())) {
       // Jetty's way may find that the fields are no longer accepted.
       known = null;

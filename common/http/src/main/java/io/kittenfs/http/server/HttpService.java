@@ -78,7 +78,8 @@ public final class HttpService implements Port.Service {
             !control.isOpen(),
             self);
     RequestThreads threads = new RequestThreads();
-    KeyRouter keys = new KeyRouter(guards, threads);
+    KeyRouter keys =
+        new KeyRouter(guards, new DocumentBudget(Runtime.getRuntime().maxMemory()), threads);
     Metrics metrics = new Metrics();
     Optional<LoggedRequests> log = Optional.empty();
     try {

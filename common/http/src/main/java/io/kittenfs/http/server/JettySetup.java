@@ -36,7 +36,7 @@ final class JettySetup {
         http -> {
           configure(http);
           if (log.isPresent()) {
-            http.addCustomizer((request, fields) -> LoggedRequests.withNotes(request));
+            http.addCustomizer((request, fields) -> log.get().withNotes(request));
           }
         });
     config.jetty.modifyServletContextHandler(

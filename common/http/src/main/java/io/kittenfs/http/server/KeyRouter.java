@@ -51,6 +51,7 @@ final class KeyRouter {
 
   private final List<Runnable> atStop = new ArrayList<>();
   private final Guards guards;
+  private final DocumentBudget documents;
   private final Executor threads;
 
   /** For bodies from clients, which may be slow. */
@@ -59,13 +60,18 @@ final class KeyRouter {
   /** For bodies that other nodes forward, which must not wait for those from clients. */
   private final Executor forNodes;
 
-  KeyRouter(Guards guards, Executor threads) {
+  KeyRouter(Guards guards, DocumentBudget documents, Executor threads) {
+    this.documents = documents;
     this.guards = guards;
 
     this.threads = threads;
 
     this.forClients = new ThreadShare(threads, ThreadBudget.CLIENT_BODIES);
     this.forNodes = new ThreadShare(threads, ThreadBudget.NODE_BODIES);
+  }
+
+  DocumentBudget documents() {
+    return documents;
   }
 
   Guards guards() {

@@ -7,6 +7,7 @@ import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.tasks.SystemScheduler;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Set;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
@@ -44,8 +45,11 @@ final class LoggedRequests implements RequestLog, AutoCloseable {
   }
 
   /** Lets the routes of a request take notes. */
-  static Request withNotes(Request request) {
-    request.setAttribute(NOTES, new RequestNotes());
+  Request withNotes(Request request) {
+    request.setAttribute(
+        NOTES,
+        new RequestNotes(
+            id -> log(request, id, new AnsweredRequest.End(clock.millis(), 0, 0, 0, 0, true))));
     return request;
   }
 
@@ -58,29 +62,38 @@ final class LoggedRequests implements RequestLog, AutoCloseable {
 
   @Override
   public void log(Request request, Response response) {
+    boolean isHead = request.getMethod().equals("HEAD");
+    log(
+        request,
+        LastingFields.knownRequestId(request, response),
+        new AnsweredRequest.End(
+            clock.millis(),
+            NanoTime.since(request.getBeginNanoTime()),
+            response.getStatus(),
+            Request.getContentBytesRead(request),
+            isHead ? 0 : Response.getContentBytesWritten(response),
+            isHead || isWhole(request, response)));
+  }
+
+  private void log(Request request, String id, AnsweredRequest.End end) {
     HttpURI target = request.getHttpURI();
     String path = Strings.nullToEmpty(target.getPath());
     boolean isForS3 = AwsRequests.wasForS3(request);
-    if (!isForS3 && isOfNode(path, request.getHeaders())) {
-      return;
+    RequestNotes notes = notesOf(request);
+    List<RequestNotes.NamedKey> listed = notes.takeListed();
+    if (isForS3 || !isOfNode(path, request.getHeaders())) {
+      log.add(
+          new AnsweredRequest(
+              id,
+              request.getConnectionMetaData().getRemoteSocketAddress(),
+              request.getMethod(),
+              path,
+              Strings.nullToEmpty(target.getQuery()),
+              isForS3,
+              notes,
+              listed,
+              end));
     }
-    boolean isHead = request.getMethod().equals("HEAD");
-    log.add(
-        new AnsweredRequest(
-            LastingFields.knownRequestId(request, response),
-            request.getConnectionMetaData().getRemoteSocketAddress(),
-            request.getMethod(),
-            path,
-            Strings.nullToEmpty(target.getQuery()),
-            isForS3,
-            notesOf(request),
-            new AnsweredRequest.End(
-                clock.millis(),
-                NanoTime.since(request.getBeginNanoTime()),
-                response.getStatus(),
-                Request.getContentBytesRead(request),
-                isHead ? 0 : Response.getContentBytesWritten(response),
-                isHead || isWhole(request, response))));
   }
 
   /**
@@ -111,6 +124,7 @@ final class LoggedRequests implements RequestLog, AutoCloseable {
               read.query().raw(),
               false,
               read.notes(),
+              List.of(),
               new AnsweredRequest.End(
                   clock.millis(), NanoTime.since(begun), 200, 0, read.length(), isWhole)));
     }

@@ -7,8 +7,10 @@ import io.prometheus.metrics.expositionformats.ExpositionFormats;
 import io.prometheus.metrics.instrumentation.jvm.JvmMetrics;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.io.IOException;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The metrics of a node, for Prometheus. Safe for use by many threads. */
 final class Metrics {
@@ -27,15 +29,6 @@ final class Metrics {
     return requests;
   }
 
-  /**
-   * Adds the statistics of a node.
-   *
-   * @param figures the current statistics, as Jackson writes them; null when there are none
-   */
-  void add(Supplier<Object> figures) {
-    registry.register(new FigureMetrics(figures));
-  }
-
   /** Adds other metrics. */
   void add(MultiCollector others) {
     registry.register(others);
@@ -49,12 +42,15 @@ final class Metrics {
   }
 
   /** Answers {@code GET /metrics}. */
-  void write(Exchange exchange) throws IOException {
+  void write(Exchange exchange, FigureMetrics figures) throws IOException {
     ExpositionFormatWriter wanted = formats.get().findWriter(exchange.header("Accept").orElse(""));
     // Prometheus may prefer Protocol Buffers, which are not available here, but also accepts text.
     ExpositionFormatWriter writer =
         wanted.isAvailable() ? wanted : formats.get().getPrometheusTextFormatWriter();
     exchange.begin(200, writer.getContentType());
-    writer.write(exchange.output(), registry.scrape());
+    writer.write(
+        exchange.output(),
+        new MetricSnapshots(
+            Stream.concat(registry.scrape().stream(), figures.collect().stream()).toList()));
   }
 }

@@ -206,9 +206,14 @@ public final class Routes {
    * @param others further metrics
    */
   public Routes getMetrics(String path, Supplier<Object> figures, MultiCollector... others) {
-    metrics.add(figures);
+
     Stream.of(others).forEach(metrics::add);
-    return get(path, metrics::write);
+    return get(
+        path,
+        exchange ->
+            metrics.write(
+                exchange,
+                new FigureMetrics(figures, bucket -> control.mayRead(exchange, bucket + "/"))));
   }
 
   /** Counts the requests of clients for keys that the node has answered. */
@@ -260,12 +265,12 @@ public final class Routes {
 
   /** Adds a POST that reads the body. */
   public Routes post(String path, Route route, String... parameters) {
-    return addChange(HandlerType.POST, path, checked(route, parameters));
+    return addChange(HandlerType.POST, path, budgeted(path, checked(route, parameters)));
   }
 
   /** Adds a PUT that reads the body. */
   public Routes put(String path, Route route, String... parameters) {
-    return addChange(HandlerType.PUT, path, checked(route, parameters));
+    return addChange(HandlerType.PUT, path, budgeted(path, checked(route, parameters)));
   }
 
   /** Adds a PUT without a body. */
@@ -367,7 +372,17 @@ public final class Routes {
 
   /** Adds LOCK and UNLOCK of the keys below a path, or of {@code ?key=}. */
   public Routes lockKey(String path, KeyRoute lock, KeyRoute unlock) {
-    return addKey("LOCK", path, lock).addKey("UNLOCK", path, unlock);
+    return addKey("LOCK", path, withDocument(lock)).addKey("UNLOCK", path, withDocument(unlock));
+  }
+
+  /** Wraps a route for a key that reads a document. */
+  public KeyRoute withDocument(KeyRoute route) {
+    return (exchange, key) -> keys.documents().run(exchange, share -> route.handle(share, key));
+  }
+
+  /** Nodes must reach each other whatever clients send. */
+  private Route budgeted(String path, Route route) {
+    return isOfNodes(path) ? route : exchange -> keys.documents().run(exchange, route);
   }
 
   /** Adds DELETE of the keys below a path, or in {@code ?key=}. */
@@ -384,8 +399,8 @@ public final class Routes {
   public Routes aws(NonBlockingRoute nonBlocking, Route route) {
     List.of("GET", "HEAD", "PUT").forEach(method -> keys.addNonBlocking(method, AWS, nonBlocking));
     for (String method : List.of("GET", "HEAD", "PUT", "POST", "DELETE", "OPTIONS")) {
-      add(method, AWS, (exchange, key) -> route.handle(exchange));
-      addList(method, AWS, route);
+      add(method, AWS, withDocument((exchange, key) -> route.handle(exchange)));
+      addList(method, AWS, budgeted(AWS, route));
     }
     return this;
   }

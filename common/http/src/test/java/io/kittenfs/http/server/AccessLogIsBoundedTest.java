@@ -38,6 +38,7 @@ class AccessLogIsBoundedTest {
             "",
             false,
             RequestNotes.NONE,
+            List.of(),
             new AnsweredRequest.End(0, 0, 404, 0, 0, true));
     CompletableFuture<Void> moves = new CompletableFuture<>();
     AtomicLong written = new AtomicLong();

@@ -1,0 +1,66 @@
+package io.kittenfs.http;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Optional;
+
+/** Reads the bodies that a route keeps in memory as a whole, within the budget of its node. */
+public final class Documents {
+  private static final int PIECE_BYTES = 8 << 10;
+
+  /** The bytes, and the texts that a parser makes of them. */
+  private static final int MEMORY_PER_BYTE = 3;
+
+  /** What a parser keeps for a tag, an attribute or a member. */
+  private static final int MEMORY_PER_NODE = 100;
+
+  private Documents() {}
+
+  /** Opens a body, which asks the client to send it. */
+  public interface Source {
+    InputStream open() throws IOException;
+  }
+
+  /**
+   * The body of a request; empty if it is longer than the limit. Throws as {@link
+   * Exchange#reserve}.
+   */
+  public static Optional<byte[]> read(Exchange exchange, int limit) throws IOException {
+    return read(exchange, exchange::body, exchange.contentLength(), limit);
+  }
+
+  /**
+   * Reads a body that is decoded on its way.
+   *
+   * @param length negative if it is unknown
+   */
+  public static Optional<byte[]> read(Exchange exchange, Source source, long length, int limit)
+      throws IOException {
+    if (length > limit) {
+      return Optional.empty();
+    }
+    exchange.reserve(MEMORY_PER_BYTE * Math.max(0, length));
+    InputStream body = source.open();
+    ByteArrayOutputStream all = new ByteArrayOutputStream((int) Math.max(0, length));
+    byte[] piece = new byte[length < 0 ? PIECE_BYTES : (int) Math.min(PIECE_BYTES, length + 1)];
+    for (int read = body.read(piece); read >= 0; read = body.read(piece)) {
+      if (all.size() + read > limit) {
+        return Optional.empty();
+      }
+      exchange.reserve(length < 0 ? (long) MEMORY_PER_BYTE * read : 0);
+      all.write(piece, 0, read);
+    }
+    return Optional.of(all.toByteArray());
+  }
+
+  /** Reserves the further memory that parsing all of an XML or JSON document takes. */
+  public static byte[] forParser(Exchange exchange, byte[] document) {
+    long nodes = 0;
+    for (byte each : document) {
+      nodes += each == '<' || each == '=' || each == '[' || each == '{' || each == ',' ? 1 : 0;
+    }
+    exchange.reserve(nodes * MEMORY_PER_NODE + 2L * document.length);
+    return document;
+  }
+}

@@ -1,0 +1,96 @@
+package io.kittenfs.http.server;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.ForwardingExchange;
+import io.kittenfs.http.RequestNotes;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Limits the memory that the documents in the requests of clients take together, from before they
+ * are read until they are answered. Thread-safe.
+ */
+final class DocumentBudget {
+  /** Enough for the largest batch, and for the list of 10,000 parts. */
+  private static final long MIN_BYTES = 24 << 20;
+
+  /** Each request has this much, so small documents always pass. The threads limit their number. */
+  private static final long FREE_BYTES = 64 << 10;
+
+  private final long limit;
+
+  // Guarded by this.
+  private final Map<String, Long> bySender = new HashMap<>();
+  private long total;
+
+  /**
+   * @param heap how much memory the process may use, in bytes
+   */
+  DocumentBudget(long heap) {
+    this.limit = Math.max(MIN_BYTES, heap / 4);
+  }
+
+  /** Runs a route that may call {@link Exchange#reserve}. */
+  void run(Exchange exchange, Route route) throws IOException {
+    try (Share share = new Share(exchange)) {
+      route.handle(share);
+    }
+  }
+
+  /** A sender with several documents leaves half of the budget to the others. */
+  private synchronized boolean take(String sender, long own, long more) {
+    long ofSender = bySender.getOrDefault(sender, 0L);
+    if (total + more > limit || (ofSender > own && ofSender + more > limit / 2)) {
+      return false;
+    }
+    total += more;
+    bySender.put(sender, ofSender + more);
+    return true;
+  }
+
+  private synchronized void release(String sender, long bytes) {
+    total -= bytes;
+    bySender.computeIfPresent(sender, (name, sum) -> sum == bytes ? null : sum - bytes);
+  }
+
+  private final class Share extends ForwardingExchange implements AutoCloseable {
+    private String sender;
+    private long wanted;
+    private long taken;
+
+    Share(Exchange exchange) {
+      super(exchange);
+    }
+
+    @Override
+    public void reserve(long bytes) {
+      wanted += bytes;
+      if (wanted > limit) {
+        throw new KittenException(
+            ErrorCode.VALUE_TOO_LARGE,
+            "This document needs more memory than this node has for one. Nothing was changed; send a smaller one.");
+      }
+      if (wanted > FREE_BYTES) {
+        if (sender == null) {
+          sender = notes().sender().map(RequestNotes.Sender::id).orElseGet(this::remoteAddress);
+        }
+        if (!take(sender, taken, wanted - taken)) {
+          throw new KittenException(
+              ErrorCode.UNAVAILABLE,
+              "Too many large documents at once. Nothing was changed; try again.");
+        }
+        taken = wanted;
+      }
+    }
+
+    @Override
+    public void close() {
+      if (taken > 0) {
+        release(sender, taken);
+      }
+    }
+  }
+}

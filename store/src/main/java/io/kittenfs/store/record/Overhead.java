@@ -1,0 +1,40 @@
+package io.kittenfs.store.record;
+
+import io.kittenfs.model.BucketName;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.UploadName;
+import io.kittenfs.model.Usage;
+import java.nio.charset.StandardCharsets;
+
+/** What a record takes beside its value, and the bucket that this counts towards. */
+public record Overhead(String bucket, long bytes) {
+  /** About what the header of a record and its rows in the indexes take. Part of format 6. */
+  private static final int OF_RECORD = 200;
+
+  /** The key is in the record and in an index. */
+  public static long bytesOf(Key key, RepresentationFields fields) {
+    return OF_RECORD + 2L * key.utf8().length + fields.size();
+  }
+
+  public static Overhead of(StoredRecord record) {
+    return of(record.metadata().key(), record.metadata().fields(), record.value());
+  }
+
+  /** The description of an upload counts towards the bucket of its target, which is its value. */
+  public static Overhead of(Key key, RepresentationFields fields, StagedValue value) {
+    if (value instanceof InlineValue inline && UploadName.idIn(key).isPresent()) {
+      String target =
+          new String(inline.array(), inline.offset(), inline.length(), StandardCharsets.UTF_8);
+      String bucket = target.substring(0, Math.max(0, target.indexOf('/')));
+      return new Overhead(
+          BucketName.isValid(bucket) ? bucket : BucketShare.OUTSIDE,
+          bytesOf(key, fields) + 2L * inline.length());
+    }
+    return new Overhead(BucketShare.of(key, fields, 0).bucket(), bytesOf(key, fields));
+  }
+
+  public Usage usage() {
+    return Usage.ZERO.withOverhead(bytes);
+  }
+}
