@@ -153,7 +153,7 @@ before_provisioning() {
   printf 'provider_installation {\n  filesystem_mirror { path = "%s" }\n}\n' "$PWD/mirror" >~/.tofurc
   mkdir -p mirror/registry.opentofu.org/hashicorp
   cp -rs "$(dirname "$(type -P tofu)")/../plugins/registry.terraform.io/hashicorp/aws" mirror/registry.opentofu.org/hashicorp
-  export ANSIBLE_GATHERING=explicit LC_ALL=C.UTF-8
+  export TF_CLI_CONFIG_FILE=~/.tofurc ANSIBLE_GATHERING=explicit LC_ALL=C.UTF-8
   serve "kittenfs serve --plain-http"
 }
 before_provisioning_ansible() { expect "no bucket logs" "kittenfs bucket info logs"; }

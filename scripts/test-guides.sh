@@ -22,7 +22,7 @@ run_pages() { # PAGE...
     say "The guides need root, and namespaces of Linux." >&2
     exit 77
   fi
-  for program in age aws caddy ccache certbot chromium duckdb gcc git mc minio nginx node pebble pgbackrest promtool rclone \
+  for program in age ansible aws caddy ccache certbot chromium duckdb gcc git mc minio nginx node pebble pgbackrest promtool rclone \
     restic s3fs tofu; do
     command -v $program >/dev/null || { say "$program is missing. .ci/run installs what the guides need." >&2 && exit 77; }
   done

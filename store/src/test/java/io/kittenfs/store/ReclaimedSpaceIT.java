@@ -146,7 +146,7 @@ class ReclaimedSpaceIT {
     fill("key");
     diskSize.set(MIN_FREE + COUNT * SIZE / 2);
     assertThatThrownBy(() -> TestStores.put(store, "new", "value"))
-        .hasMessageContaining("Delete something");
+        .hasMessageContaining("delete something");
     delete("key", false);
     await().until(() -> store.spaceUse().kept() == 0);
     awaitSpaceOf(0);

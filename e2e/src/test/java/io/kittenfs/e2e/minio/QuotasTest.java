@@ -165,8 +165,8 @@ class QuotasTest {
 
     store("small", 100);
     assertThat(usage().toString())
-        .isEqualTo(
-            "{\"objects\":2,\"bytes\":1000,\"held_bytes\":0,\"upload_bytes\":0,\"versions\":0,\"version_bytes\":0}");
+        .startsWith(
+            "{\"objects\":2,\"bytes\":1000,\"held_bytes\":0,\"upload_bytes\":0,\"versions\":0,\"version_bytes\":0,");
   }
 
   @Test

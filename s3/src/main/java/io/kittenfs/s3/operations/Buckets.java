@@ -187,8 +187,11 @@ public final class Buckets {
       throw new S3Error(400, "MalformedXML", "The Status of versioning is Enabled or Suspended.");
     }
     if (wanted != Versioning.ENABLED && directory.settings(bucket.bucket()).lock().enabled()) {
+      // Terraform knows this case by AWS's exact words.
       throw new S3Error(
-          409, "InvalidBucketState", "A bucket with object lock always keeps versions.");
+          409,
+          "InvalidBucketState",
+          "An Object Lock configuration is present on this bucket, so the versioning state cannot be changed.");
     }
     // Programs ask for what they need at each start, also with a token that only writes.
     Optional<AccessToken> lesser =
