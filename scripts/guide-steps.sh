@@ -156,7 +156,7 @@ before_provisioning() {
   export TF_CLI_CONFIG_FILE=~/.tofurc ANSIBLE_GATHERING=explicit LC_ALL=C.UTF-8
   serve "kittenfs serve --plain-http"
 }
-before_provisioning_ansible() { expect "no bucket logs" "kittenfs bucket info logs"; }
+before_provisioning_ansible() { expect "no bucket logs" "! kittenfs bucket info logs 2>&1"; }
 before_provisioning_end() { expect changed=0 "ansible-playbook bucket.yaml"; }
 
 # The extension that conda-forge builds has no signature of DuckDB.

@@ -146,7 +146,7 @@ public final class Main implements Callable<Integer> {
     MasterSettings settings = settings();
     LoggerFactory.getLogger(Main.class).info(options.protection().describe(settings.http().host()));
     MasterServer server = MasterServer.start(settings, InstantSource.system());
-    NodeProcess.closeAtExit(server);
+    NodeProcess.runUntilExit(server);
     new CountDownLatch(1).await();
     return CommandLine.ExitCode.OK;
   }

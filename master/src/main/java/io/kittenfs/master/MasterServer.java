@@ -277,8 +277,10 @@ public final class MasterServer implements Closeable {
                             node.requireRegistry();
                             keys.serving().require();
                           });
-                  new WorkerListRoutes(node, heartbeats, figures, client)
-                      .addTo(forwarded, routes.wrappedBy(proxy::atOnce));
+                  WorkerListRoutes workerList =
+                      new WorkerListRoutes(node, heartbeats, figures, client);
+                  local.setMaster(workerList::answerLocally);
+                  workerList.addTo(forwarded, routes.wrappedBy(proxy::atOnce));
                   new MembershipRoutes(node, client).addTo(forwarded);
                   new GroupRoutes(node, client).addTo(forwarded);
                   new RebalanceRoutes(node, client, ofRebalances).addTo(forwarded);

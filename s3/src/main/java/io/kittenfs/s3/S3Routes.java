@@ -21,6 +21,7 @@ import io.kittenfs.s3.operations.Unsupported;
 import io.kittenfs.s3.operations.Versions;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.S3Request;
+import io.kittenfs.s3.protocol.Signer;
 import io.kittenfs.s3.protocol.Target;
 import io.kittenfs.s3.signature.Signatures;
 import io.kittenfs.s3.uploads.FormUploads;
@@ -100,6 +101,7 @@ public final class S3Routes {
       throws IOException {
     boolean isPut = exchange.method().equals("PUT");
     S3Request request = new S3Request(exchange);
+    exchange.notes().keep(request);
     Admitted admitted;
     Target target = UNKNOWN;
     try {
@@ -156,7 +158,9 @@ public final class S3Routes {
 
   private Admitted admit(S3Request request, Target named) {
     Unsupported.refuseAdministration(request, named);
-    request.setSigner(signatures.of(request, named));
+    if (request.signer().equals(Signer.NOBODY)) {
+      request.setSigner(signatures.of(request, named));
+    }
     Target target;
     try (Bulkhead.Place place = limits.forwarding().place()) {
       if (handlers.names.isAmbiguous(named)) {
@@ -193,7 +197,12 @@ public final class S3Routes {
         return;
       }
       target = Target.of(exchange, names);
-      S3Request request = new S3Request(exchange);
+      S3Request request =
+          exchange
+              .notes()
+              .kept(S3Request.class)
+              .map(first -> new S3Request(exchange, first))
+              .orElseGet(() -> new S3Request(exchange));
       if (FormUploads.isForm(request, target)) {
         Target bucket = target;
         limits.forwarding().run(() -> forms.store(request, bucket));

@@ -9,7 +9,6 @@ import io.kittenfs.store.blob.StagedValues;
 import io.kittenfs.store.blob.ValueWriter;
 import io.kittenfs.store.record.BlobValue;
 import io.kittenfs.store.record.StagedValue;
-import io.kittenfs.store.record.StoredRecord;
 import io.kittenfs.wire.ValuePart;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -36,16 +35,31 @@ final class PartJoiner {
   Optional<StagedValue> join(List<ValuePart> parts, LongConsumer checkSize) throws IOException {
     List<Metadata> found = new ArrayList<>();
     List<BlobContent> blobs = new ArrayList<>();
-    for (ValuePart part : parts) {
+    // One question to the other copies for all parts. Small ones stay out of memory.
+    List<Optional<Found>> records =
+        parts.isEmpty()
+            ? List.of()
+            : reader.readWith(
+                Key.of(parts.get(0).key()).hash(),
+                () ->
+                    parts.stream()
+                        .map(
+                            part ->
+                                reader
+                                    .recordWithinRead(Key.of(part.key()).hash())
+                                    .map(it -> new Found(it.metadata(), BlobContent.of(it))))
+                        .toList());
+    for (int i = 0; i < parts.size(); i++) {
+      ValuePart part = parts.get(i);
       if (blobs.size() < found.size()) {
         // Clients of S3 make only the last part small.
         return Optional.empty();
       }
-      StoredRecord record = reader.record(Key.of(part.key()).hash()).orElseThrow(part::changed);
+      Found record = records.get(i).orElseThrow(part::changed);
       part.require(record.metadata());
       if (record.metadata().size() > 0) {
         found.add(record.metadata());
-        BlobContent.of(record).ifPresent(blobs::add);
+        record.blob().ifPresent(blobs::add);
       }
     }
     if (blobs.isEmpty()) {
@@ -66,6 +80,8 @@ final class PartJoiner {
       values.discard(last);
     }
   }
+
+  private record Found(Metadata metadata, Optional<BlobContent> blob) {}
 
   private BlobValue asBlob(Metadata small) throws IOException {
     ValuePart part = ValuePart.of(small);

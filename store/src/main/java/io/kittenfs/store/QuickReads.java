@@ -25,14 +25,20 @@ final class QuickReads {
   private static final long PAUSE_NANOS = 1_000_000_000;
 
   private final LongSupplier nanoClock;
+  private final LongSupplier diskReads;
+  private volatile long diskReadsThen;
+  private volatile long trustedUntil;
   private volatile double slowShare;
   private volatile long pausedSince;
   private volatile boolean isPaused;
 
   /**
    * @param nanoClock as {@link System#nanoTime}
+   * @param diskReads rises when the process reads from a disk; negative if that is unknown
    */
-  QuickReads(LongSupplier nanoClock) {
+  QuickReads(LongSupplier nanoClock, LongSupplier diskReads) {
+    this.diskReads = diskReads;
+    this.trustedUntil = nanoClock.getAsLong();
     this.nanoClock = nanoClock;
   }
 
@@ -54,9 +60,14 @@ final class QuickReads {
   private void took(long before, long now) {
     double next = slowShare + ((now - before > SLOW_NANOS ? 1 : 0) - slowShare) * WEIGHT;
     slowShare = next;
-    if (next > LIMIT) {
+    if (next > LIMIT
+        && now - trustedUntil
+            >= 0) { // Busy cores make reads slow, too, and another thread would not help then.
+      long reads = diskReads.getAsLong();
       pausedSince = now;
-      isPaused = true;
+      isPaused = reads < 0 || reads != diskReadsThen;
+      diskReadsThen = reads;
+      trustedUntil = now + PAUSE_NANOS / 10;
     }
   }
 }

@@ -579,4 +579,9 @@ public final class Store implements Closeable {
   public void close() throws IOException {
     parts.close();
   }
+
+  /** Obeys the settings of its cluster soon, after its worker has received others. */
+  public void settingsChanged() {
+    parts.janitor.wake();
+  }
 }

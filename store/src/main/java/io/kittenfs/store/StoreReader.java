@@ -3,6 +3,7 @@ package io.kittenfs.store;
 import com.google.common.hash.HashCode;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.files.DiskReads;
 import io.kittenfs.leveldb.Cursor;
 import io.kittenfs.leveldb.Database;
 import io.kittenfs.log.CommandLog;
@@ -76,7 +77,7 @@ final class StoreReader {
     this.clock = clock;
     this.damage = damage;
     this.slotStates = slotStates;
-    this.quick = new QuickReads(clock.steady());
+    this.quick = new QuickReads(clock.steady(), DiskReads::ofProcess);
   }
 
   /** As {@link Store#get}. */

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** Reads that wait for the disk are left to threads that may block. */
 class QuickReadsTest {
   private long now;
-  private final QuickReads reads = new QuickReads(() -> now);
+  private final QuickReads reads = new QuickReads(() -> now, () -> now);
 
   /** Reads this many times; returns how many reads were run. */
   private int read(int count, long micros) {
@@ -41,5 +41,13 @@ class QuickReadsTest {
     assertThat(read(1, 500)).isZero();
     now += TimeUnit.MILLISECONDS.toNanos(1);
     assertThat(read(2, 500)).isEqualTo(2);
+  }
+
+  @Test
+  void busyCoresAloneCauseNoPause() {
+    QuickReads fromMemory = new QuickReads(() -> now += 1_000_000, () -> 0);
+    for (int i = 0; i < 1_000; i++) {
+      assertThat(fromMemory.read(() -> Optional.of("value"))).isPresent();
+    }
   }
 }

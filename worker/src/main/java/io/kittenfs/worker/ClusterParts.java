@@ -68,6 +68,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -122,6 +123,9 @@ final class ClusterParts implements Closeable {
   /** The requests for keys that this worker has answered; null before it has routes. */
   private volatile Supplier<Traffic> traffic = () -> null;
 
+  /** What the last reply said about them; only the heartbeats use this. */
+  private List<Object> settingsOfStores = List.of();
+
   /** As of the last heartbeat. */
   private volatile boolean isFull;
 
@@ -150,7 +154,7 @@ final class ClusterParts implements Closeable {
     this.masters =
         Optional.of(settings.masters())
             .filter(urls -> !urls.isEmpty())
-            .map(urls -> new MasterChoice(urls, identity, nodes));
+            .map(urls -> new MasterChoice(urls, identity, nodes, local));
     this.rules = new RemoteRules(nodes.http(), () -> masters.map(MasterChoice::current));
     this.s3 = settings.http().s3();
     this.data = stores.data();
@@ -210,6 +214,8 @@ final class ClusterParts implements Closeable {
         new PeerWatch(
             identity,
             nodes.http(),
+            machine.links(),
+            local,
             replicas,
             manager,
             latency,
@@ -450,6 +456,12 @@ final class ClusterParts implements Closeable {
 
   void replied(HeartbeatReply reply) {
     saidToBeDown = reply.down();
+    List<Object> settings =
+        Arrays.asList(identity.view().rules(), reply.commonFormat(), reply.keepDeletedMs());
+    if (!settings.equals(settingsOfStores)) {
+      settingsOfStores = settings;
+      replicas.all().forEach(replica -> replica.run(Store::settingsChanged));
+    }
     fullGroups.set(reply.fullGroups());
     manager.changeSolo(reply);
     mover.accept(reply.orders());

@@ -102,7 +102,7 @@ public final class Main implements Callable<Integer> {
               end.complete(ExitCode.USAGE);
             });
     server.start(/* checksPeers= */ true);
-    NodeProcess.closeAtExit(server);
+    NodeProcess.runUntilExit(server);
     return end.join();
   }
 }

@@ -4,6 +4,7 @@ import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.machine.Machine;
 import io.kittenfs.machine.SystemMachine;
 import io.kittenfs.worker.groups.storage.ConsensusLibrary;
+import io.kittenfs.worker.links.PeerLinks;
 import io.kittenfs.worker.moves.MoveObserver;
 
 /**
@@ -17,7 +18,18 @@ public record WorkerMachine(
     ConsensusLibrary consensus,
     FileSystems fileSystems,
     MoveObserver observer,
-    LocalWorkers local) {
+    LocalWorkers local,
+    PeerLinks links) {
+  /** One without workers yet. */
+  public WorkerMachine(
+      Machine base,
+      ConsensusLibrary consensus,
+      FileSystems fileSystems,
+      MoveObserver observer,
+      LocalWorkers local) {
+    this(base, consensus, fileSystems, observer, local, new PeerLinks(base.scheduler()::nanoTime));
+  }
+
   /** The real machine, without workers yet. */
   public static WorkerMachine ofSystem() {
     return ofSystem(MoveObserver.NONE);

@@ -156,10 +156,12 @@ public final class WorkerServer implements Closeable {
     if (settings.http().secret().isPresent()) {
       settings.data().all().forEach(PrivateDirectory::restrict);
     }
-    Engine engine = machine.base().engine(settings.engine(), data);
+    Engine chosen = machine.base().engine(settings.engine(), data);
     WorkerClock clock = new WorkerClock(wall, scheduler::nanoTime);
     WorkerIdentity identity =
-        WorkerIdentity.start(data, engine.name(), clock, machine.base()::newUuid);
+        WorkerIdentity.start(data, chosen.name(), clock, machine.base()::newUuid);
+    Engine engine =
+        chosen.sharedBy(() -> machine.local().diskCount() * Math.max(1, identity.groups().size()));
     if (settings.masters().isEmpty() || identity.index().isEmpty()) {
       // Nobody compares its clock, or it gets its first slots only from a master that does.
       clock.stopWaiting();

@@ -124,7 +124,7 @@ public final class WorkerSupervisor implements Closeable {
     this.queue = new TaskQueue(machine.base().scheduler(), "disk-watch");
     this.job = queue.job(INTERVAL, this::step);
     this.health = new DiskHealth(machine.fileSystems(), this::now, job::wake);
-    machine.local().addDisks(() -> fault().stream().toList());
+    machine.local().addDisk(() -> fault().stream().toList());
   }
 
   private long now() {

@@ -222,7 +222,7 @@ public final class Serve implements Callable<Integer> {
     SystemMachine machine = new SystemMachine(plan.placement().ownNodes(settings.ports()));
     KittenServer server =
         new KittenServer(settings, WorkerMachine.of(machine), InstantSource.system(), report);
-    NodeProcess.closeAtExit(server);
+    NodeProcess.runUntilExit(server);
     server.startNodes();
 
     return server;

@@ -48,7 +48,8 @@ public final class Signal {
     }
   }
 
-  private CompletableFuture<Void> next() {
+  /** Completes at the next {@link #raise}, on its thread. */
+  public CompletableFuture<Void> next() {
     return next.updateAndGet(awaited -> awaited == null ? new CompletableFuture<>() : awaited);
   }
 }

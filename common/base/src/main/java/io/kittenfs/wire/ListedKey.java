@@ -23,27 +23,57 @@ import java.util.Optional;
 /**
  * A key in a page, or a prefix that stands for several keys. A node that merges pages compares only
  * the keys, and passes on the rest unchanged, because converting it would be most of the cost of a
- * list.
- *
- * @param key as in {@code json}
- * @param isPrefix whether it stands for all keys that begin with it; see {@link
- *     io.kittenfs.model.ListScope}
- * @param json the {@link ListingEntry} as written by the worker that has the key; for a prefix, an
- *     object with only the prefix
+ * list. Immutable.
  */
-public record ListedKey(Key key, boolean isPrefix, @JsonValue @JsonRawValue String json) {
-  /** A key with its entry. */
+public final class ListedKey {
+  private final Key key;
+  private final boolean isPrefix;
+
+  /**
+   * Null for an entry that was listed in this process, which becomes JSON only if that is needed.
+   */
+  private final String json;
+
+  private final ListingEntry entry;
+
+  private ListedKey(Key key, boolean isPrefix, String json, ListingEntry entry) {
+    this.key = key;
+    this.isPrefix = isPrefix;
+    this.json = json;
+    this.entry = entry;
+  }
+
+  ListedKey(Key key, boolean isPrefix, String json) {
+    this(key, isPrefix, json, null);
+  }
+
+  /** A key with its JSON. */
   public ListedKey(Key key, String json) {
     this(key, false, json);
   }
 
-  /**
-   * Reads the entry of a key; not for prefixes.
-   *
-   * @throws IOException when the entry cannot be read
-   */
+  /** The key, or the common beginning of several. */
+  public Key key() {
+    return key;
+  }
+
+  /** Whether it is such a beginning. */
+  public boolean isPrefix() {
+    return isPrefix;
+  }
+
+  /** Its {@link ListingEntry}; for a prefix, an object with only that. */
+  @JsonValue
+  @JsonRawValue
+  public String json() {
+    return json == null ? WireJson.text(entry) : json;
+  }
+
+  /** The properties of its value. */
   public ListingEntry entry() throws IOException {
-    return WireJson.read(json.getBytes(StandardCharsets.UTF_8), ListingEntry.class);
+    return json == null
+        ? entry
+        : WireJson.read(json.getBytes(StandardCharsets.UTF_8), ListingEntry.class);
   }
 
   /** A key with its present value. */
@@ -54,12 +84,12 @@ public record ListedKey(Key key, boolean isPrefix, @JsonValue @JsonRawValue Stri
   /** The same, with the id of the version null if its bucket has versions. */
   public static ListedKey of(Metadata metadata, boolean hasVersions) {
     return new ListedKey(
-        metadata.key(), WireJson.text(entryOf(metadata, null, hasVersions || metadata.hasId())));
+        metadata.key(), false, null, entryOf(metadata, null, hasVersions || metadata.hasId()));
   }
 
   /** A key with the value that undo would bring back. */
   public static ListedKey ofFormer(Metadata metadata, boolean isHeld) {
-    return new ListedKey(metadata.key(), WireJson.text(entryOf(metadata, isHeld, false)));
+    return new ListedKey(metadata.key(), false, null, entryOf(metadata, isHeld, false));
   }
 
   /** Describes a value, without its place in the history. */

@@ -1,5 +1,7 @@
 package io.kittenfs.cli;
 
+import io.kittenfs.tasks.SystemScheduler;
+import io.kittenfs.tasks.TaskQueue;
 import java.io.Closeable;
 import java.io.IOException;
 import java.security.Security;
@@ -25,8 +27,15 @@ public final class NodeProcess {
     }
   }
 
-  /** Closes a node when the process is stopped. */
-  public static void closeAtExit(Closeable node) {
+  /** Keeps the heap of a node small, and closes the node when the process is stopped. */
+  public static void runUntilExit(Closeable node) {
+    if (Boolean.getBoolean(HeapTrim.PROPERTY)) {
+      Runtime java = Runtime.getRuntime();
+      new TaskQueue(new SystemScheduler(), "heap-trim")
+          .every(
+              HeapTrim.INTERVAL,
+              new HeapTrim(() -> java.totalMemory() - java.freeMemory(), java::gc)::poll);
+    }
     Runtime.getRuntime().addShutdownHook(new Thread(() -> close(node), "shutdown"));
   }
 

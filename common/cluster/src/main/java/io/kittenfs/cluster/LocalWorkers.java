@@ -5,11 +5,14 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ValueSource;
 import io.kittenfs.wire.DiskFault;
+import io.kittenfs.wire.Heartbeat;
+import io.kittenfs.wire.HeartbeatReply;
 import java.io.Closeable;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -22,6 +25,23 @@ public final class LocalWorkers {
 
   private final List<Supplier<List<DiskFault>>> disks = new CopyOnWriteArrayList<>();
 
+  private final AtomicInteger diskCount = new AtomicInteger();
+  private volatile Optional<Master> master = Optional.empty();
+
+  /** The master of this process, for the heartbeats of its workers. */
+  public interface Master {
+    /** The reply; empty unless it acts, has answered this worker before, and accepts it. */
+    Optional<HeartbeatReply> answer(Heartbeat heartbeat);
+  }
+
+  public void setMaster(Master own) {
+    master = Optional.of(own);
+  }
+
+  public Optional<Master> master() {
+    return master;
+  }
+
   /** Adds a source of {@link #diskFaults}, which must not wait. */
   public void addDisks(Supplier<List<DiskFault>> faults) {
     disks.add(faults);
@@ -30,6 +50,17 @@ public final class LocalWorkers {
   /** The faults of all disks of this process, whether or not their workers run. */
   public List<DiskFault> diskFaults() {
     return disks.stream().flatMap(faults -> faults.get().stream()).toList();
+  }
+
+  /** Adds the disk of one worker, as {@link #addDisks} does. */
+  public void addDisk(Supplier<List<DiskFault>> faults) {
+    addDisks(faults);
+    diskCount.incrementAndGet();
+  }
+
+  /** How many there are, whether or not they run; at least 1. */
+  public int diskCount() {
+    return Math.max(1, diskCount.get());
   }
 
   /** How many run. */

@@ -20,6 +20,7 @@ public final class RequestNotes {
   private volatile String operation;
   private volatile String key;
   private volatile NamedKey source;
+  private volatile Object parsed;
   private final Consumer<String> logListed;
 
   /** Guarded by this; null while there is none. */
@@ -149,6 +150,17 @@ public final class RequestNotes {
     if (isLogged) {
       source = new NamedKey("GET", fullKey, version);
     }
+  }
+
+  /** Keeps what a route has read from the request, for its next attempt on a thread. */
+  public void keep(Object request) {
+    if (this != NONE) {
+      parsed = request;
+    }
+  }
+
+  public <T> Optional<T> kept(Class<T> type) {
+    return Optional.ofNullable(parsed).map(type::cast);
   }
 
   public Optional<NamedKey> source() {

@@ -1,11 +1,17 @@
 package io.kittenfs.leveldb;
 
+import com.google.common.primitives.Ints;
 import org.iq80.leveldb.CompressionType;
 import org.iq80.leveldb.Options;
 
 /** The LevelDB options that both engines use. */
 final class DatabaseOptions {
   private static final int BLOCK_CACHE_BYTES = 16 << 20;
+
+  /** The memory for the write buffers of a process. */
+  static final int WRITE_BUFFER_BYTES = 32 << 20;
+
+  private static final int MIN_BUFFER_BYTES = 1 << 20;
 
   /**
    * The unit in which LevelDB reads from the disk and verifies checksums. Records are sorted by the
@@ -20,18 +26,20 @@ final class DatabaseOptions {
   /**
    * Creates the options.
    *
-   * @param writeBufferBytes the size at which LevelDB writes its buffer to a table; it holds two
-   *     buffers at most
+   * @param maxBufferBytes the largest size at which LevelDB writes its buffer to a table; it holds
+   *     two buffers at most
+   * @param databases how many share the buffers and the cache
    */
-  static Options create(int writeBufferBytes) {
+  static Options create(int maxBufferBytes, int databases) {
     // Uncompressed, so that each engine can read the files of the other.
     return new Options()
         .createIfMissing(true)
         // Otherwise a compaction gives a damaged block a valid checksum.
         .paranoidChecks(true)
         .compressionType(CompressionType.NONE)
-        .writeBufferSize(writeBufferBytes)
+        .writeBufferSize(
+            Ints.constrainToRange(WRITE_BUFFER_BYTES / databases, MIN_BUFFER_BYTES, maxBufferBytes))
         .blockSize(BLOCK_BYTES)
-        .cacheSize(BLOCK_CACHE_BYTES);
+        .cacheSize(BLOCK_CACHE_BYTES / databases);
   }
 }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -60,4 +61,9 @@ public interface Engine {
    * @throws IOException when the directory cannot be used
    */
   EngineDatabase open(Path directory) throws IOException;
+
+  /** This engine for databases that share the memory of one with so many, asked when each opens. */
+  default Engine sharedBy(IntSupplier databases) {
+    return this;
+  }
 }

@@ -4,6 +4,7 @@ import io.kittenfs.files.BootId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import org.iq80.leveldb.fileenv.EnvImpl;
 import org.iq80.leveldb.fileenv.MmapLimiter;
 import org.iq80.leveldb.impl.DbImpl;
@@ -14,6 +15,7 @@ final class JavaEngine implements Engine {
   private static final int WRITE_BUFFER_BYTES = 4 << 20;
 
   private final Optional<String> bootId;
+  private final IntSupplier databases;
 
   /**
    * Creates the engine.
@@ -21,7 +23,17 @@ final class JavaEngine implements Engine {
    * @param bootId as {@link BootId#read}
    */
   JavaEngine(Optional<String> bootId) {
+    this(bootId, () -> 1);
+  }
+
+  private JavaEngine(Optional<String> bootId, IntSupplier databases) {
     this.bootId = bootId;
+    this.databases = databases;
+  }
+
+  @Override
+  public Engine sharedBy(IntSupplier count) {
+    return new JavaEngine(bootId, count);
   }
 
   @Override
@@ -40,7 +52,7 @@ final class JavaEngine implements Engine {
         /* mapsFiles= */ false,
         () ->
             new DbImpl(
-                DatabaseOptions.create(WRITE_BUFFER_BYTES),
+                DatabaseOptions.create(WRITE_BUFFER_BYTES, databases.getAsInt()),
                 directory.toString(),
                 EnvImpl.createEnv(MmapLimiter.newLimiter(0))));
   }

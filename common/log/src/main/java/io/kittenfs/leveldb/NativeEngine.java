@@ -7,6 +7,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import org.fusesource.leveldbjni.JniDBFactory;
 import org.iq80.leveldb.DBFactory;
 
@@ -19,7 +20,7 @@ final class NativeEngine implements Engine {
    * better. With 32 connections that put 100-byte values, buffers of 4 MiB stall writes four times
    * as long.
    */
-  private static final int WRITE_BUFFER_BYTES = 32 << 20;
+  private static final int WRITE_BUFFER_BYTES = DatabaseOptions.WRITE_BUFFER_BYTES;
 
   /** LevelDB maps this many tables of a process into memory; they need no file descriptor. */
   private static final int MAPPED_TABLES = 1_000;
@@ -30,8 +31,11 @@ final class NativeEngine implements Engine {
   private final int openTables;
   private final DBFactory factory;
   private final Optional<String> bootId;
+  private final IntSupplier databases;
 
-  private NativeEngine(DBFactory factory, Optional<String> bootId, int openTables) {
+  private NativeEngine(
+      DBFactory factory, Optional<String> bootId, int openTables, IntSupplier databases) {
+    this.databases = databases;
     this.openTables = openTables;
     this.factory = factory;
     this.bootId = bootId;
@@ -62,7 +66,7 @@ final class NativeEngine implements Engine {
       if (System.getProperty(LIBRARY_PATH) == null) {
         System.setProperty(LIBRARY_PATH, scratch.toString());
       }
-      return new NativeEngine(JniDBFactory.factory, bootId, openTables(OpenFiles.read()));
+      return new NativeEngine(JniDBFactory.factory, bootId, openTables(OpenFiles.read()), () -> 1);
     } catch (LinkageError e) {
       throw new IOException("The native LevelDB library does not load here: " + e.getMessage(), e);
     }
@@ -89,6 +93,11 @@ final class NativeEngine implements Engine {
   }
 
   @Override
+  public Engine sharedBy(IntSupplier count) {
+    return new NativeEngine(factory, bootId, openTables, count);
+  }
+
+  @Override
   public String name() {
     return "native";
   }
@@ -103,7 +112,8 @@ final class NativeEngine implements Engine {
         () ->
             factory.open(
                 directory.toFile(),
-                DatabaseOptions.create(WRITE_BUFFER_BYTES).maxOpenFiles(openTables)));
+                DatabaseOptions.create(WRITE_BUFFER_BYTES, databases.getAsInt())
+                    .maxOpenFiles(openTables)));
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.kittenfs.master.node;
 
+import com.google.common.collect.Comparators;
 import java.time.Duration;
 import java.util.function.Predicate;
 
@@ -9,7 +10,9 @@ import java.util.function.Predicate;
  */
 final class AdaptiveInterval {
   /** How many times longer the pause is when idle. A change ends the pause. */
-  private static final int QUIET = 5;
+  private static final int QUIET = 20;
+
+  private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
 
   /** For how many steps after a change the pauses stay short: ten seconds, with the usual pause. */
   private static final int POLLS_BEFORE_IDLE = 50;
@@ -46,6 +49,8 @@ final class AdaptiveInterval {
     } else if (!busy) {
       pollsSinceChange++;
     }
-    return pollsSinceChange < POLLS_BEFORE_IDLE ? active : active.multipliedBy(QUIET);
+    return pollsSinceChange < POLLS_BEFORE_IDLE
+        ? active
+        : Comparators.min(active.multipliedBy(QUIET), MAX_PAUSE);
   }
 }

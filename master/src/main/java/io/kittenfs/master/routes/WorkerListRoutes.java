@@ -2,6 +2,7 @@ package io.kittenfs.master.routes;
 
 import static io.kittenfs.error.KittenException.invalid;
 
+import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Bulkhead;
@@ -21,6 +22,7 @@ import io.kittenfs.model.NodeUrl;
 import io.kittenfs.transport.NodeClient;
 import io.kittenfs.wire.ClusterMap;
 import io.kittenfs.wire.Heartbeat;
+import io.kittenfs.wire.HeartbeatReply;
 import io.kittenfs.wire.WorkerStatus;
 import java.io.IOException;
 import java.time.Duration;
@@ -89,6 +91,24 @@ public final class WorkerListRoutes {
 
           Json.writeBytes(exchange, 200, answer);
         });
+  }
+
+  /** As {@link LocalWorkers.Master#answer}. A refusal comes again over HTTP, with its reason. */
+  public Optional<HeartbeatReply> answerLocally(Heartbeat heartbeat) {
+    try {
+      if (heartbeat.heard() == null
+          || !node.use(
+              store ->
+                  store.election().isActing()
+                      && store.directory().session().equals(heartbeat.heard().session()))) {
+        return Optional.empty();
+      }
+      HeartbeatReply reply = heartbeats.answer(heartbeat);
+      history.add(heartbeat);
+      return Optional.of(reply);
+    } catch (KittenException e) {
+      return Optional.empty();
+    }
   }
 
   private void heartbeat(Exchange exchange) throws IOException {

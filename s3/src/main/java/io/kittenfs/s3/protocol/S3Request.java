@@ -15,6 +15,14 @@ public final class S3Request extends ForwardingExchange {
     this.fields = new RequestFields(exchange, parameters);
   }
 
+  /** A further attempt at a request, with the same signer. */
+  public S3Request(Exchange exchange, S3Request first) {
+    super(exchange);
+    this.parameters = first.parameters;
+    this.fields = first.fields;
+    this.signer = first.signer;
+  }
+
   public Parameters parameters() {
     return parameters;
   }

@@ -140,10 +140,7 @@ public final class BlobReaper implements AutoCloseable {
     task.close();
   }
 
-  /**
-   * Always returns false, because the clock that decides when orphans are due may be set at any
-   * time.
-   */
+  /** Returns whether it may rest; dropped files wake it. */
   private boolean run() throws IOException {
     removeDropped();
     Instant now = clock.instant();
@@ -155,7 +152,7 @@ public final class BlobReaper implements AutoCloseable {
       }
       orphansDue = now.plus(known ? ORPHAN_AGE : ORPHANS_PAUSE);
     }
-    return false;
+    return pending() == 0;
   }
 
   private void removeDropped() {

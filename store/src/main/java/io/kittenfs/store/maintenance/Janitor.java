@@ -30,11 +30,12 @@ import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.store.record.SlotRole;
 import io.kittenfs.store.record.SlotState;
 import io.kittenfs.store.record.StoreView;
+import io.kittenfs.store.runtime.IdlePause;
 import io.kittenfs.store.runtime.StoreClock;
 import io.kittenfs.store.runtime.StoreOptions;
-import io.kittenfs.store.runtime.Upkeep;
 import io.kittenfs.tasks.Job;
 import io.kittenfs.tasks.Mutex;
+import io.kittenfs.tasks.TaskQueue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -98,6 +99,8 @@ public final class Janitor implements Leadership, AutoCloseable {
   /** Null while this node does not lead; changed under {@link #changing}. */
   private volatile Job task;
 
+  private volatile IdlePause idle;
+
   /** Under {@link #changing}. */
   private boolean closed;
 
@@ -146,7 +149,8 @@ public final class Janitor implements Leadership, AutoCloseable {
     usage.begin();
     abortImports();
     endDeadMoves();
-    Job started = new Upkeep(clock.scheduler(), options.pause()).job("store-janitor", this::run);
+    Job started = new TaskQueue(clock.scheduler(), "store-janitor").job(options.pause(), this::run);
+    idle = new IdlePause(database.residentChanges(), options.pause());
     task = started;
     started.start();
   }
@@ -235,8 +239,7 @@ public final class Janitor implements Leadership, AutoCloseable {
     return running == null || running.isClosed();
   }
 
-  /** Always returns false, because commands do not report that they left work behind. */
-  private boolean run() {
+  private Duration run() {
     rules.catchUp();
     gaps.catchUp();
     options.keepDeleted().get().ifPresent(this::purgeUndoValues);
@@ -247,7 +250,8 @@ public final class Janitor implements Leadership, AutoCloseable {
     report();
     indexes.run(this::isClosed);
     usage.run(this::isClosed);
-    return false;
+    Job own = task;
+    return now == quietAt && own != null ? idle.after(own) : options.pause();
   }
 
   /** Removes deleted values after their time, or when there is no more room, and old results. */

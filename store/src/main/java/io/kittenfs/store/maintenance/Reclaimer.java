@@ -13,6 +13,7 @@ import io.kittenfs.leveldb.ReplacedTables;
 import io.kittenfs.store.database.Damage;
 import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.store.record.StoreTotals;
+import io.kittenfs.store.runtime.IdlePause;
 import io.kittenfs.store.runtime.Upkeep;
 import io.kittenfs.tasks.Job;
 import io.kittenfs.tasks.Scheduler;
@@ -75,6 +76,7 @@ public final class Reclaimer implements AutoCloseable {
   private final Scheduler scheduler;
   private final Duration interval;
   private final Job task;
+  private final IdlePause idle;
 
   /** The size of the tables of each family, as of the last run. */
   private final Map<Byte, Long> tableBytes = new ConcurrentHashMap<>();
@@ -109,6 +111,7 @@ public final class Reclaimer implements AutoCloseable {
     this.damage = damage;
     this.scheduler = upkeep.scheduler();
     this.interval = upkeep.pause();
+    this.idle = new IdlePause(database.residentChanges(), interval);
     this.task = new TaskQueue(scheduler, "reclaimer").job(interval, this::run);
     this.waitingSince = scheduler.nanoTime();
     this.pauseEndsAt = waitingSince;
@@ -239,7 +242,7 @@ public final class Reclaimer implements AutoCloseable {
     boolean flushes = space.isShort() && compactor.unmergedBytes() > MAX_UNMERGED_BYTES;
     boolean removes = passes.isEmpty() && (!wasBusy || space.isShort()) && hasReplacedTables(began);
     if (!advances && !flushes && !removes) {
-      return interval;
+      return passes.isEmpty() && !wasBusy && !space.isShort() ? idle.after(task) : interval;
     }
     if (compactor.isBlocked()) {
       isStalled = ++cursorPolls > MAX_CURSOR_POLLS;

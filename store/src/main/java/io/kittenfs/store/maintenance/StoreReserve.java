@@ -11,6 +11,7 @@ import io.kittenfs.store.record.BucketRows;
 import io.kittenfs.store.record.Counters;
 import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.store.record.StoreTotals;
+import io.kittenfs.store.runtime.IdlePause;
 import io.kittenfs.store.runtime.Upkeep;
 import io.kittenfs.tasks.Job;
 import io.kittenfs.tasks.Scheduler;
@@ -36,6 +37,7 @@ public final class StoreReserve implements SpaceGuard.Reserve, AutoCloseable {
   private final BlobPeers peers;
   private final SpaceGuard space;
   private final Job task;
+  private final IdlePause idle;
   private volatile long backlog;
 
   public StoreReserve(
@@ -55,15 +57,13 @@ public final class StoreReserve implements SpaceGuard.Reserve, AutoCloseable {
     this.reclaimer = reclaimer;
     this.peers = peers;
     this.space = space;
-    this.task =
-        new TaskQueue(upkeep.scheduler(), "kept-values")
-            .job(upkeep.pause(), () -> run() ? POLL_INTERVAL : upkeep.pause());
+    this.idle = new IdlePause(database.residentChanges(), upkeep.pause());
+    this.task = new TaskQueue(upkeep.scheduler(), "kept-values").job(upkeep.pause(), this::run);
   }
 
-  /** Returns whether to run again soon. */
-  private boolean run() {
+  private Duration run() {
     backlog = orElse(0L, reclaimer::backlogBytes);
-    return space.relieve() || backlog > 0;
+    return space.relieve() || backlog > 0 ? POLL_INTERVAL : idle.after(task);
   }
 
   @Override

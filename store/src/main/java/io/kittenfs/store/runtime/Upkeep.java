@@ -13,17 +13,18 @@ import java.time.Duration;
  * @param pause the time between two runs while a job has work, or fails
  */
 public record Upkeep(Scheduler scheduler, Duration pause) {
-  private static final Duration REST = Duration.ofSeconds(10);
+  private static final int REST = 10;
 
   /** One run of a job. */
   @FunctionalInterface
   public interface Step {
-    /** Returns whether the job may rest for ten seconds, or until it is woken. */
+    /** Returns whether the job may rest for ten pauses, or until it is woken. */
     boolean run() throws IOException;
   }
 
   /** Creates a job without starting it. Its step should return early once it is closed. */
   public Job job(String name, Step step) {
-    return new TaskQueue(scheduler, name).job(pause, () -> step.run() ? REST : pause);
+    return new TaskQueue(scheduler, name)
+        .job(pause, () -> step.run() ? pause.multipliedBy(REST) : pause);
   }
 }

@@ -1,5 +1,6 @@
 package io.kittenfs.worker.links;
 
+import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
@@ -9,16 +10,15 @@ import io.kittenfs.http.server.Routes;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.transport.NodeHttp;
-import io.kittenfs.transport.NodeUnreachableException;
 import io.kittenfs.transport.RequestTarget;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.Reach;
 import io.kittenfs.worker.groups.Replica;
 import io.kittenfs.worker.groups.Replicas;
 import io.kittenfs.worker.groups.lifecycle.ReplicaManager;
+import io.kittenfs.worker.links.PeerLinks.Peer;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,22 +37,13 @@ public final class PeerWatch {
   private static final String ROUTE = "/local/peers";
   private static final int MAX_REPORT_BYTES = 1 << 20;
 
-  /** The deadline of a call, and the time without an answer after which a member is silent. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(2);
-
   /** In a larger cluster, calls to all leaders would grow with the square of its size. */
   private static final int MAX_LEADERS = 10;
 
-  private static final Duration REPORT_KEPT = Duration.ofSeconds(3);
-
-  /** More rounds than a member that has just stopped still counts as answering. */
-  private static final int PROBES_UNTIL_CLOSED = 5;
-
-  /** Each probe is a new connection of seven packets. */
-  private static final Duration PROBE_PAUSE = Duration.ofMillis(2_500);
-
   private final WorkerIdentity identity;
   private final NodeHttp http;
+  private final PeerLinks links;
+  private final LocalWorkers local;
   private final Replicas replicas;
   private final ReplicaManager raft;
   private final DiskLatency disk;
@@ -65,81 +56,20 @@ public final class PeerWatch {
   public PeerWatch(
       WorkerIdentity identity,
       NodeHttp http,
+      PeerLinks links,
+      LocalWorkers local,
       Replicas replicas,
       ReplicaManager raft,
       DiskLatency disk,
       Predicate<Group> mayLead) {
     this.identity = identity;
     this.http = http;
+    this.links = links;
+    this.local = local;
     this.replicas = replicas;
     this.raft = raft;
     this.disk = disk;
     this.mayLead = mayLead;
-  }
-
-  /** What is known of one other member. Times are those of the steady clock, or null for never. */
-  private final class Peer {
-    private Long answeredAt;
-
-    /** When the first call began that failed after the last answer. */
-    private Long failingSince;
-
-    private PeerReport report;
-    private Long reportedAt;
-
-    /** How many probes of its Raft port have begun since one succeeded. */
-    private int probes;
-
-    private Long probedAt;
-
-    /** A refusal is an answer, too. */
-    synchronized void called(long began, Throwable failure) {
-      if (!(failure instanceof NodeUnreachableException)) {
-        answeredAt = now();
-        failingSince = null;
-      } else if (failingSince == null && (answeredAt == null || began - answeredAt >= 0)) {
-        failingSince = began;
-      }
-    }
-
-    synchronized void reported(PeerReport latest) {
-      report = latest;
-      reportedAt = now();
-    }
-
-    synchronized boolean isAnswering() {
-      return isWithin(answeredAt, TIMEOUT);
-    }
-
-    synchronized boolean isSilent() {
-      return failingSince != null && !isWithin(failingSince, TIMEOUT);
-    }
-
-    /** Returns whether one is due: in each round after a failure, and otherwise seldom. */
-    synchronized boolean beginProbe() {
-      if (probes == 0 && isWithin(probedAt, PROBE_PAUSE)) {
-        return false;
-      }
-      probedAt = now();
-      probes++;
-      return true;
-    }
-
-    synchronized void resetProbes() {
-      probes = 0;
-    }
-
-    synchronized boolean isRaftClosed() {
-      return probes >= PROBES_UNTIL_CLOSED;
-    }
-
-    synchronized Optional<PeerReport> report() {
-      return isWithin(reportedAt, REPORT_KEPT) ? Optional.of(report) : Optional.empty();
-    }
-
-    private boolean isWithin(Long time, Duration limit) {
-      return time != null && now() - time < limit.toNanos();
-    }
   }
 
   /** Adds the route at which the others call. */
@@ -166,20 +96,30 @@ public final class PeerWatch {
     Optional.ofNullable(peers.get(report.worker())).ifPresent(peer -> peer.reported(report));
   }
 
-  /** Calls each other member, also if an earlier call hangs, so that its return shows at once. */
+  /**
+   * Calls each member in another process, also if an earlier call hangs, so that its return shows
+   * at once.
+   */
   void callAll() {
     ClusterView view = identity.view();
     List<Integer> others =
         Stream.concat(
                 groups().stream().flatMap(group -> group.members().stream()),
-                leaders(view).limit(MAX_LEADERS))
+                leaders(view)
+                    .filter(leader -> identity.hasIndex(leader) || !local.contains(leader))
+                    .limit(MAX_LEADERS))
             .filter(member -> !identity.hasIndex(member))
             .distinct()
             .toList();
     peers.keySet().retainAll(others);
-    report()
-        .ifPresent(
-            own -> others.forEach(other -> view.member(other).ifPresent(it -> call(it, own))));
+    Optional<PeerReport> own = others.isEmpty() ? Optional.empty() : report();
+    if (own.isPresent()) {
+      Peer self = links.to(own.get().worker());
+      self.called(now(), null);
+      self.reported(own.get());
+      self.resetProbes();
+      others.forEach(other -> view.member(other).ifPresent(it -> call(it, own.get())));
+    }
   }
 
   /** With one copy, each worker leads its own group. */
@@ -194,13 +134,17 @@ public final class PeerWatch {
   }
 
   private void call(Member member, PeerReport own) {
-    Peer peer = peers.computeIfAbsent(member.index(), first -> new Peer());
+    Peer peer = links.to(member.index());
+    peers.put(member.index(), peer);
+    if (local.contains(member.index()) || !peer.beginCall()) {
+      return;
+    }
     long began = now();
     Future<?> unused =
         http.ask(
                 http.request(member.address(), "POST", RequestTarget.of(ROUTE))
                     .body(http.body(own)),
-                TIMEOUT,
+                PeerLinks.TIMEOUT,
                 PeerReport.class)
             .whenComplete((report, failure) -> peer.called(began, failure))
             .thenAccept(this::note);
@@ -219,10 +163,7 @@ public final class PeerWatch {
 
   /** The replicated groups of which this worker is a member. */
   List<Group> groups() {
-    return identity.view().groups().stream()
-        .filter(group -> !group.isDissolved())
-        .filter(group -> group.members().stream().anyMatch(identity::hasIndex))
-        .toList();
+    return identity.groups();
   }
 
   /** What is known now of the members of each of its groups, with this worker as the leader. */

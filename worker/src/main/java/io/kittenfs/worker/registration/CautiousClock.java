@@ -33,7 +33,7 @@ public final class CautiousClock implements Closeable {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(CautiousClock.class);
   private static final String SAVED = "cautious-time";
-  private static final Duration PAUSE = Duration.ofSeconds(1);
+  private static final Duration PAUSE = Duration.ofSeconds(3);
 
   /** A crash loses so much time at most. */
   private static final Duration SAVE_PAUSE = Duration.ofMinutes(10);

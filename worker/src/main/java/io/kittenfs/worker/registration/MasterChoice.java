@@ -1,5 +1,6 @@
 package io.kittenfs.worker.registration;
 
+import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.transport.NodeClient;
@@ -22,13 +23,16 @@ public final class MasterChoice {
   private final List<NodeUrl> configured;
   private final WorkerIdentity identity;
   private final NodeClient client;
+  private final LocalWorkers local;
   private final AtomicReference<NodeUrl> current;
   private volatile boolean isInterim;
 
   /**
    * @param configured those of {@code --master}, at least one; the worker's view names the others
    */
-  public MasterChoice(List<NodeUrl> configured, WorkerIdentity identity, NodeClient client) {
+  public MasterChoice(
+      List<NodeUrl> configured, WorkerIdentity identity, NodeClient client, LocalWorkers local) {
+    this.local = local;
     this.configured = List.copyOf(configured);
     this.identity = identity;
     this.client = client;
@@ -38,6 +42,11 @@ public final class MasterChoice {
   /** The master to ask now. */
   public NodeUrl current() {
     return current.get();
+  }
+
+  /** The master in this process. */
+  Optional<LocalWorkers.Master> own() {
+    return local.master();
   }
 
   /** Whether the last reply said that no master acts. */

@@ -1,6 +1,7 @@
 package io.kittenfs.worker.registration;
 
 import io.kittenfs.cluster.Jitter;
+import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeUrl;
@@ -60,6 +61,8 @@ public final class Registration implements Closeable {
   private final Map<NodeUrl, RepeatedFailure> failures = new HashMap<>();
   private UsageStats lastFigures = UsageStats.NONE;
   private boolean stopped;
+  private CompletableFuture<Optional<HeartbeatReply>> localCall =
+      CompletableFuture.completedFuture(Optional.empty());
 
   /**
    * The times of a registration.
@@ -221,12 +224,30 @@ public final class Registration implements Closeable {
   private HeartbeatReply send(NodeUrl master, Heartbeat heartbeat) {
     long sent = clock.steadyMillis();
     HeartbeatReply reply =
-        client.heartbeat(NodeAddress.ofMaster(master), heartbeat, pace.deadline(), calls);
+        sendLocally(heartbeat)
+            .orElseGet(
+                () ->
+                    client.heartbeat(
+                        NodeAddress.ofMaster(master), heartbeat, pace.deadline(), calls));
     if (identity.isNews(reply)) {
       clock.forgetMaster();
     }
     clock.learn(reply.clock(), sent);
     return reply;
+  }
+
+  /** On another thread, because the master may wait for its disk. */
+  private Optional<HeartbeatReply> sendLocally(Heartbeat heartbeat) {
+    Optional<LocalWorkers.Master> own = masters.own();
+    if (own.isEmpty() || !localCall.isDone()) {
+      return Optional.empty();
+    }
+    localCall =
+        CompletableFuture.supplyAsync(
+            () -> own.get().answer(heartbeat), scheduler.threads("local-heartbeat"));
+    return scheduler.awaitUninterruptibly(localCall, pace.interval())
+        ? localCall.join()
+        : Optional.empty();
   }
 
   private Heartbeat heartbeat() {

@@ -5,6 +5,7 @@ import static io.kittenfs.error.KittenException.invalid;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.AccessToken;
+import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.model.NodeUrl;
@@ -353,5 +354,12 @@ public final class WorkerIdentity {
     }
     hasFailedToSave = false;
     identity = changed;
+  }
+
+  /** The replicated groups of which this worker is a member. */
+  public List<Group> groups() {
+    return view().groups().stream()
+        .filter(group -> !group.isDissolved() && group.members().stream().anyMatch(this::hasIndex))
+        .toList();
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.kittenfs.cluster.Jitter;
+import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.fixture.Samples;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeUrl;
@@ -53,7 +54,7 @@ class LastHeartbeatTest {
           new Registration(
               identity,
               client,
-              new MasterChoice(List.of(master.url()), identity, client),
+              new MasterChoice(List.of(master.url()), identity, client, new LocalWorkers()),
               new RegistrationHooks(
                   () -> new NodeUrl("127.0.0.1", 3001),
                   () -> UsageStats.NONE,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.kittenfs.cluster.Jitter;
+import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.fixture.Samples;
@@ -66,7 +67,7 @@ class RegistrationTest {
         new Registration(
             identity,
             client,
-            new MasterChoice(List.of(master.url()), identity, client),
+            new MasterChoice(List.of(master.url()), identity, client, new LocalWorkers()),
             hooks(),
             Registration.Pace.every(Duration.ofMillis(20), new Jitter(new Random(1))),
             new WorkerClock(InstantSource.system(), System::nanoTime),
@@ -232,7 +233,7 @@ class RegistrationTest {
         new Registration(
             identity,
             client,
-            new MasterChoice(List.of(master.url()), identity, client),
+            new MasterChoice(List.of(master.url()), identity, client, new LocalWorkers()),
             hooks,
             Registration.Pace.every(Duration.ofHours(1), new Jitter(new Random(1))),
             new WorkerClock(InstantSource.system(), System::nanoTime),
@@ -269,7 +270,7 @@ class RegistrationTest {
           new Registration(
               identity,
               client,
-              new MasterChoice(List.of(master.url()), identity, client),
+              new MasterChoice(List.of(master.url()), identity, client, new LocalWorkers()),
               hooks(),
               Registration.Pace.every(Duration.ofMillis(1), new Jitter(new Random(1))),
               new WorkerClock(InstantSource.system(), System::nanoTime),

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.cluster.Jitter;
+import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.fixture.Samples;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.tasks.SystemScheduler;
@@ -72,7 +73,7 @@ class SilentMasterTest {
     return new Registration(
         identity,
         client,
-        new MasterChoice(List.of(master.url()), identity, client),
+        new MasterChoice(List.of(master.url()), identity, client, new LocalWorkers()),
         new RegistrationHooks(
             () -> new NodeUrl("127.0.0.1", 3001),
             () -> UsageStats.NONE,

@@ -1,0 +1,50 @@
+package io.kittenfs.cli;
+
+import java.time.Duration;
+import java.util.function.LongSupplier;
+
+/**
+ * Keeps the heap near the size of what is live. By itself, Java lets it grow with garbage up to its
+ * limit, and shrinks it only after a full collection. Used by one thread.
+ */
+final class HeapTrim {
+  /** {@code java.options} sets this property. Other options leave the heap to Java. */
+  static final String PROPERTY = "kittenfs.trimHeap";
+
+  static final Duration INTERVAL = Duration.ofMillis(500);
+
+  private static final long SLACK_BYTES = 96 << 20;
+
+  /** A process that allocates less in an interval is at rest. */
+  private static final long QUIET_BYTES = 2 << 20;
+
+  private static final int QUIET_POLLS = 40;
+
+  private final LongSupplier used;
+  private final Runnable collect;
+  private long live;
+  private long before;
+  private int quietPolls;
+  private int busyPolls = QUIET_POLLS;
+
+  HeapTrim(LongSupplier used, Runnable collect) {
+    this.used = used;
+    this.collect = collect;
+  }
+
+  /** Collects when the heap has doubled, and once after each time of work. */
+  void poll() {
+    long now = used.getAsLong();
+    boolean isBusy = now - before > QUIET_BYTES;
+    quietPolls = isBusy ? 0 : quietPolls + 1;
+    busyPolls += isBusy ? 1 : 0;
+    before = now;
+    boolean hasEnded = quietPolls == QUIET_POLLS && busyPolls > 2;
+    if (hasEnded || now > live + Math.max(live, SLACK_BYTES)) {
+      collect.run();
+      live = used.getAsLong();
+      before = live;
+      busyPolls = hasEnded ? 0 : busyPolls;
+    }
+  }
+}

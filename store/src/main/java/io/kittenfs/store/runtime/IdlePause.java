@@ -1,0 +1,32 @@
+package io.kittenfs.store.runtime;
+
+import io.kittenfs.tasks.Job;
+import io.kittenfs.tasks.Signal;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/** Lets a job of a store run seldom while nothing is written. Used by that job. */
+public final class IdlePause {
+  /** After so many runs without a write, the pause is so many times as long. */
+  private static final int FACTOR = 15;
+
+  private final Signal writes;
+  private final Duration usual;
+  private CompletableFuture<Void> nextWrite = CompletableFuture.completedFuture(null);
+  private int quietRuns;
+
+  public IdlePause(Signal writes, Duration usual) {
+    this.writes = writes;
+    this.usual = usual;
+  }
+
+  /** The pause after a run that has left nothing to do. The next write shortens a long one. */
+  public Duration after(Job job) {
+    quietRuns = Math.min(FACTOR, quietRuns + 1);
+    if (nextWrite.isDone()) {
+      quietRuns = 0;
+      nextWrite = writes.next().thenRun(() -> job.wakeWithin(usual));
+    }
+    return quietRuns < FACTOR ? usual : usual.multipliedBy(FACTOR);
+  }
+}

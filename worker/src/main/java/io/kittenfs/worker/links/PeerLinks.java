@@ -1,0 +1,131 @@
+package io.kittenfs.worker.links;
+
+import io.kittenfs.transport.NodeUnreachableException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+
+/**
+ * What the workers of one process know of the others. A call by one of them counts for all.
+ * Thread-safe.
+ */
+public final class PeerLinks {
+  /** The deadline of a call, and the time without an answer after which a member is silent. */
+  static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+  /** A little less than a round. */
+  private static final Duration CALL_PAUSE = Duration.ofMillis(950);
+
+  private static final Duration REPORT_KEPT = Duration.ofSeconds(3);
+
+  /** More rounds than a member that has just stopped still counts as answering. */
+  private static final int PROBES_UNTIL_CLOSED = 5;
+
+  /** Each probe is a new connection of seven packets. */
+  private static final Duration PROBE_PAUSE = Duration.ofMillis(2_500);
+
+  private final LongSupplier nanoTime;
+  private final Map<Integer, Peer> peers = new ConcurrentHashMap<>();
+
+  public PeerLinks(LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+  }
+
+  /** The link to a worker. One that nobody has watched for a while begins anew. */
+  Peer to(int worker) {
+    return peers.compute(
+        worker, (index, known) -> known != null && known.isWatched() ? known : new Peer());
+  }
+
+  private long now() {
+    return nanoTime.getAsLong();
+  }
+
+  /** What is known of one other member. Times are those of the steady clock, or null for never. */
+  final class Peer {
+    private Long answeredAt;
+
+    /** When the first call began that failed after the last answer. */
+    private Long failingSince;
+
+    private PeerReport report;
+    private Long reportedAt;
+
+    /** How many probes of its Raft port have begun since one succeeded. */
+    private int probes;
+
+    private Long probedAt;
+
+    private Long calledAt;
+    private long watchedAt = now();
+
+    private synchronized boolean isWatched() {
+      boolean is = isWithin(watchedAt, REPORT_KEPT.multipliedBy(2));
+      watchedAt = now();
+      return is;
+    }
+
+    /**
+     * Returns whether a call is due. A worker that cannot call here needs the report of each
+     * caller.
+     */
+    synchronized boolean beginCall() {
+      if (isWithin(calledAt, CALL_PAUSE)) {
+        return report().filter(it -> !it.reach().silent().isEmpty()).isPresent();
+      }
+      calledAt = now();
+      return true;
+    }
+
+    /** A refusal is an answer, too. */
+    synchronized void called(long began, Throwable failure) {
+      if (!(failure instanceof NodeUnreachableException)) {
+        answeredAt = now();
+        failingSince = null;
+      } else if (failingSince == null && (answeredAt == null || began - answeredAt >= 0)) {
+        failingSince = began;
+      }
+    }
+
+    synchronized void reported(PeerReport latest) {
+      report = latest;
+      reportedAt = now();
+    }
+
+    synchronized boolean isAnswering() {
+      return isWithin(answeredAt, TIMEOUT);
+    }
+
+    synchronized boolean isSilent() {
+      return failingSince != null && !isWithin(failingSince, TIMEOUT);
+    }
+
+    /** Returns whether one is due: in each round after a failure, and otherwise seldom. */
+    synchronized boolean beginProbe() {
+      if (isWithin(probedAt, probes == 0 ? PROBE_PAUSE : CALL_PAUSE)) {
+        return false;
+      }
+      probedAt = now();
+      probes++;
+      return true;
+    }
+
+    synchronized void resetProbes() {
+      probes = 0;
+    }
+
+    synchronized boolean isRaftClosed() {
+      return probes >= PROBES_UNTIL_CLOSED;
+    }
+
+    synchronized Optional<PeerReport> report() {
+      return isWithin(reportedAt, REPORT_KEPT) ? Optional.of(report) : Optional.empty();
+    }
+
+    private boolean isWithin(Long time, Duration limit) {
+      return time != null && now() - time < limit.toNanos();
+    }
+  }
+}
