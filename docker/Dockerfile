@@ -32,10 +32,11 @@ WORKDIR /data
 COPY docker/node.sh docker/healthy.sh scripts/archive.sh scripts/launch.sh scripts/java.options /opt/kittenfs/
 # JAVA_OPTS replaces all of these. The heap gets half of the container's memory, because LevelDB and the page cache
 # need the rest. scripts/java.options explains the others.
-ENV JAVA_OPTS="-XX:+UseSerialGC -XX:MaxRAMPercentage=50 -XX:NewRatio=4 -XX:-UsePerfData \
--XX:+IgnoreUnrecognizedVMOptions \
+ENV JAVA_OPTS="-XX:+UseSerialGC -XX:MaxRAMPercentage=50 -Xms40m -Xmn16m -XX:-UsePerfData \
+-XX:MinHeapFreeRatio=20 -XX:MaxHeapFreeRatio=40 -XX:-ShrinkHeapInSteps -Dkittenfs.trimHeap=true \
+-XX:+IgnoreUnrecognizedVMOptions -XX:TrimNativeHeapInterval=30000 \
 -XX:FreqInlineSize=120 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=9 \
--XX:+UnlockDiagnosticVMOptions -XX:AsyncDeflationInterval=10000 -XX:GuaranteedSafepointInterval=0"
+-XX:+UnlockDiagnosticVMOptions -XX:AsyncDeflationInterval=10000 -XX:GuaranteedSafepointInterval=0 -XX:ArchiveRelocationMode=0"
 COPY --from=build /build/app/target/kittenfs.jar /opt/kittenfs/node.jar
 # "serve" runs a master and a worker, so the archive has the classes of both.
 RUN cd /opt/kittenfs && ./archive.sh node java $JAVA_OPTS -jar /opt/kittenfs/node.jar serve

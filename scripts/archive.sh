@@ -34,7 +34,7 @@ clean_up() {
   trap - EXIT
   [ -z "$node" ] || kill -9 "$node" 2>/dev/null || true
   [ "$status" -eq 0 ] || [ ! -f "$log" ] || tail -n 5 "$log" >&2
-  rm -rf "$scratch" "$archive.new.$$" "$archive.new.$$.config"
+  rm -rf "$scratch" "$archive.new.$$" "$archive.new.$$.config" "$archive.commands.$$"
   exit "$status"
 }
 trap clean_up EXIT
@@ -74,6 +74,19 @@ for _ in 1 2 3; do
   ask GET /gets ""
   ask GET /stats ""
 done
+# Commands get a small archive of their own. With Java 17 it is a static one, as only that takes picocli's old classes.
+archive_commands() { # OPTION_OF_JAVA... -jar JAR
+  local run=(env "HOME=$scratch" "KITTEN_URL=http://127.0.0.1:$(port)" "$java" -Djava.io.tmpdir="$scratch" -XX:TieredStopAtLevel=1)
+  if [[ $archive = *.aot ]]; then
+    "${run[@]}" -Dkittenfs.rehearsal=commands "$write=$scratch/commands" "$@" --version
+  else
+    "${run[@]}" -Dkittenfs.rehearsal=commands -XX:DumpLoadedClassList="$scratch/classes" "$@" --version &&
+      "$java" -Xshare:dump -XX:SharedClassListFile="$scratch/classes" "$read=$scratch/commands" -cp "${*: -1}"
+  fi &&
+    cp "$scratch/commands" "$archive.commands.$$" && "$java" "$read=$archive.commands.$$" "$@" --version &&
+    mv -f "$archive.commands.$$" "${archive%.*}-commands.${archive##*.}"
+}
+[ "${*: -1}" != serve ] || archive_commands "${@:1:$#-1}" >"$scratch/commands.log" 2>&1 || tail -n 5 "$scratch/commands.log" >&2
 kill "$node"
 status=0
 wait "$node" || status=$?

@@ -11,6 +11,18 @@ case " $* " in
   *" --foreground "*) ;;
   " up "* | " start "* | " down "*) options="" ;; # their nodes get JAVA_OPTS
 esac
+compiler=""
+case " $* " in
+  " serve "* | " master "* | " worker "* | " up "* | " start "* | " demo "*)
+    # Otherwise each of eight arenas a core keeps what it once needed.
+    export MALLOC_ARENA_MAX="${MALLOC_ARENA_MAX:-2}"
+    ;;
+  *)
+    [ ! -s "${archive%.*}-commands.${archive##*.}" ] || archive=${archive%.*}-commands.${archive##*.}
+    # Only transfers gain from the second compiler, which uses the processor's instructions for AES and SHA.
+    case ${1:-} in cp | mv | cat | mirror | backup | restore) ;; *) compiler=-XX:TieredStopAtLevel=1 ;; esac
+    ;;
+esac
 set -- -Dkittenfs.command="$name" -jar "$jar" "$@"
 # Java ignores an archive that does not match; these options suppress its warning.
 if [ -s "$archive" ]; then
@@ -24,5 +36,5 @@ fi
 # shellcheck disable=SC2086
 [ -z "$options" ] || exec "$java" $JAVA_OPTS "$@"
 # Not as @FILE: Java 8 cannot read that, and would not report that it is too old.
-# shellcheck disable=SC2046
-exec "$java" $(sed '/^#/d' "$(dirname "$0")/java.options") "$@"
+# shellcheck disable=SC2046,SC2086
+exec "$java" $(sed '/^#/d' "${0%/*}/java.options") $compiler "$@"

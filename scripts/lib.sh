@@ -106,7 +106,10 @@ find_java() {
   else
     java=$(command -v java) || fail "Java is not installed; KittenFS needs a JDK 17 or later. $(how_to_install_java)"
   fi
-  version=$("$java" -version 2>&1 | sed -n 's/.*version "\([^"]*\)".*/\1/p')
+  # Asking Java itself would delay each command.
+  version=$(readlink -f "$java")
+  version=$(sed -n 's/^JAVA_VERSION="\(.*\)"/\1/p' "${version%/bin/*}/release" 2>/dev/null || true)
+  [ -n "$version" ] || version=$("$java" -version 2>&1 | sed -n 's/.*version "\([^"]*\)".*/\1/p')
   major=${version#1.} # 1.8 is Java 8
   major=${major%%[!0-9]*}
   [ -n "$major" ] || fail "$java does not run: $("$java" -version 2>&1 | tail -n 1)"

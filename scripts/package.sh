@@ -116,7 +116,7 @@ if [ "$1" = remove ] && [ -d /run/systemd/system ]; then
   systemctl disable --now kittenfs-mirror.service 2>/dev/null || true
   systemctl disable --now kittenfs.service || true
 fi
-rm -f /usr/lib/kittenfs/kittenfs.jsa /usr/lib/kittenfs/kittenfs.aot
+rm -f /usr/lib/kittenfs/kittenfs*.jsa /usr/lib/kittenfs/kittenfs*.aot
 PRERM
 chmod 755 "$root/DEBIAN/postinst" "$root/DEBIAN/prerm"
 package=$target/kittenfs_${version}_$architecture.deb

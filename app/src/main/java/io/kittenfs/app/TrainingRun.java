@@ -1,6 +1,8 @@
 package io.kittenfs.app;
 
+import com.google.common.base.Splitter;
 import com.google.common.io.Closer;
+import io.kittenfs.app.client.CommandContext;
 import io.kittenfs.app.home.Home;
 import io.kittenfs.app.home.NodeFlags;
 import io.kittenfs.app.home.Protection;
@@ -68,6 +70,9 @@ final class TrainingRun {
 
   /** Runs the load if it is asked for. Its machines stop with the process. */
   static void ifRequested() {
+    if ("commands".equals(System.getProperty("kittenfs.rehearsal"))) {
+      rehearseCommands();
+    }
     int seconds = Integer.getInteger(SECONDS, 0);
     if (seconds > 0) {
       try {
@@ -77,6 +82,33 @@ final class TrainingRun {
         System.exit(1);
       }
     }
+  }
+
+  /** Loads the classes of everyday commands, and those of TLS, for their archive. */
+  private static void rehearseCommands() {
+    String copy = System.getProperty("java.io.tmpdir") + "/cat";
+    for (String line :
+        List.of(
+            "cp kv:cat FILE",
+            "cp FILE kv:box/cat",
+            "ls -l",
+            "ls kv:box/",
+            "cat kv:cat",
+            "stat kv:cat",
+            "status",
+            "bucket ls",
+            "token ls",
+            "rm kv:cat",
+            "undo kv:cat",
+            "--help")) {
+      String[] words =
+          Splitter.on(' ')
+              .splitToStream(line)
+              .map(word -> word.replace("FILE", copy))
+              .toArray(String[]::new);
+      Main.commandLine(CommandContext.ofProcess(System.getenv()), words[0]).execute(words);
+    }
+    var unused = new OkHttpClient();
   }
 
   private void run(Duration length) throws IOException, GeneralSecurityException {
