@@ -14,6 +14,7 @@ import io.kittenfs.http.Reply;
 import io.kittenfs.http.server.HttpService;
 import io.kittenfs.http.server.LoopbackSettings;
 import io.kittenfs.http.server.S3Settings;
+import io.kittenfs.keys.BucketDirectory;
 import io.kittenfs.kv.KvRoutes;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.s3.S3Routes;
@@ -87,10 +88,13 @@ class FailuresOfOwnersIT {
               .addTo(routes);
           S3Routes.addTo(
               routes,
-              new RoutedKeys(client),
-              change -> {
-                throw new AssertionError("No request here changes rules");
-              },
+              new BucketDirectory(
+                  new RoutedKeys(client),
+                  List.of(),
+                  routes.control()::rules,
+                  change -> {
+                    throw new AssertionError("No request here changes rules");
+                  }),
               limits,
               S3Settings.DEFAULT,
               clock,

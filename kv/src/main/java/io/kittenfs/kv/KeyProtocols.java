@@ -36,8 +36,7 @@ public record KeyProtocols(
   public interface S3 {
     void addTo(
         Routes routes,
-        ClusterKeys keys,
-        RuleChanges rules,
+        BucketDirectory buckets,
         Bulkheads limits,
         S3Settings settings,
         InstantSource clock,
@@ -53,12 +52,10 @@ public record KeyProtocols(
     new KvRoutes(keys, client.feeds(), new Explanation(client)::document, limits, clock, scheduler)
         .addTo(routes);
     PublicRoutes.addTo(routes, rules, limits.forwarding());
-    new BucketRoutes(
-            new BucketDirectory(keys, s3.buckets(), routes.control()::rules, rules),
-            routes.control(),
-            limits.lists())
-        .addTo(routes);
+    BucketDirectory buckets =
+        new BucketDirectory(keys, s3.buckets(), routes.control()::rules, rules);
+    new BucketRoutes(buckets, routes.control(), limits.lists()).addTo(routes);
     new ZipRoute(keys, routes.control(), limits, data).addTo(routes);
-    s3Routes.addTo(routes, keys, rules, limits, s3, clock, scheduler, random);
+    s3Routes.addTo(routes, buckets, limits, s3, clock, scheduler, random);
   }
 }

@@ -220,7 +220,7 @@ public final class MasterServer implements Closeable {
     ClusterClient keys =
         new ClusterClient(
             client,
-            new MapCache(node::view),
+            new MapCache(node::view, node::commonFormat),
             List::of,
             local,
             new UnreachableWorkers(clock, node::downSince, ClusterClient.TIMEOUT),

@@ -13,8 +13,6 @@ import io.kittenfs.http.server.HostNames;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.BucketDirectory;
-import io.kittenfs.keys.ClusterKeys;
-import io.kittenfs.keys.RuleChanges;
 import io.kittenfs.model.Key;
 import io.kittenfs.s3.operations.ObjectRoutes;
 import io.kittenfs.s3.operations.Unsupported;
@@ -77,15 +75,13 @@ public final class S3Routes {
    */
   public static void addTo(
       Routes routes,
-      ClusterKeys keys,
-      RuleChanges rules,
+      BucketDirectory directory,
       Bulkheads limits,
       S3Settings settings,
       InstantSource clock,
       Scheduler scheduler,
       RandomGenerator random) {
-    BucketDirectory directory =
-        new BucketDirectory(keys, settings.buckets(), routes.control()::rules, rules);
+
     Handlers handlers =
         new Handlers(routes, directory, limits.cleanup(), settings, clock, scheduler, random);
     S3Routes s3 = new S3Routes(routes, handlers, limits, settings, clock);

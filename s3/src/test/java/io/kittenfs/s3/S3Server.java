@@ -14,6 +14,7 @@ import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.http.server.ListeningPort;
 import io.kittenfs.http.server.LoopbackSettings;
 import io.kittenfs.http.server.S3Settings;
+import io.kittenfs.keys.BucketDirectory;
 import io.kittenfs.keys.InMemoryKeys;
 import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.model.AccessToken;
@@ -84,10 +85,13 @@ public final class S3Server implements BeforeAllCallback, AfterAllCallback {
               routes.get("/health", exchange -> exchange.status(200));
               S3Routes.addTo(
                   routes,
-                  keys,
-                  change ->
-                      rules.updateAndGet(
-                          before -> before.with(change, clock.instant(), Duration.ZERO)),
+                  new BucketDirectory(
+                      keys,
+                      s3.buckets(),
+                      rules::get,
+                      change ->
+                          rules.updateAndGet(
+                              before -> before.with(change, clock.instant(), Duration.ZERO))),
                   Bulkheads.forHeap(1 << 30, new SystemScheduler()),
                   s3,
                   clock,

@@ -1,9 +1,9 @@
 package io.kittenfs.store;
 
 import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.keys.KeyCall;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
-import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.Removal;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.store.blob.OpenValue;
@@ -60,7 +60,7 @@ public final class StoreBatch {
   }
 
   /** As {@link Store#lock}, for the present value. */
-  public PreparedWrite<Optional<Metadata>> lock(Key key, ObjectLock change) {
-    return parts.writer.lock(key, Optional.empty(), change, false);
+  public PreparedWrite<Optional<Metadata>> lock(KeyCall.Lock call) {
+    return parts.writer.lock(call.key(), call.id(), call.change(), call.bypasses());
   }
 }

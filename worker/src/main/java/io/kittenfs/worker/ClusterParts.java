@@ -174,7 +174,7 @@ final class ClusterParts implements Closeable {
     this.fullGroups = new FullGroups(scheduler::nanoTime);
     this.cautious = stores.cautious();
     this.isEncrypted = settings.http().s3().encryptedDisk();
-    this.maps = new MapCache(identity::view);
+    this.maps = new MapCache(identity::view, stores.commonFormat());
     this.replicas = new Replicas(identity, maps::group);
 
     Jitter jitter = new Jitter(stores.random());

@@ -21,7 +21,6 @@ import io.kittenfs.http.KeyRoute;
 import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.Problem;
 import io.kittenfs.http.ProgressReports;
-import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.Route;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.KeyCall;
@@ -38,7 +37,6 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeIdentity;
-import io.kittenfs.model.Removal;
 import io.kittenfs.store.keys.StoreAccess;
 import io.kittenfs.wire.FeedRequest;
 import io.kittenfs.wire.KvProtocol;
@@ -110,22 +108,6 @@ final class PeerRoutes {
             answering(this::put),
             ObjectArrays.concat(KvProtocol.JOINED, PUT_PARAMETERS.toArray(String[]::new)))
         .putKey(KvProtocol.COPIES, answering(this::copy), PUT_PARAMETERS.toArray(String[]::new))
-        .patchKey(
-            "/local/kv",
-            answering(this::change),
-            "ttl",
-            KvProtocol.UNDO,
-            KvProtocol.TAGS,
-            KvProtocol.LOCK,
-            KvProtocol.BYPASS,
-            KvProtocol.VERSION)
-        .deleteKey(
-            "/local/kv",
-            answering((exchange, key) -> delete(exchange, key, routes.control())),
-            KvProtocol.FOREVER,
-            KvProtocol.HOLD,
-            KvProtocol.HELD,
-            KvProtocol.REMOVAL)
         .getKey(KvProtocol.LOCAL_VERSIONS, answering(this::get))
         .get(KvProtocol.HISTORIES, exchange -> answer(exchange, this::listHistories))
         .getKey(
@@ -139,6 +121,7 @@ final class PeerRoutes {
         .post("/local/changes", exchange -> answer(exchange, this::changes), KvProtocol.GROUP)
         .getLater("/local/hints", this::hints)
         .get("/local/slots", exchange -> answer(exchange, this::slots));
+    new RoutesOfFormat5(keys, routes.control()).addTo(routes, this::answering);
   }
 
   private ValueHandler values(Key key) {
@@ -241,41 +224,16 @@ final class PeerRoutes {
     }
   }
 
-  private void delete(Exchange exchange, Key key, AccessControl control) {
-    Optional<Removal> named =
-        exchange
-            .query()
-            .get(KvProtocol.REMOVAL)
-            .or(() -> exchange.header(KvProtocol.REMOVAL))
-            .map(Removal::parse);
-    if (named.filter(removal -> removal.kind() == Removal.Kind.PURGE).isPresent()) {
-      control.requireSecretBesideLocks(exchange);
-    }
-    if (named.isPresent() || exchange.query().flag(KvProtocol.HELD)) {
-      values(key).remove(exchange, key, named.orElse(Removal.HELD));
-    } else {
-      values(key).delete(exchange, key);
-    }
-  }
-
-  private void change(Exchange exchange, Key key) throws IOException {
-    if (exchange.query().flag(KvProtocol.UNDO)) {
-      values(key).undo(exchange, key);
-    } else if (exchange.query().flag(KvProtocol.TAGS)) {
-      values(key).tag(exchange, key);
-    } else if (exchange.query().get(KvProtocol.LOCK).isPresent()) {
-      values(key).lock(exchange, key);
-    } else {
-      values(key).touch(exchange, key);
-    }
-  }
-
   private void runAll(Exchange exchange) throws IOException {
     List<KeyCall> calls =
         KeyCallsJson.readCalls(
             JsonBodies.body(exchange, KeyCallsJson.MAX_BYTES, "These are too many calls."));
+    // The refusal of a single call is that of the request, so that its sender tries again
+    // elsewhere.
     List<KeyOutcome> outcomes =
-        calls.isEmpty() ? List.of() : keys.keys(calls.get(0).key().slot()).runAll(calls);
+        calls.size() <= 1
+            ? calls.stream().map(call -> call.runOn(keys.keys(call.key().slot()))).toList()
+            : keys.keys(calls.get(0).key().slot()).runAll(calls);
     for (KeyOutcome outcome : outcomes) {
       if (outcome instanceof KeyOutcome.Failed failed) {
         logDefect(exchange, failed.failure());

@@ -34,14 +34,6 @@ public sealed interface Precondition {
     }
   }
 
-  /** The condition that holds where this one does and the key exists. */
-  default Precondition andPresent() {
-    if (this instanceof Absent) {
-      return new Matches(List.of());
-    }
-    return this instanceof None ? new Present() : this;
-  }
-
   /** Whether a key with this current state may be written. */
   default boolean holds(Optional<Metadata> present) {
     if (this instanceof Absent) {

@@ -104,11 +104,6 @@ public record PublicPrefixes(List<String> read, List<String> list) {
     return list.stream().anyMatch(prefix::startsWith);
   }
 
-  /** Whether any of them begins with a scope. */
-  public boolean hasAnyWithin(String scope) {
-    return Stream.concat(read.stream(), list.stream()).anyMatch(prefix -> prefix.startsWith(scope));
-  }
-
   PublicPrefixes replacing(String scope, PublicPrefixes others) {
     return new PublicPrefixes(
         replacing(read, scope, others.read), replacing(list, scope, others.list));

@@ -10,6 +10,7 @@ import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.KeyCall;
 import io.kittenfs.keys.KeyOutcome;
 import io.kittenfs.keys.ValueHeaders;
+import io.kittenfs.keys.WriteResult;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ObjectLock;
@@ -17,10 +18,12 @@ import io.kittenfs.model.Precondition;
 import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.VersionId;
+import io.kittenfs.model.VersionTag;
 import io.kittenfs.transport.NodeStream;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +50,10 @@ public final class KeyCallsJson {
     FORGET_HELD,
     REMOVE,
     RESTORE,
-    LOCK
+    LOCK,
+    LOCK_WITH_BYPASS,
+    TAG,
+    TOUCH
   }
 
   enum Condition {
@@ -64,7 +70,25 @@ public final class KeyCallsJson {
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record Call(
-      Kind kind, String key, Integer maxBytes, Change change, Content content, String what) {}
+      Kind kind,
+      String key,
+      Integer maxBytes,
+      Change change,
+      Content content,
+      String what,
+      String version) {
+    Call(Kind kind, String key, Integer maxBytes, Change change, Content content, String what) {
+      this(kind, key, maxBytes, change, content, what, null);
+    }
+
+    Call(Kind kind, String key, String what, Optional<VersionId> id) {
+      this(kind, key, null, null, null, what, id.map(VersionId::text).orElse(null));
+    }
+
+    Optional<VersionId> id() {
+      return Optional.ofNullable(version).map(VersionId::of);
+    }
+  }
 
   /** {@link ChangeOptions}. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -93,7 +117,61 @@ public final class KeyCallsJson {
       String detail,
       String etag,
       Map<String, String> fields,
-      byte[] value) {}
+      byte[] value,
+      Details details) {
+    Outcome(
+        int status,
+        String reason,
+        String detail,
+        String etag,
+        Map<String, String> fields,
+        byte[] value) {
+      this(status, reason, detail, etag, fields, value, null);
+    }
+  }
+
+  /** The rest of a {@link WriteResult}, for a call that came alone. */
+  record Details(
+      String md5,
+      long size,
+      Instant created,
+      Instant modified,
+      Instant expires,
+      Map<String, String> version) {
+    static Details of(WriteResult it) {
+      return new Details(
+          it.md5().orElse(null),
+          it.size(),
+          it.created(),
+          it.modified(),
+          it.expires().orElse(null),
+          it.version().map(KeyCallsJson::fields).orElse(null));
+    }
+
+    WriteResult with(boolean isNew, String etag) {
+      return new WriteResult(
+          isNew,
+          etag,
+          Optional.ofNullable(md5),
+          size,
+          created,
+          modified,
+          Optional.ofNullable(expires),
+          ValueHeaders.version(headers(version)));
+    }
+  }
+
+  private static Map<String, String> fields(VersionTag version) {
+    Map<String, String> fields = new LinkedHashMap<>();
+    ValueHeaders.write(version, fields::put);
+    return fields;
+  }
+
+  private static HttpFields headers(Map<String, String> sent) {
+    HttpFields.Mutable all = HttpFields.build();
+    Optional.ofNullable(sent).ifPresent(some -> some.forEach(all::put));
+    return all;
+  }
 
   /** About how many bytes of a call or its outcome depend on the client. */
   static int bytesOf(KeyCall call) {
@@ -131,7 +209,23 @@ public final class KeyCallsJson {
           delete.removal().text());
     }
     if (call instanceof KeyCall.Lock lock) {
-      return new Call(Kind.LOCK, key, null, null, null, lock.change().text());
+      return new Call(
+          lock.bypasses() ? Kind.LOCK_WITH_BYPASS : Kind.LOCK,
+          key,
+          lock.change().text(),
+          lock.id());
+    }
+    if (call instanceof KeyCall.Tag tag) {
+      return new Call(Kind.TAG, key, tag.tags(), tag.id());
+    }
+    if (call instanceof KeyCall.Touch touch) {
+      return new Call(
+          Kind.TOUCH,
+          key,
+          null,
+          json(touch.change()),
+          null,
+          touch.ttl().map(Duration::toString).orElse(null));
     }
     KeyCall.Undo undo = (KeyCall.Undo) call;
     return new Call(
@@ -204,8 +298,18 @@ public final class KeyCallsJson {
       case UNDO -> new KeyCall.Undo(key, options(json.change()));
       case RESTORE ->
           new KeyCall.Undo(key, options(json.change()), Optional.of(VersionId.of(json.what())));
-      case LOCK -> new KeyCall.Lock(key, ObjectLock.parse(json.what()));
-      case FORGET_HELD -> new KeyCall.Delete(key, ChangeOptions.NONE, Removal.HELD);
+      case LOCK, LOCK_WITH_BYPASS ->
+          new KeyCall.Lock(
+              key, json.id(), ObjectLock.parse(json.what()), json.kind() == Kind.LOCK_WITH_BYPASS);
+      case TAG -> new KeyCall.Tag(key, json.id(), Objects.requireNonNull(json.what()));
+      case TOUCH ->
+          new KeyCall.Touch(
+              key, options(json.change()), Optional.ofNullable(json.what()).map(Duration::parse));
+      case FORGET_HELD ->
+          new KeyCall.Delete(
+              key,
+              json.change() == null ? ChangeOptions.NONE : options(json.change()),
+              Removal.HELD);
     };
   }
 
@@ -225,10 +329,10 @@ public final class KeyCallsJson {
 
   /** The body of the response. */
   public static byte[] writeOutcomes(List<KeyOutcome> outcomes) {
-    return WireJson.write(outcomes.stream().map(KeyCallsJson::json).toList());
+    return WireJson.write(outcomes.stream().map(it -> json(it, outcomes.size() == 1)).toList());
   }
 
-  private static Outcome json(KeyOutcome outcome) {
+  private static Outcome json(KeyOutcome outcome, boolean isAlone) {
     if (outcome instanceof KeyOutcome.Failed failed) {
       KittenException failure = failed.failure();
       return new Outcome(
@@ -248,13 +352,27 @@ public final class KeyCallsJson {
     }
     if (outcome instanceof KeyOutcome.Written written) {
       int status = written.isNew() ? HttpStatus.CREATED_201 : HttpStatus.OK_200;
-      return new Outcome(status, null, null, written.etag(), null, null);
+      return new Outcome(
+          status,
+          null,
+          null,
+          written.etag(),
+          null,
+          null,
+          written.ifAlone().filter(any -> isAlone).map(Details::of).orElse(null));
+    }
+    if (outcome instanceof KeyOutcome.Amended amended) {
+      return new Outcome(
+          HttpStatus.ACCEPTED_202, null, null, null, fields(amended.version()), null);
     }
     if (outcome instanceof KeyOutcome.Removed removed) {
-      Map<String, String> fields = new LinkedHashMap<>();
-      removed.version().ifPresent(version -> ValueHeaders.write(version, fields::put));
       return new Outcome(
-          HttpStatus.NO_CONTENT_204, null, null, null, fields.isEmpty() ? null : fields, null);
+          HttpStatus.NO_CONTENT_204,
+          null,
+          null,
+          null,
+          removed.version().map(KeyCallsJson::fields).orElse(null),
+          null);
     }
     return new Outcome(HttpStatus.NOT_FOUND_404, null, null, null, null, null);
   }
@@ -274,14 +392,20 @@ public final class KeyCallsJson {
   }
 
   private static KeyOutcome outcome(Outcome json) {
-    HttpFields.Mutable fields = HttpFields.build();
-    Optional.ofNullable(json.fields()).ifPresent(sent -> sent.forEach(fields::put));
+    HttpFields fields = headers(json.fields());
+    boolean isNew = json.status() == HttpStatus.CREATED_201;
     if (json.fields() != null && json.status() == HttpStatus.OK_200) {
       return new KeyOutcome.Found(ValueHeaders.info(fields), Optional.ofNullable(json.value()));
     }
     return switch (json.status()) {
-      case HttpStatus.OK_200 -> new KeyOutcome.Written(false, json.etag());
-      case HttpStatus.CREATED_201 -> new KeyOutcome.Written(true, json.etag());
+      case HttpStatus.OK_200, HttpStatus.CREATED_201 ->
+          new KeyOutcome.Written(
+              isNew,
+              json.etag(),
+              Optional.ofNullable(json.details()).map(it -> it.with(isNew, json.etag())));
+      case HttpStatus.ACCEPTED_202 ->
+          new KeyOutcome.Amended(
+              ValueHeaders.version(fields).orElse(new VersionTag(VersionId.NULL, false)));
       case HttpStatus.NO_CONTENT_204 -> new KeyOutcome.Removed(ValueHeaders.version(fields));
       case HttpStatus.NOT_FOUND_404 -> new KeyOutcome.Missing();
       default ->

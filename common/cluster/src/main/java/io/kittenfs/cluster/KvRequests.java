@@ -1,6 +1,5 @@
 package io.kittenfs.cluster;
 
-import com.google.common.collect.ImmutableMap;
 import io.kittenfs.http.request.Conditions;
 import io.kittenfs.http.request.MediaTypes;
 import io.kittenfs.keys.ChangeOptions;
@@ -12,9 +11,7 @@ import io.kittenfs.keys.ReadSource;
 import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.Precondition;
-import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.ValueSource;
 import io.kittenfs.model.VersionId;
@@ -107,18 +104,6 @@ final class KvRequests {
     return request("PUT", key, parameters, headers(options)).withBody(new Instructions(parts));
   }
 
-  static KvRequest remove(Key key, ChangeOptions options, Removal removal) {
-    Map<String, String> parameters = new HashMap<>(parameters(options));
-    Map<String, String> headers = headers(options);
-    if (removal.equals(Removal.FOREVER) || removal.equals(Removal.HELD)) {
-      parameters.put(removal.equals(Removal.HELD) ? KvProtocol.HELD : KvProtocol.FOREVER, "true");
-    } else if (!removal.equals(Removal.PRESENT)) {
-      (removal.isOrdinaryWithoutVersions() ? headers : parameters)
-          .put(KvProtocol.REMOVAL, removal.text());
-    }
-    return request("DELETE", key, parameters, headers);
-  }
-
   /** It goes to the owner of the first key. */
   static KvRequest runAll(List<KeyCall> calls) {
     byte[] json = KeyCallsJson.writeCalls(calls);
@@ -144,44 +129,16 @@ final class KvRequests {
         "POST", KvProtocol.MANY_VALUES, calls.get(0).key(), Map.of(), List.of(), Optional.of(body));
   }
 
-  static KvRequest tag(Key key, Optional<VersionId> id, String tags) {
-    return request(
-        "PATCH", key, flag(KvProtocol.TAGS, id), Map.of(RepresentationFields.TAGS, tags));
-  }
-
-  static KvRequest lock(Key key, Optional<VersionId> id, ObjectLock change, boolean bypasses) {
-    Map<String, String> parameters = new HashMap<>(parameters(id));
-    parameters.put(KvProtocol.LOCK, change.text());
-    parameters.put(KvProtocol.BYPASS, Boolean.toString(bypasses));
-    return request("PATCH", key, parameters, Map.of());
-  }
-
-  static KvRequest touch(Key key, ChangeOptions options, Optional<Duration> ttl) {
-    return request(
-        "PATCH", key, Map.of(KvProtocol.TTL, text(ttl.orElse(Duration.ZERO))), headers(options));
-  }
-
-  static KvRequest restore(Key key, ChangeOptions options, Optional<VersionId> id) {
-    return request("PATCH", key, flag(KvProtocol.UNDO, id), headers(options));
-  }
-
-  private static Map<String, String> flag(String name, Optional<VersionId> id) {
-    return ImmutableMap.<String, String>builder()
-        .put(name, "true")
-        .putAll(parameters(id))
-        .buildOrThrow();
-  }
-
   private static Map<String, String> parameters(Optional<VersionId> id) {
     return id.map(it -> Map.of(KvProtocol.VERSION, it.text())).orElse(Map.of());
   }
 
-  private static KvRequest request(
+  static KvRequest request(
       String method, Key key, Map<String, String> parameters, Map<String, String> headers) {
     return KvRequest.of(method, key, parameters, List.copyOf(headers.entrySet()));
   }
 
-  private static Map<String, String> parameters(ChangeOptions options) {
+  static Map<String, String> parameters(ChangeOptions options) {
     return options.holds() ? Map.of(KvProtocol.HOLD, "true") : Map.of();
   }
 
@@ -193,7 +150,7 @@ final class KvRequests {
   }
 
   /** In seconds if possible: the number has nine digits at most. */
-  private static String text(Duration ttl) {
+  static String text(Duration ttl) {
     return ttl.toMillisPart() == 0 ? Long.toString(ttl.toSeconds()) : ttl.toMillis() + "ms";
   }
 
@@ -211,7 +168,7 @@ final class KvRequests {
     return headers;
   }
 
-  private static Map<String, String> headers(ChangeOptions options) {
+  static Map<String, String> headers(ChangeOptions options) {
     Map<String, String> headers = new LinkedHashMap<>();
     if (options.condition() instanceof Precondition.Absent) {
       headers.put("If-None-Match", "*");

@@ -154,41 +154,53 @@ public final class RoutedKeys implements ClusterKeys {
 
   @Override
   public Optional<KeyOutcome.Removed> remove(Key key, ChangeOptions options, Removal removal) {
-    return write(
-        store -> store.remove(key, options, removal),
-        KvRequests.remove(key, options, removal),
-        OwnerResponse::removed);
+    return run(new KeyCall.Delete(key, options, removal), KeyOutcome.Removed.class);
   }
 
   @Override
   public Optional<WriteResult> touch(Key key, ChangeOptions options, Optional<Duration> ttl) {
-    return write(
-        store -> store.touch(key, options, ttl),
-        KvRequests.touch(key, options, ttl),
-        OwnerResponse::changed);
+    return written(new KeyCall.Touch(key, options, ttl));
   }
 
   @Override
   public Optional<WriteResult> restore(Key key, ChangeOptions options, Optional<VersionId> id) {
-    return write(
-        store -> store.restore(key, options, id),
-        KvRequests.restore(key, options, id),
-        OwnerResponse::changed);
+    return written(new KeyCall.Undo(key, options, id));
   }
 
   @Override
   public Optional<VersionTag> tag(Key key, Optional<VersionId> id, String tags) {
-    return write(
-        store -> store.tag(key, id, tags), KvRequests.tag(key, id, tags), OwnerResponse::tagged);
+    return amended(new KeyCall.Tag(key, id, tags));
   }
 
   @Override
   public Optional<VersionTag> lock(
       Key key, Optional<VersionId> id, ObjectLock change, boolean bypassesGovernance) {
-    return write(
-        store -> store.lock(key, id, change, bypassesGovernance),
-        KvRequests.lock(key, id, change, bypassesGovernance),
-        OwnerResponse::tagged);
+    return amended(new KeyCall.Lock(key, id, change, bypassesGovernance));
+  }
+
+  private Optional<WriteResult> written(KeyCall call) {
+    return run(call, KeyOutcome.Written.class).map(it -> it.ifAlone().orElseThrow());
+  }
+
+  private Optional<VersionTag> amended(KeyCall call) {
+    return run(call, KeyOutcome.Amended.class).map(KeyOutcome.Amended::version);
+  }
+
+  /** Empty for a missing key. */
+  private <T extends KeyOutcome> Optional<T> run(KeyCall call, Class<T> expected) {
+    KeyOutcome outcome =
+        client.maps().hasFormat6()
+            ? call(
+                call::runOn,
+                KvRequests.runAll(List.of(call)),
+                response -> KeyCallsJson.readOutcomes(response, 1).get(0))
+            : write(
+                call::runOn,
+                CallsOfFormat5.request(call),
+                response -> CallsOfFormat5.outcome(call, response));
+    return outcome.orThrow() instanceof KeyOutcome.Missing
+        ? Optional.empty()
+        : Optional.of(expected.cast(outcome));
   }
 
   @Override

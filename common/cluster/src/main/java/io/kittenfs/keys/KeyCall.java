@@ -94,18 +94,32 @@ public sealed interface KeyCall {
   }
 
   /** As {@link KeyOperations#lock}, for the present value. */
-  record Lock(Key key, ObjectLock change) implements KeyCall {
-    @Override
-    public KeyOutcome runOn(KeyOperations keys) {
-      return outcomeOf(
-          keys.lock(key, Optional.empty(), change, false)
-              .filter(version -> !version.isMarker())
-              .isPresent());
+  record Lock(Key key, Optional<VersionId> id, ObjectLock change, boolean bypasses)
+      implements KeyCall {
+    /** For the present value. */
+    public Lock(Key key, ObjectLock change) {
+      this(key, Optional.empty(), change, false);
     }
 
-    /** The outcome has no ETag, which a lock does not change. */
-    public static KeyOutcome outcomeOf(boolean hasValue) {
-      return hasValue ? new KeyOutcome.Written(false, "") : new KeyOutcome.Missing();
+    @Override
+    public KeyOutcome runOn(KeyOperations keys) {
+      return KeyOutcome.ofVersion(keys.lock(key, id, change, bypasses));
+    }
+  }
+
+  /** As {@link KeyOperations#tag}. */
+  record Tag(Key key, Optional<VersionId> id, String tags) implements KeyCall {
+    @Override
+    public KeyOutcome runOn(KeyOperations keys) {
+      return KeyOutcome.ofVersion(keys.tag(key, id, tags));
+    }
+  }
+
+  /** As {@link KeyOperations#touch}. */
+  record Touch(Key key, ChangeOptions change, Optional<Duration> ttl) implements KeyCall {
+    @Override
+    public KeyOutcome runOn(KeyOperations keys) {
+      return KeyOutcome.of(keys.touch(key, change, ttl));
     }
   }
 }

@@ -31,7 +31,10 @@ public sealed interface KeyOutcome {
    *
    * @param isNew whether a put has created the key
    */
-  record Written(boolean isNew, String etag) implements KeyOutcome {}
+  record Written(boolean isNew, String etag, Optional<WriteResult> ifAlone) implements KeyOutcome {}
+
+  /** The tags or the lock of this version were changed, unless it is a delete marker. */
+  record Amended(VersionTag version) implements KeyOutcome {}
 
   /**
    * A value was read.
@@ -45,7 +48,14 @@ public sealed interface KeyOutcome {
 
   /** That of a put or an undo. */
   static KeyOutcome of(Optional<WriteResult> result) {
-    return result.<KeyOutcome>map(it -> new Written(it.isNew(), it.etag())).orElseGet(Missing::new);
+    return result
+        .<KeyOutcome>map(it -> new Written(it.isNew(), it.etag(), result))
+        .orElseGet(Missing::new);
+  }
+
+  /** The outcome of a change of tags or of a lock. */
+  static KeyOutcome ofVersion(Optional<VersionTag> result) {
+    return result.<KeyOutcome>map(Amended::new).orElseGet(Missing::new);
   }
 
   /** That of a deletion. */
@@ -80,7 +90,8 @@ public sealed interface KeyOutcome {
 
   /** Whether a write has changed its key. A failure is thrown. */
   default boolean hasChanged() {
-    return !(orThrow() instanceof Missing);
+    return !(orThrow() instanceof Missing)
+        && !(this instanceof Amended amended && amended.version().isMarker());
   }
 
   /** What is known of the value that a read has found. A failure is thrown. */

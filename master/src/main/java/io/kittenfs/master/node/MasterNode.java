@@ -175,8 +175,13 @@ public final class MasterNode implements Closeable {
 
   /** Refuses with CONFLICT while a worker runs a release that does not read format 6. */
   public void requireFormat6() {
-    if (use(store -> store.directory().commonFormat()).orElse(0) < Releases.FORMAT) {
+    if (commonFormat() < Releases.FORMAT) {
       throw Releases.notUpgraded();
     }
+  }
+
+  /** The newest format that all workers read; 0 while it is unknown. */
+  public int commonFormat() {
+    return find(store -> store.directory().commonFormat().orElse(0)).orElse(0);
   }
 }

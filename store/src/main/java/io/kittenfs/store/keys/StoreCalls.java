@@ -12,6 +12,7 @@ import io.kittenfs.keys.Value;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.keys.WriteResult;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.VersionTag;
 import io.kittenfs.store.Admission;
 import io.kittenfs.store.PreparedWrite;
 import io.kittenfs.store.QuotaGuard;
@@ -27,7 +28,7 @@ import java.util.function.Supplier;
  * Runs calls for different keys of one store. All writes are prepared before the first is
  * submitted, and submitted before the first is awaited, so that they share syncs and log entries.
  */
-record StoreCalls(Store store, BodyRules bodies) {
+record StoreCalls(Store store, BodyRules bodies, KeyOperations singly) {
 
   /** As {@link KeyOperations#runAll}; throws if this store does not answer for the first key. */
   List<KeyOutcome> runAll(List<? extends KeyCall> calls) {
@@ -99,13 +100,15 @@ record StoreCalls(Store store, BodyRules bodies) {
     }
     if (call instanceof KeyCall.Lock lock) {
       return batch
-          .lock(lock.key(), lock.change())
+          .lock(lock)
           .then(
               result ->
-                  KeyCall.Lock.outcomeOf(
-                      result.get().filter(value -> !value.isMarker()).isPresent()));
+                  KeyOutcome.ofVersion(
+                      result.get().map(it -> new VersionTag(it.versionId(), it.isMarker()))));
     }
-    KeyCall.Undo undo = (KeyCall.Undo) call;
+    if (!(call instanceof KeyCall.Undo undo)) {
+      return () -> () -> call.runOn(singly);
+    }
     return batch
         .undo(undo.key(), undo.change(), undo.id())
         .then(result -> KeyOutcome.of(result.get().map(value -> WriteResult.of(value, false))));

@@ -394,7 +394,9 @@ public final class StoreKeys implements KeyOperations {
    */
   @Override
   public List<KeyOutcome> runAll(List<? extends KeyCall> calls) {
-    return calls.isEmpty() ? List.of() : call(store -> new StoreCalls(store, bodies).runAll(calls));
+    return calls.isEmpty()
+        ? List.of()
+        : call(store -> new StoreCalls(store, bodies, this).runAll(calls));
   }
 
   private Optional<Metadata> change(Function<Store, Optional<Metadata>> change) {

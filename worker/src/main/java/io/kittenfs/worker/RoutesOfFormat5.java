@@ -1,0 +1,67 @@
+package io.kittenfs.worker;
+
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.KeyRoute;
+import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.http.server.Routes;
+import io.kittenfs.kv.ValueHandler;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.Removal;
+import io.kittenfs.wire.KvProtocol;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** The routes to which nodes send single changes while a cluster may have a worker of 1.1.0. */
+record RoutesOfFormat5(KeysOfWorker keys, AccessControl control) {
+  void addTo(Routes routes, UnaryOperator<KeyRoute> answering) {
+    routes
+        .patchKey(
+            KvProtocol.VALUES,
+            answering.apply(this::change),
+            "ttl",
+            KvProtocol.UNDO,
+            KvProtocol.TAGS,
+            KvProtocol.LOCK,
+            KvProtocol.BYPASS,
+            KvProtocol.VERSION)
+        .deleteKey(
+            KvProtocol.VALUES,
+            answering.apply(this::delete),
+            KvProtocol.FOREVER,
+            KvProtocol.HOLD,
+            KvProtocol.HELD,
+            KvProtocol.REMOVAL);
+  }
+
+  private void delete(Exchange exchange, Key key) {
+    ValueHandler values = new ValueHandler(keys.keys(key.slot()));
+    Optional<Removal> named =
+        exchange
+            .query()
+            .get(KvProtocol.REMOVAL)
+            .or(() -> exchange.header(KvProtocol.REMOVAL))
+            .map(Removal::parse);
+    if (named.filter(removal -> removal.kind() == Removal.Kind.PURGE).isPresent()) {
+      control.requireSecretBesideLocks(exchange);
+    }
+    if (named.isPresent() || exchange.query().flag(KvProtocol.HELD)) {
+      values.remove(exchange, key, named.orElse(Removal.HELD));
+    } else {
+      values.delete(exchange, key);
+    }
+  }
+
+  private void change(Exchange exchange, Key key) throws IOException {
+    ValueHandler values = new ValueHandler(keys.keys(key.slot()));
+    if (exchange.query().flag(KvProtocol.UNDO)) {
+      values.undo(exchange, key);
+    } else if (exchange.query().flag(KvProtocol.TAGS)) {
+      values.tag(exchange, key);
+    } else if (exchange.query().get(KvProtocol.LOCK).isPresent()) {
+      values.lock(exchange, key);
+    } else {
+      values.touch(exchange, key);
+    }
+  }
+}
