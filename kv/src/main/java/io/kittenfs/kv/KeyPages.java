@@ -129,10 +129,14 @@ final class KeyPages {
   /** Whether a browser gets a value or a page for this key. */
   boolean exists(Exchange exchange, String key) throws IOException {
     return isThere(key)
-        || (key.endsWith("/")
-            && (isThere(key + INDEX)
-                || (exchange.mayList()
-                    && keys.list(ListScope.of(key), Optional.empty(), 1).next().isPresent())));
+        || (key.endsWith("/") && (isThere(key + INDEX) || (exchange.mayList() && hasKeys(key))));
+  }
+
+  private boolean hasKeys(String prefix) {
+    try (Bulkhead.Place place = lists.place()) {
+      place.take();
+      return keys.hasAny(ListScope.of(prefix));
+    }
   }
 
   private void write(Exchange exchange, String prefix) throws IOException {

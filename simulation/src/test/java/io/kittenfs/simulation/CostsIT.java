@@ -2,17 +2,22 @@ package io.kittenfs.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import io.kittenfs.simulation.CostMeter.Cost;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,6 +85,58 @@ class CostsIT {
                 new Cost(
                     Long.MAX_VALUE, few.get(name).syncs() + more, few.get(name).calls() + more)),
         few);
+  }
+
+  /**
+   * The limits are for all nodes together, and leave a quarter to spare with the first compiler.
+   */
+  @Test
+  void smallRequestsAllocateLittle() throws IOException {
+    Map<String, Integer> kilobytes =
+        ImmutableMap.of(
+            "GET /kv/{key}", 28, "PUT /kv/{key}", 86, "s3 GET_OBJECT", 44, "s3 PUT_OBJECT", 108);
+    Scenario.play(
+        directory,
+        1,
+        1,
+        test -> {
+          CostedOperations operations = new CostedOperations(test, directory, FEW_ELEMENTS);
+          Map<String, Long> found = new TreeMap<>();
+          for (String name : kilobytes.keySet()) {
+            Runnable request = operations.cases().get(name).prepare("box/");
+            // The least of several, because jobs and the loading of classes allocate, too.
+            found.put(
+                name,
+                LongStream.range(0, 30)
+                        .map(any -> allocatedByOtherThreads(request))
+                        .min()
+                        .orElseThrow()
+                    / 1_000);
+          }
+          assertThat(found)
+              .as("%s", found)
+              .allSatisfy(
+                  (name, used) -> assertThat(used).isBetween(1L, (long) kilobytes.get(name)));
+        });
+  }
+
+  private static long allocatedByOtherThreads(Runnable work) {
+    var threads = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
+    LongSupplier total =
+        () ->
+            LongStream.of(
+                    threads.getThreadAllocatedBytes(
+                        Thread.getAllStackTraces().keySet().stream()
+                            .filter(
+                                it ->
+                                    it instanceof Simulator.Carrier
+                                        && !it.equals(Thread.currentThread()))
+                            .mapToLong(Thread::getId)
+                            .toArray()))
+                .sum();
+    long before = total.getAsLong();
+    work.run();
+    return total.getAsLong() - before;
   }
 
   @Test

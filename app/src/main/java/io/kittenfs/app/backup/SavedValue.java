@@ -17,7 +17,6 @@ import io.kittenfs.model.GivenVersion;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.RepresentationFields;
-import io.kittenfs.model.ValueDigests;
 import io.kittenfs.wire.VersionDetails;
 import java.io.Closeable;
 import java.io.IOException;
@@ -145,12 +144,7 @@ record SavedValue(
   }
 
   boolean hasContentOf(ListingEntry listed) {
-    return isDigestOf(fields.get(DIGEST), listed);
-  }
-
-  /** Compares {@code Repr-Digest} with the digest in a list. */
-  private static boolean isDigestOf(String field, ListingEntry listed) {
-    return listed.digest().equals(ValueDigests.text(Metadata.parseReprDigest(field)));
+    return RemoteKeys.entry(listed).hasDigest(fields.get(DIGEST));
   }
 
   /** Whether the header of a response shows this value, with its fields and its expiry. */

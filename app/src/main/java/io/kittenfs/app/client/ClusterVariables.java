@@ -12,9 +12,12 @@ import io.kittenfs.tls.NodeTls;
 import io.kittenfs.tls.TlsFiles;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import okhttp3.ConnectionSpec;
+import okhttp3.HttpUrl;
 import okhttp3.OkHttpClient;
 
 /** The cluster that {@code KITTEN_URL}, {@code KITTEN_TOKEN} and {@code KITTEN_TLS_CA} name. */
@@ -51,7 +54,11 @@ record ClusterVariables(Addresses addresses, Optional<Path> authorities) {
 
   Transport connect(CommandContext context) throws IOException {
     OkHttpClient.Builder http = new OkHttpClient.Builder().addInterceptor(context.network());
-    if (authorities.isPresent()) {
+    if (addresses.nodes().stream().noneMatch(HttpUrl::isHttps)
+        && authorities
+            .isEmpty()) { // Otherwise OkHttp would read all certificates of the system first.
+      http.connectionSpecs(List.of(ConnectionSpec.CLEARTEXT));
+    } else if (authorities.isPresent()) {
       // Nothing needs to watch the file: commands end before it changes.
       try (NodeTls tls = new NodeTls(new TlsFiles(Optional.empty(), authorities))) {
         http.sslSocketFactory(tls.clientContext().getSocketFactory(), tls.trusted());

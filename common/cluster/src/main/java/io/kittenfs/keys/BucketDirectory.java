@@ -88,11 +88,7 @@ public record BucketDirectory(
   }
 
   private boolean isEmpty(String name) {
-    return !hasAny(ListScope.of(name + "/"));
-  }
-
-  private boolean hasAny(ListScope scope) {
-    return keys.list(scope, Optional.empty(), 1).next().isPresent();
+    return !keys.hasAny(ListScope.of(name + "/"));
   }
 
   private Stream<Key> keysOf(ListScope scope) {
@@ -191,12 +187,12 @@ public record BucketDirectory(
           "This bucket has settings, and removing them needs the admin right. Nothing was changed.");
     }
     ListScope scope = ListScope.of(name + "/");
-    if (holds && hasAny(scope.ofUploads())) {
+    if (holds && keys.hasAny(scope.ofUploads())) {
       return Optional.of(Obstacle.HAS_UPLOADS);
     }
     // These go first, so that a later bucket of this name never has them.
     abortUploads(scope);
-    boolean leavesHistory = hasAny(scope.ofDeleted());
+    boolean leavesHistory = keys.hasAny(scope.ofDeleted());
     if (hasSettings || leavesHistory) {
       changes.apply(
           SettingsChange.removing(name, settings).leavingHistory(leavesHistory).by(token));

@@ -73,14 +73,10 @@ record BucketNames(ClusterKeys keys, NavigableSet<String> declared) {
       Optional<ListedKey> first = keys.list(ListScope.of(mark.text()), Optional.empty(), 1).next();
       if (first.isPresent() && first.get().key().equals(mark)) {
         dates.put(name, first.get().entry().modifiedAt());
-      } else if (declared.contains(name) || hasObjects(name)) {
+      } else if (declared.contains(name) || keys.hasAny(ListScope.of(name + "/"))) {
         dates.put(name, BucketDirectory.NO_DATE);
       }
     }
-  }
-
-  private boolean hasObjects(String name) {
-    return keys.list(ListScope.of(name + "/"), Optional.empty(), 1).next().isPresent();
   }
 
   private void addAll(Range range, Map<String, Instant> dates) throws IOException {
@@ -133,7 +129,7 @@ record BucketNames(ClusterKeys keys, NavigableSet<String> declared) {
       if (last.charAt(end) < '/'
           && BucketName.isValid(name)
           && range.has(name)
-          && hasObjects(name)) {
+          && keys.hasAny(ListScope.of(name + "/"))) {
         names.add(name);
       }
     }

@@ -67,4 +67,9 @@ public interface ClusterKeys extends KeyOperations {
    * @param action throws to refuse the operation
    */
   ClusterKeys beforeWaiting(Runnable action);
+
+  /** Whether a list would have an entry. */
+  default boolean hasAny(ListScope scope) {
+    return list(scope, Optional.empty(), 1).next().isPresent();
+  }
 }

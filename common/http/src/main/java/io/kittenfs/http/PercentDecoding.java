@@ -55,8 +55,11 @@ public final class PercentDecoding {
       } else {
         int end = raw.indexOf('%', position);
         end = end < 0 ? raw.length() : end;
+        String text = raw.substring(position, end);
         ByteBuffer encoded =
-            StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(raw, position, end));
+            CharMatcher.ascii().matchesAllOf(text)
+                ? ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII))
+                : StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(text));
         bytes.write(encoded.array(), 0, encoded.limit());
         position = end;
       }

@@ -1,5 +1,6 @@
 package io.kittenfs.transport;
 
+import io.kittenfs.http.Sockets;
 import java.io.IOException;
 import org.eclipse.jetty.client.Connection;
 import org.eclipse.jetty.client.Destination;
@@ -58,7 +59,7 @@ final class LiveConnections extends DuplexConnectionPool {
     if (connection instanceof org.eclipse.jetty.io.Connection io) {
       EndPoint end = io.getEndPoint();
       // Over TLS the socket, whose timeout applies, is wrapped.
-      EndPoint socket = end instanceof EndPoint.Wrapper tls ? tls.unwrap() : end;
+      EndPoint socket = Sockets.below(end);
       if (socket instanceof org.eclipse.jetty.io.IdleTimeout timed) {
         // It may have been idle for longer than that before.
         timed.notIdle();

@@ -1,5 +1,6 @@
 package io.kittenfs.http.server;
 
+import io.kittenfs.http.Sockets;
 import java.io.IOException;
 import java.net.StandardSocketOptions;
 import java.nio.channels.SocketChannel;
@@ -25,7 +26,7 @@ final class BrokenResponses {
       return;
     }
     EndPoint end = connection.getConnection().getEndPoint();
-    EndPoint socket = end instanceof EndPoint.Wrapper tls ? tls.unwrap() : end;
+    EndPoint socket = Sockets.below(end);
     try {
       if (socket.getTransport() instanceof SocketChannel channel) {
         channel.setOption(StandardSocketOptions.SO_LINGER, 0);

@@ -1,5 +1,6 @@
 package io.kittenfs.http.server;
 
+import io.kittenfs.http.Sockets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -46,7 +47,7 @@ final class GracefulStop extends GracefulHandler {
 
   /** The end of the socket, which the connectors know. Over TLS, requests see one that wraps it. */
   static EndPoint socket(EndPoint connection) {
-    return connection instanceof EndPoint.Wrapper tls ? tls.unwrap() : connection;
+    return Sockets.below(connection);
   }
 
   private void finished(EndPoint connection) {
