@@ -19,6 +19,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcprov-jdk18on</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.kittenfs</groupId>
       <artifactId>kittenfs-cluster</artifactId>
     </dependency>

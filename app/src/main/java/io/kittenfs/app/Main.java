@@ -20,6 +20,7 @@ import io.kittenfs.app.client.Stat;
 import io.kittenfs.app.client.Status;
 import io.kittenfs.app.client.TokenCommands;
 import io.kittenfs.app.client.Undo;
+import io.kittenfs.app.client.UserCommands;
 import io.kittenfs.app.cp.Cp;
 import io.kittenfs.app.cp.Mv;
 import io.kittenfs.app.disks.ConfirmTime;
@@ -106,7 +107,8 @@ public final class Main {
         named == null
             || !(named.getCommand() instanceof ClientCommand
                 || named.getCommand() instanceof BucketCommands
-                || named.getCommand() instanceof TokenCommands));
+                || named.getCommand() instanceof TokenCommands
+                || named.getCommand() instanceof UserCommands));
   }
 
   private static CommandLine commandLine(
@@ -146,6 +148,7 @@ public final class Main {
     all.put("restore", () -> new Restore(context));
     all.put("bucket", () -> BucketCommands.all(context));
     all.put("token", () -> TokenCommands.all(context));
+    all.put("user", () -> UserCommands.all(context));
     all.put("cluster", () -> ClusterCommands.all(context));
     all.put("replace-disk", () -> new ReplaceDisk());
     all.put("confirm-time", () -> new ConfirmTime(context.clock()));

@@ -13,6 +13,7 @@ import com.google.common.base.Utf8;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.RequestHeaders;
+import io.kittenfs.http.access.KeyActions;
 import io.kittenfs.http.request.Conditions;
 import io.kittenfs.http.request.MediaTypes;
 import io.kittenfs.keys.ChangeOptions;
@@ -143,6 +144,12 @@ record BatchLine(
         TimeParameters.removal(
             flag(line, KvProtocol.FOREVER), optional(line, PrefixOperations.SINCE)),
         optional(line, KvProtocol.VERSION).map(VersionId::of));
+  }
+
+  KeyActions actions() {
+    return ttl.isEmpty() && removal.equals(Removal.PRESENT)
+        ? KeyActions.of(method)
+        : KeyActions.WRITE;
   }
 
   boolean isUndo() {

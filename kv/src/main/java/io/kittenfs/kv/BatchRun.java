@@ -123,7 +123,7 @@ final class BatchRun {
     List<KeyCall> calls = new ArrayList<>();
     for (Pending next : round) {
       try {
-        control.requireForKey(exchange, next.line.method(), next.line.key().text());
+        control.requireForKey(exchange, next.line.actions(), next.line.key().text());
         if (next.line.isUndo()) {
           control.requireOwnHistory(exchange, next.line.key().text());
         }

@@ -8,11 +8,13 @@ import io.kittenfs.http.Json;
 import io.kittenfs.http.Query;
 import io.kittenfs.http.access.Access;
 import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.http.access.KeyActions;
 import io.kittenfs.http.server.Route;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.BucketDirectory;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.AccessToken.Right;
+import io.kittenfs.model.Action;
 import io.kittenfs.model.BucketName;
 import io.kittenfs.model.LockRule;
 import io.kittenfs.model.Quota;
@@ -81,7 +83,7 @@ record BucketRoutes(BucketDirectory buckets, AccessControl control, Bulkhead lis
     int limit = exchange.query().number("limit", UsagePage.MAX_BUCKETS, 1, UsagePage.MAX_BUCKETS);
     NavigableMap<String, Instant> dates =
         buckets.list(
-            token.map(AccessToken::prefixes).orElse(List.of()),
+            token.map(it -> it.prefixesFor(action -> action.verb().reads())).orElse(List.of()),
             "",
             exchange.query().get("after").orElse(""),
             limit + 1);
@@ -97,7 +99,7 @@ record BucketRoutes(BucketDirectory buckets, AccessControl control, Bulkhead lis
 
   private void describe(Exchange exchange) throws IOException {
     String name = name(exchange);
-    control.requireForKey(exchange, "GET", name + "/");
+    control.requireForKey(exchange, KeyActions.forAll(Action.LIST_BUCKET), name + "/");
     NavigableMap<String, Instant> found = buckets.list(List.of(name + "/"), "", "", 1);
     if (found.isEmpty()) {
       throw missing(name);
@@ -122,7 +124,7 @@ record BucketRoutes(BucketDirectory buckets, AccessControl control, Bulkhead lis
       String name = bucket.getKey();
       Instant created =
           bucket.getValue().equals(BucketDirectory.NO_DATE) ? null : bucket.getValue();
-      if (token.filter(it -> !it.isFor(name + "/")).isPresent()) {
+      if (token.filter(it -> !it.mayForAll(Action.LIST_BUCKET, name + "/")).isPresent()) {
         all.add(new BucketInfo(name, created, null, false, null));
         continue;
       }
@@ -142,7 +144,7 @@ record BucketRoutes(BucketDirectory buckets, AccessControl control, Bulkhead lis
 
   private void create(Exchange exchange) {
     String name = name(exchange);
-    control.requireForKey(exchange, "PUT", name + "/");
+    control.requireForKey(exchange, KeyActions.forAll(Action.CREATE_BUCKET), name + "/");
     SettingsChange settings = settings(exchange, name);
     // A new bucket has no old versions that such a rule could take by surprise.
     settings
@@ -243,7 +245,7 @@ record BucketRoutes(BucketDirectory buckets, AccessControl control, Bulkhead lis
 
   private void delete(Exchange exchange) {
     String name = name(exchange);
-    control.requireForKey(exchange, "DELETE", name + "/");
+    control.requireForKey(exchange, KeyActions.forAll(Action.DELETE_BUCKET), name + "/");
     if (!buckets.exists(name)) {
       throw missing(name);
     }

@@ -7,6 +7,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.http.access.KeyActions;
 import io.kittenfs.http.request.Conditions;
 import io.kittenfs.http.request.EntityTags;
 import io.kittenfs.http.request.KeyPath;
@@ -68,6 +69,9 @@ final class KeyCopy {
     requireOnlyCopy(exchange);
     Key from = KeyPath.ofCopy(exchange.header(FROM).orElseThrow());
     exchange.notes().copies(from.text(), exchange.header(VERSION).orElse(""));
+    exchange
+        .header(VERSION)
+        .ifPresent(any -> control.requireForKey(exchange, KeyActions.READ, from.text()));
     ChangeOptions change =
         new ChangeOptions(
             Conditions.ofPut(exchange),

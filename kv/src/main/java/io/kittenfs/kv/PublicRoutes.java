@@ -12,6 +12,7 @@ import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.model.SettingsChange;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Lists, opens and closes public folders: {@code /kv:public}. Safe for use by many threads. */
 public final class PublicRoutes {
@@ -68,6 +69,7 @@ public final class PublicRoutes {
     PublicPrefixes now = control.rules().open();
     String parent = prefix.substring(0, prefix.length() - 1);
     if (((now.mayReadAll(parent) || now.hasPatternAround(prefix)) && wanted.read().isEmpty())
+        || Stream.concat(now.put().stream(), now.delete().stream()).anyMatch(parent::startsWith)
         || (now.mayList(parent) && wanted.list().isEmpty())) {
       throw new KittenException(
           ErrorCode.CONFLICT,

@@ -5,6 +5,7 @@ import io.kittenfs.http.server.Routes;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.BucketDirectory;
 import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.s3.admin.MinioAdmin;
 import io.kittenfs.s3.operations.BucketList;
 import io.kittenfs.s3.operations.Buckets;
 import io.kittenfs.s3.operations.Deletions;
@@ -27,6 +28,7 @@ import java.util.random.RandomGenerator;
 
 /** The parts of a node that answer the {@link Operation}s. Thread-safe. */
 final class Handlers {
+  final MinioAdmin admin;
   final ObjectNames names;
   final BucketRules rules;
   final Buckets buckets;
@@ -52,6 +54,7 @@ final class Handlers {
       RandomGenerator random) {
     ClusterKeys keys = directory.keys();
     AccessControl control = routes.control();
+    admin = new MinioAdmin(control, directory, clock, scheduler, random);
     names = new ObjectNames(keys, settings);
     rules = new BucketRules(control, directory.changes(), settings.likeMinio());
     buckets = new Buckets(directory, control, settings, routes.hostNames());

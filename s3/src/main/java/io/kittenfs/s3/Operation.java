@@ -8,6 +8,7 @@ import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Multimaps;
 import com.google.errorprone.annotations.Immutable;
+import io.kittenfs.model.Action;
 import io.kittenfs.s3.operations.FixedSettings;
 import io.kittenfs.s3.operations.ObjectRoutes;
 import io.kittenfs.s3.operations.Unsupported;
@@ -28,75 +29,105 @@ public enum Operation {
 
   HEAD_BUCKET("HEAD", BUCKET, "", Need.ANY_KEY, on -> on.buckets::head),
   CREATE_BUCKET("PUT", BUCKET, "", Need.TOKEN, on -> on.buckets::create),
-  DELETE_BUCKET("DELETE", BUCKET, "", Need.DELETE, on -> on.buckets::delete),
+  DELETE_BUCKET("DELETE", BUCKET, "", Action.DELETE_BUCKET, on -> on.buckets::delete),
   GET_BUCKET_LOCATION("GET", BUCKET, "location", Need.ANY_KEY, on -> FixedSettings::location),
-  LIST_OBJECTS("GET", BUCKET, "", Need.LIST, on -> on.listings::objects),
-  LIST_MULTIPART_UPLOADS("GET", BUCKET, "uploads", Need.LIST, on -> on.uploadList::list),
-  LIST_OBJECT_VERSIONS("GET", BUCKET, "versions", Need.LIST, on -> on.versions::list),
+  LIST_OBJECTS("GET", BUCKET, "", Action.LIST_BUCKET, on -> on.listings::objects),
+  LIST_MULTIPART_UPLOADS(
+      "GET", BUCKET, "uploads", Action.LIST_BUCKET_MULTIPART_UPLOADS, on -> on.uploadList::list),
+  LIST_OBJECT_VERSIONS(
+      "GET", BUCKET, "versions", Action.LIST_BUCKET_VERSIONS, on -> on.versions::list),
   DELETE_OBJECTS("POST", BUCKET, "delete", Need.TOKEN, on -> on.deletions::deleteListed),
 
-  GET_BUCKET_ACL("GET", BUCKET, "acl", Need.GET, on -> on.descriptions::acl),
-  PUT_BUCKET_ACL("PUT", BUCKET, "acl", Need.PUT, on -> on.descriptions::acl),
-  GET_BUCKET_VERSIONING("GET", BUCKET, "versioning", Need.GET, on -> on.buckets::versioning),
-  PUT_BUCKET_VERSIONING("PUT", BUCKET, "versioning", Need.PUT, on -> on.buckets::versioning),
-  GET_BUCKET_POLICY("GET", BUCKET, "policy", Need.GET, on -> on.rules::policy),
+  GET_BUCKET_ACL("GET", BUCKET, "acl", Action.GET_BUCKET_POLICY, on -> on.descriptions::acl),
+  PUT_BUCKET_ACL("PUT", BUCKET, "acl", Action.PUT_BUCKET_POLICY, on -> on.descriptions::acl),
+  GET_BUCKET_VERSIONING(
+      "GET", BUCKET, "versioning", Action.GET_BUCKET_VERSIONING, on -> on.buckets::versioning),
+  PUT_BUCKET_VERSIONING(
+      "PUT", BUCKET, "versioning", Action.PUT_BUCKET_VERSIONING, on -> on.buckets::versioning),
+  GET_BUCKET_POLICY("GET", BUCKET, "policy", Action.GET_BUCKET_POLICY, on -> on.rules::policy),
   PUT_BUCKET_POLICY("PUT", BUCKET, "policy", Need.ADMIN, on -> on.rules::policy),
   DELETE_BUCKET_POLICY("DELETE", BUCKET, "policy", Need.ADMIN, on -> on.rules::policy),
-  GET_BUCKET_LIFECYCLE("GET", BUCKET, "lifecycle", Need.GET, on -> on.rules::lifecycle),
+  GET_BUCKET_LIFECYCLE(
+      "GET", BUCKET, "lifecycle", Action.GET_LIFECYCLE_CONFIGURATION, on -> on.rules::lifecycle),
   PUT_BUCKET_LIFECYCLE("PUT", BUCKET, "lifecycle", Need.ADMIN, on -> on.rules::lifecycle),
   DELETE_BUCKET_LIFECYCLE("DELETE", BUCKET, "lifecycle", Need.ADMIN, on -> on.rules::lifecycle),
-  GET_BUCKET_CORS("GET", BUCKET, "cors", Need.GET, on -> on.rules::cors),
-  PUT_BUCKET_CORS("PUT", BUCKET, "cors", Need.EDIT, on -> on.rules::cors),
-  DELETE_BUCKET_CORS("DELETE", BUCKET, "cors", Need.EDIT, on -> on.rules::cors),
-  GET_BUCKET_TAGGING("GET", BUCKET, "tagging", Need.GET, on -> on.rules::tags),
-  PUT_BUCKET_TAGGING("PUT", BUCKET, "tagging", Need.EDIT, on -> on.rules::tags),
-  DELETE_BUCKET_TAGGING("DELETE", BUCKET, "tagging", Need.EDIT, on -> on.rules::tags),
-  GET_OBJECT_LOCK_CONFIGURATION("GET", BUCKET, "object-lock", Need.GET, on -> on.rules::lock),
+  GET_BUCKET_CORS("GET", BUCKET, "cors", Action.GET_BUCKET_CORS, on -> on.rules::cors),
+  PUT_BUCKET_CORS("PUT", BUCKET, "cors", Action.PUT_BUCKET_CORS, on -> on.rules::cors),
+  DELETE_BUCKET_CORS("DELETE", BUCKET, "cors", Action.PUT_BUCKET_CORS, on -> on.rules::cors),
+  GET_BUCKET_TAGGING("GET", BUCKET, "tagging", Action.GET_BUCKET_TAGGING, on -> on.rules::tags),
+  PUT_BUCKET_TAGGING("PUT", BUCKET, "tagging", Action.PUT_BUCKET_TAGGING, on -> on.rules::tags),
+  DELETE_BUCKET_TAGGING(
+      "DELETE", BUCKET, "tagging", Action.PUT_BUCKET_TAGGING, on -> on.rules::tags),
+  GET_OBJECT_LOCK_CONFIGURATION(
+      "GET",
+      BUCKET,
+      "object-lock",
+      Action.GET_BUCKET_OBJECT_LOCK_CONFIGURATION,
+      on -> on.rules::lock),
   PUT_OBJECT_LOCK_CONFIGURATION("PUT", BUCKET, "object-lock", Need.ADMIN, on -> on.rules::lock),
-  GET_PUBLIC_ACCESS_BLOCK("GET", BUCKET, "publicAccessBlock", Need.GET, on -> on.rules::block),
+  GET_PUBLIC_ACCESS_BLOCK(
+      "GET", BUCKET, "publicAccessBlock", Action.GET_BUCKET_POLICY, on -> on.rules::block),
   PUT_PUBLIC_ACCESS_BLOCK("PUT", BUCKET, "publicAccessBlock", Need.ADMIN, on -> on.rules::block),
   DELETE_PUBLIC_ACCESS_BLOCK(
-      "DELETE", BUCKET, "publicAccessBlock", Need.PUT, on -> on.rules::block),
-  GET_BUCKET_ENCRYPTION("GET", BUCKET, "encryption", Need.GET, on -> on.encryption::ofBucket),
-  PUT_BUCKET_ENCRYPTION("PUT", BUCKET, "encryption", Need.PUT, on -> on.encryption::ofBucket),
+      "DELETE", BUCKET, "publicAccessBlock", Action.PUT_BUCKET_POLICY, on -> on.rules::block),
+  GET_BUCKET_ENCRYPTION(
+      "GET",
+      BUCKET,
+      "encryption",
+      Action.GET_ENCRYPTION_CONFIGURATION,
+      on -> on.encryption::ofBucket),
+  PUT_BUCKET_ENCRYPTION(
+      "PUT",
+      BUCKET,
+      "encryption",
+      Action.PUT_ENCRYPTION_CONFIGURATION,
+      on -> on.encryption::ofBucket),
 
-  DELETE_BUCKET_ENCRYPTION("DELETE", "encryption"),
-  GET_BUCKET_ACCELERATE_CONFIGURATION("GET", "accelerate"),
-  PUT_BUCKET_ACCELERATE_CONFIGURATION("PUT", "accelerate"),
-  GET_BUCKET_LOGGING("GET", "logging"),
-  PUT_BUCKET_LOGGING("PUT", "logging"),
-  GET_BUCKET_NOTIFICATION("GET", "notification"),
-  PUT_BUCKET_NOTIFICATION("PUT", "notification"),
-  GET_BUCKET_REQUEST_PAYMENT("GET", "requestPayment"),
-  PUT_BUCKET_REQUEST_PAYMENT("PUT", "requestPayment"),
-  GET_BUCKET_OWNERSHIP_CONTROLS("GET", "ownershipControls"),
-  DELETE_BUCKET_OWNERSHIP_CONTROLS("DELETE", "ownershipControls"),
-  GET_BUCKET_REPLICATION("GET", "replication"),
-  DELETE_BUCKET_REPLICATION("DELETE", "replication"),
-  GET_BUCKET_WEBSITE("GET", "website"),
-  DELETE_BUCKET_WEBSITE("DELETE", "website"),
+  DELETE_BUCKET_ENCRYPTION("DELETE", "encryption", Action.PUT_ENCRYPTION_CONFIGURATION),
+  GET_BUCKET_ACCELERATE_CONFIGURATION("GET", "accelerate", Action.GET_BUCKET_POLICY),
+  PUT_BUCKET_ACCELERATE_CONFIGURATION("PUT", "accelerate", Action.PUT_BUCKET_POLICY),
+  GET_BUCKET_LOGGING("GET", "logging", Action.GET_BUCKET_POLICY),
+  PUT_BUCKET_LOGGING("PUT", "logging", Action.PUT_BUCKET_POLICY),
+  GET_BUCKET_NOTIFICATION("GET", "notification", Action.GET_BUCKET_NOTIFICATION),
+  PUT_BUCKET_NOTIFICATION("PUT", "notification", Action.PUT_BUCKET_NOTIFICATION),
+  GET_BUCKET_REQUEST_PAYMENT("GET", "requestPayment", Action.GET_BUCKET_POLICY),
+  PUT_BUCKET_REQUEST_PAYMENT("PUT", "requestPayment", Action.PUT_BUCKET_POLICY),
+  GET_BUCKET_OWNERSHIP_CONTROLS("GET", "ownershipControls", Action.GET_BUCKET_POLICY),
+  DELETE_BUCKET_OWNERSHIP_CONTROLS("DELETE", "ownershipControls", Action.PUT_BUCKET_POLICY),
+  GET_BUCKET_REPLICATION("GET", "replication", Action.GET_REPLICATION_CONFIGURATION),
+  DELETE_BUCKET_REPLICATION("DELETE", "replication", Action.PUT_REPLICATION_CONFIGURATION),
+  GET_BUCKET_WEBSITE("GET", "website", Action.GET_BUCKET_POLICY),
+  DELETE_BUCKET_WEBSITE("DELETE", "website", Action.PUT_BUCKET_POLICY),
 
-  GET_OBJECT("GET", OBJECT, "", Need.GET, on -> on.downloads::get),
-  HEAD_OBJECT("HEAD", OBJECT, "", Need.GET, on -> on.downloads::get),
-  PUT_OBJECT("PUT", OBJECT, "", Need.PUT, on -> on.objects::put),
-  COPY_OBJECT("PUT", OBJECT, "", Need.PUT, on -> on.objects::copy),
-  DELETE_OBJECT("DELETE", OBJECT, "", Need.DELETE, on -> on.deletions::delete),
-  GET_OBJECT_ACL("GET", OBJECT, "acl", Need.GET, on -> on.descriptions::acl),
-  PUT_OBJECT_ACL("PUT", OBJECT, "acl", Need.PUT, on -> on.descriptions::acl),
-  GET_OBJECT_TAGGING("GET", OBJECT, "tagging", Need.GET, on -> on.objects::tags),
-  PUT_OBJECT_TAGGING("PUT", OBJECT, "tagging", Need.EDIT, on -> on.objects::tags),
-  DELETE_OBJECT_TAGGING("DELETE", OBJECT, "tagging", Need.EDIT, on -> on.objects::tags),
-  GET_OBJECT_RETENTION("GET", OBJECT, "retention", Need.GET, on -> on.locks::retention),
-  PUT_OBJECT_RETENTION("PUT", OBJECT, "retention", Need.PUT, on -> on.locks::retention),
-  GET_OBJECT_LEGAL_HOLD("GET", OBJECT, "legal-hold", Need.GET, on -> on.locks::legalHold),
-  PUT_OBJECT_LEGAL_HOLD("PUT", OBJECT, "legal-hold", Need.PUT, on -> on.locks::legalHold),
-  UPLOAD_PART("PUT", OBJECT, "uploadId", Need.PUT, on -> on.uploads::put),
-  UPLOAD_PART_COPY("PUT", OBJECT, "uploadId", Need.PUT, on -> on.uploads::put),
-  LIST_PARTS("GET", OBJECT, "uploadId", Need.GET, on -> on.uploads::list),
-  COMPLETE_MULTIPART_UPLOAD("POST", OBJECT, "uploadId", Need.PUT, on -> on.uploads::complete),
-  ABORT_MULTIPART_UPLOAD("DELETE", OBJECT, "uploadId", Need.PUT, on -> on.uploads::abort),
-  CREATE_MULTIPART_UPLOAD("POST", OBJECT, "uploads", Need.PUT, on -> on.uploads::begin),
-  GET_OBJECT_ATTRIBUTES("GET", OBJECT, "attributes", Need.GET, on -> on.descriptions::attributes),
+  GET_OBJECT("GET", OBJECT, "", Action.GET_OBJECT, on -> on.downloads::get),
+  HEAD_OBJECT("HEAD", OBJECT, "", Action.GET_OBJECT, on -> on.downloads::get),
+  PUT_OBJECT("PUT", OBJECT, "", Action.PUT_OBJECT, on -> on.objects::put),
+  COPY_OBJECT("PUT", OBJECT, "", Action.PUT_OBJECT, on -> on.objects::copy),
+  DELETE_OBJECT("DELETE", OBJECT, "", Action.DELETE_OBJECT, on -> on.deletions::delete),
+  GET_OBJECT_ACL("GET", OBJECT, "acl", Action.GET_BUCKET_POLICY, on -> on.descriptions::acl),
+  PUT_OBJECT_ACL("PUT", OBJECT, "acl", Action.PUT_BUCKET_POLICY, on -> on.descriptions::acl),
+  GET_OBJECT_TAGGING("GET", OBJECT, "tagging", Action.GET_OBJECT_TAGGING, on -> on.objects::tags),
+  PUT_OBJECT_TAGGING("PUT", OBJECT, "tagging", Action.PUT_OBJECT_TAGGING, on -> on.objects::tags),
+  DELETE_OBJECT_TAGGING(
+      "DELETE", OBJECT, "tagging", Action.DELETE_OBJECT_TAGGING, on -> on.objects::tags),
+  GET_OBJECT_RETENTION(
+      "GET", OBJECT, "retention", Action.GET_OBJECT_RETENTION, on -> on.locks::retention),
+  PUT_OBJECT_RETENTION(
+      "PUT", OBJECT, "retention", Action.PUT_OBJECT_RETENTION, on -> on.locks::retention),
+  GET_OBJECT_LEGAL_HOLD(
+      "GET", OBJECT, "legal-hold", Action.GET_OBJECT_LEGAL_HOLD, on -> on.locks::legalHold),
+  PUT_OBJECT_LEGAL_HOLD(
+      "PUT", OBJECT, "legal-hold", Action.PUT_OBJECT_LEGAL_HOLD, on -> on.locks::legalHold),
+  UPLOAD_PART("PUT", OBJECT, "uploadId", Action.PUT_OBJECT, on -> on.uploads::put),
+  UPLOAD_PART_COPY("PUT", OBJECT, "uploadId", Action.PUT_OBJECT, on -> on.uploads::put),
+  LIST_PARTS("GET", OBJECT, "uploadId", Action.LIST_MULTIPART_UPLOAD_PARTS, on -> on.uploads::list),
+  COMPLETE_MULTIPART_UPLOAD(
+      "POST", OBJECT, "uploadId", Action.PUT_OBJECT, on -> on.uploads::complete),
+  ABORT_MULTIPART_UPLOAD(
+      "DELETE", OBJECT, "uploadId", Action.ABORT_MULTIPART_UPLOAD, on -> on.uploads::abort),
+  CREATE_MULTIPART_UPLOAD("POST", OBJECT, "uploads", Action.PUT_OBJECT, on -> on.uploads::begin),
+  GET_OBJECT_ATTRIBUTES(
+      "GET", OBJECT, "attributes", Action.GET_OBJECT_ATTRIBUTES, on -> on.descriptions::attributes),
 
   /** Any other request. */
   UNSUPPORTED("", SERVICE, "", Need.TOKEN, on -> Operation::refuse);
@@ -122,13 +153,8 @@ public enum Operation {
     ANY_READ,
     /** Anything with any key of the bucket. */
     ANY_KEY,
-    /** Listing the keys with the prefix of the request. */
-    LIST,
-    GET,
-    PUT,
-    DELETE,
-    /** As {@link #PUT}, for a change that cannot be undone. */
-    EDIT,
+    /** The {@link Operation#action}. */
+    ACTION,
     ADMIN
   }
 
@@ -147,9 +173,25 @@ public enum Operation {
   private final Target.Level level;
   private final String parameter;
   private final Need need;
+  private final Action action;
   private final Selector handler;
 
+  Operation(String method, Target.Level level, String parameter, Action action, Selector handler) {
+    this(method, level, parameter, Need.ACTION, action, handler);
+  }
+
   Operation(String method, Target.Level level, String parameter, Need need, Selector handler) {
+    this(method, level, parameter, need, null, handler);
+  }
+
+  Operation(
+      String method,
+      Target.Level level,
+      String parameter,
+      Need need,
+      Action action,
+      Selector handler) {
+    this.action = action;
     this.method = method;
     this.level = level;
     this.parameter = parameter;
@@ -158,13 +200,8 @@ public enum Operation {
   }
 
   /** An operation on one of the {@link FixedSettings}. */
-  Operation(String method, String parameter) {
-    this(
-        method,
-        BUCKET,
-        parameter,
-        method.equals("GET") ? Need.GET : Need.PUT,
-        on -> FixedSettings::answer);
+  Operation(String method, String parameter, Action action) {
+    this(method, BUCKET, parameter, action, on -> FixedSettings::answer);
   }
 
   public String method() {
@@ -178,6 +215,19 @@ public enum Operation {
   /** The parameter that chooses it; empty for none. */
   public String parameter() {
     return parameter;
+  }
+
+  /** Null unless that is what it needs. */
+  public Action action() {
+    return action;
+  }
+
+  boolean listsKeys() {
+    return action != null && action.isList();
+  }
+
+  boolean isOnObject() {
+    return action != null && action.isOfObject();
   }
 
   Need need() {
@@ -250,6 +300,6 @@ public enum Operation {
 
   /** Whether it lists keys of all workers. */
   boolean isList() {
-    return need == Need.LIST || this == LIST_BUCKETS || this == DELETE_BUCKET;
+    return listsKeys() || this == LIST_BUCKETS || this == DELETE_BUCKET;
   }
 }

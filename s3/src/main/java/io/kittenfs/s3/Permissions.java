@@ -5,11 +5,12 @@ import io.kittenfs.http.access.CrossOrigin;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.AccessToken.Right;
+import io.kittenfs.model.Action;
 import io.kittenfs.model.PublicPrefixes;
-import io.kittenfs.model.VersionId;
-import io.kittenfs.model.Versioning;
+import io.kittenfs.s3.operations.BucketList;
 import io.kittenfs.s3.operations.Listings;
 import io.kittenfs.s3.operations.ObjectFields;
+import io.kittenfs.s3.operations.ObjectRights;
 import io.kittenfs.s3.operations.UploadIds;
 import io.kittenfs.s3.operations.Versions;
 import io.kittenfs.s3.protocol.Parameters;
@@ -17,48 +18,46 @@ import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Signer;
 import io.kittenfs.s3.protocol.Target;
+import java.util.Set;
 
 /** The rights that each operation needs. Safe for use by many threads. */
 final class Permissions {
   private final AccessControl control;
   private final S3Settings settings;
+  private final ObjectRights objects;
 
   Permissions(AccessControl control, S3Settings settings) {
     this.control = control;
     this.settings = settings;
+    this.objects = new ObjectRights(control, settings);
   }
 
   /** Refuses a request that neither its signer nor the public may send. */
   void require(S3Request request, Operation operation, Target target) {
     Parameters parameters = request.parameters();
     String start =
-        operation.need() == Operation.Need.LIST
-            ? target.text() + parameters.text("prefix")
-            : target.text();
+        operation.listsKeys() ? target.text() + parameters.text("prefix") : target.text();
     // Who may only list objects must not see their metadata.
     if (isPublic(operation, target, start)
-        && !mayBeOld(target, parameters)
+        && !objects.mayBeOld(target, parameters.text(Versions.PARAMETER))
         && (!Listings.wantsMetadata(parameters) || open(target).mayReadAll(start))) {
       CrossOrigin.share(request, control.rules().ofBucket(target.bucket()).cors());
       if (operation.isDownload() && request.signer().equals(Signer.NOBODY)) {
         refuseChosenFields(parameters);
       }
-    } else if (request.signer().equals(Signer.NOBODY)) {
+    } else if (request.signer().equals(Signer.NOBODY) && !operation.isOnObject()) {
       throw S3Error.denied("This is not public. Sign the request.");
     } else {
-      request.signer().token().ifPresent(token -> require(token, operation.need(), start));
+      if (operation.isOnObject()) {
+        objects.require(
+            request.signer(), operation.action(), target, parameters.text(Versions.PARAMETER));
+      } else {
+        request.signer().token().ifPresent(token -> require(request, token, operation, start));
+      }
       if (request.signer().holds() && request.isChange()) {
         requireSafe(request.signer().token().orElseThrow(), operation, parameters);
       }
     }
-  }
-
-  /** Old versions are never public: their owner has deleted or replaced them. */
-  private boolean mayBeOld(Target target, Parameters parameters) {
-    String id = parameters.text(Versions.PARAMETER);
-    return !id.isEmpty()
-        && (!id.equals(VersionId.NULL.text())
-            || control.rules().ofBucket(target.bucket()).versioning() != Versioning.OFF);
   }
 
   /** Otherwise anybody could present a public picture as a page or a program. MinIO allows it. */
@@ -77,6 +76,7 @@ final class Permissions {
       case LIST_OBJECTS -> open(target).mayList(start);
       case HEAD_BUCKET -> open(target).mayList(target.text());
       case GET_BUCKET_LOCATION -> !open(target).equals(PublicPrefixes.NONE);
+      case DELETE_OBJECTS -> settings.likeMinio() && !open(target).delete().isEmpty();
       default -> false;
     };
   }
@@ -85,24 +85,39 @@ final class Permissions {
     return control.rules().ofBucket(target.bucket()).open();
   }
 
-  private void require(AccessToken token, Operation.Need need, String start) {
-    switch (need) {
+  private void require(S3Request request, AccessToken token, Operation operation, String start) {
+    switch (operation.need()) {
       case TOKEN -> {}
-      case ANY_READ -> control.require(token, Right.READ);
+      case ANY_READ -> {
+        if (token.grants().prefixes(BucketList::showsBucket).isEmpty()) {
+          control.require(token, Action.LIST_ALL_MY_BUCKETS, "");
+        }
+      }
       case ANY_KEY -> {
-        if (!token.isForAnyOf(start)) {
+        if (token.followsPolicies()) {
+          control.require(
+              token,
+              operation == Operation.HEAD_BUCKET ? Action.LIST_BUCKET : Action.GET_BUCKET_LOCATION,
+              start);
+        } else if (!token.isForAnyOf(start)) {
           throw S3Error.denied("The token is for other buckets.");
         }
       }
-      case LIST, GET -> control.require(token, "GET", start);
-      case PUT, EDIT, DELETE -> control.require(token, "PUT", start);
+      case ACTION -> {
+        control.require(token, operation.action(), start);
+        if (operation.listsKeys()
+            && Listings.wantsMetadata(request.parameters())
+            && !token.mayForAll(Action.GET_OBJECT, start)) {
+          throw S3Error.denied("A list with metadata needs a grant to get its objects.");
+        }
+      }
       case ADMIN -> control.require(token, Right.ADMIN);
     }
   }
 
   /** Refuses the changes that hold nothing, and so cannot be undone. */
   private static void requireSafe(AccessToken token, Operation operation, Parameters parameters) {
-    if (operation.need() == Operation.Need.EDIT) {
+    if (Set.of("tagging", "cors").contains(operation.parameter())) {
       throw S3Error.denied(
           "The right safe_write changes no tags and no settings, because that cannot be undone.");
     }

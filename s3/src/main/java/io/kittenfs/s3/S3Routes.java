@@ -26,6 +26,7 @@ import io.kittenfs.s3.uploads.FormUploads;
 import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.random.RandomGenerator;
@@ -109,7 +110,8 @@ public final class S3Routes {
       }
       begin(exchange);
       target = Target.of(exchange, names);
-      if (handlers.names.isAmbiguous(target)) {
+      if (handlers.names.isAmbiguous(target)
+          || handlers.admin.callIn(request, target).isPresent()) {
         return NonBlockingRoute.NEEDS_THREAD;
       }
       admitted = admit(request, target);
@@ -153,7 +155,7 @@ public final class S3Routes {
   }
 
   private Admitted admit(S3Request request, Target named) {
-    Unsupported.refuseAdministration(request, named);
+
     if (request.signer().equals(Signer.NOBODY)) {
       request.setSigner(signatures.of(request, named));
     }
@@ -199,8 +201,16 @@ public final class S3Routes {
               .kept(S3Request.class)
               .map(first -> new S3Request(exchange, first))
               .orElseGet(() -> new S3Request(exchange));
-      if (FormUploads.isForm(request, target)) {
-        Target bucket = target;
+      Target bucket = target;
+      Optional<String> call = handlers.admin.callIn(request, target);
+      if (call.isPresent()) {
+        limits
+            .forwarding()
+            .run(
+                () ->
+                    handlers.admin.answer(
+                        request, call.get(), () -> signatures.of(request, bucket)));
+      } else if (FormUploads.isForm(request, target)) {
         limits.forwarding().run(() -> forms.store(request, bucket));
       } else {
         Admitted admitted = admit(request, target);

@@ -69,6 +69,8 @@ public final class Public extends ClientCommand {
     Multimap<String, String> rights = MultimapBuilder.treeKeys().arrayListValues().build();
     open.read().forEach(prefix -> rights.put(prefix, "read"));
     open.list().forEach(prefix -> rights.put(prefix, "list"));
+    open.put().forEach(prefix -> rights.put(prefix, "put"));
+    open.delete().forEach(prefix -> rights.put(prefix, "delete"));
     return rights;
   }
 }

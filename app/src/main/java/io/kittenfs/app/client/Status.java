@@ -108,8 +108,7 @@ public final class Status extends ClientCommand {
         Stream.of(
                 keys.ask(
                     Call.of("GET", "/problems").with("warnings", true), ClusterProblem[].class))
-            .collect(
-                Collectors.partitioningBy(it -> it.type().equals(BucketWatch.LOCK_WITHOUT_QUOTA)));
+            .collect(Collectors.partitioningBy(it -> BucketWatch.WARNINGS.contains(it.type())));
     return new Report(
         isWarning.get(false),
         isWarning.get(true),

@@ -4,28 +4,33 @@ import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import io.kittenfs.api.Token;
 import io.kittenfs.cli.TimeSpan;
-import io.kittenfs.client.KittenClient;
+import io.kittenfs.client.internal.Call;
 import io.kittenfs.master.routes.ClientSetup;
-import io.kittenfs.model.AccessToken;
+import io.kittenfs.model.Account;
 import io.kittenfs.model.BucketName;
+import io.kittenfs.model.WireName;
+import io.kittenfs.wire.TokenInfo;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands for tokens. */
 @Command(
     name = "token",
-    description = "Creates, lists and deletes tokens, with their keys for S3.",
+    description = "Creates, lists, rotates and deletes tokens, with their keys for S3.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND")
 public final class TokenCommands {
@@ -37,7 +42,101 @@ public final class TokenCommands {
     return new CommandLine(new TokenCommands())
         .addSubcommand(new Create(context))
         .addSubcommand(new Show(context))
+        .addSubcommand(new Rotate(context))
         .addSubcommand(new Remove(context));
+  }
+
+  static List<TokenInfo> list(RemoteKeys keys) throws IOException {
+    return List.of(keys.ask("/tokens", TokenInfo[].class));
+  }
+
+  /** The id of the token with this name or id. The old keys of a rotated one have only their id. */
+  private static String idOf(RemoteKeys keys, String name) throws IOException {
+    List<String> ids =
+        list(keys).stream()
+            .filter(
+                it ->
+                    (it.token().name().equals(name) && !it.is(Account.Flag.ROTATED))
+                        || it.token().id().equals(name))
+            .map(it -> it.token().id())
+            .toList();
+    if (ids.isEmpty()) {
+      throw new CommandFailure(
+          "There is no token " + name + ". kittenfs token ls lists all.", CommandFailure.NOT_FOUND);
+    }
+    if (ids.size() > 1) {
+      throw new CommandFailure(
+          "Several tokens have this name. Give one of their ids: " + String.join(", ", ids));
+    }
+    return ids.get(0);
+  }
+
+  /** What the columns for rights and keys leave out. */
+  static String details(TokenInfo info) {
+    Account account = Objects.requireNonNullElse(info.account(), Account.NONE);
+    return Stream.of(
+            account.grants().stream()
+                .map(
+                    grant ->
+                        grant.actions().stream()
+                                .map(WireName::wireName)
+                                .collect(Collectors.joining(","))
+                            + ":"
+                            + grant.prefix()),
+            account.policies().stream().map(name -> "policy " + name),
+            Stream.ofNullable(account.parent()).map(id -> "parent " + id),
+            Stream.of(Account.Flag.DISABLED, Account.Flag.ROTATED)
+                .filter(info::is)
+                .map(WireName::wireName))
+        .flatMap(some -> some)
+        .map(text -> "  " + ClientCommand.printable(text))
+        .collect(Collectors.joining());
+  }
+
+  /** A command that prints new keys. */
+  private abstract static class WithNewKeys extends ClientCommand {
+    @Option(
+        names = "--for",
+        paramLabel = "PROGRAM",
+        defaultValue = "kittenfs",
+        description = "restic, rclone, aws, mc, or by default kittenfs.")
+    private String program;
+
+    @Option(names = "--json", description = "Print the token and its keys for S3 as JSON instead.")
+    private boolean isJson;
+
+    WithNewKeys(CommandContext context) {
+      super(context);
+    }
+
+    final void checkProgram(List<String> prefixes) {
+      program = Ascii.toLowerCase(program);
+      if (!ClientSetup.PROGRAMS.contains(program)) {
+        throw wrong("--for takes one of " + String.join(", ", ClientSetup.PROGRAMS) + ".");
+      }
+      if (!program.equals("kittenfs")
+          && !prefixes.stream()
+              .allMatch(prefix -> BucketName.isValid(prefix.substring(0, prefix.indexOf('/'))))) {
+        throw wrong(
+            "The name of a bucket has 3 to 63 lower-case letters, digits, dots and hyphens.");
+      }
+    }
+
+    final int print(RemoteKeys keys, Token made) throws IOException {
+      messages()
+          .println(
+              "Created the token " + made.name() + " (" + made.id() + "). It is not shown again.");
+      ClientSetup setup =
+          new ClientSetup(
+              CharMatcher.is('/').trimTrailingFrom(keys.liveUrl("/")),
+              keys.authorities().map(file -> file.toAbsolutePath().toString()),
+              made.token(),
+              made.accessKey(),
+              made.secretKey(),
+              Objects.requireNonNullElse(made.prefixes(), List.of()));
+      out().print(isJson ? WireJson.text(made) + "\n" : setup.of(program));
+      return ExitCode.OK;
+    }
   }
 
   @Command(
@@ -46,30 +145,11 @@ public final class TokenCommands {
         "Creates a token, and prints its configuration for a shell, once:",
         "eval \"$(kittenfs token create laptop --bucket backups --for restic)\""
       })
-  private static final class Create extends ClientCommand {
+  private static final class Create extends WithNewKeys {
     @Parameters(paramLabel = "NAME", description = "Who uses it, such as laptop.")
     private String name;
 
-    @Option(
-        names = "--for",
-        paramLabel = "PROGRAM",
-        defaultValue = "kittenfs",
-        description = "restic, rclone, aws, mc, or by default kittenfs.")
-    private String program;
-
-    @Option(
-        names = {"--bucket", "--folder"},
-        paramLabel = "NAME",
-        description = "Limit it to this bucket or folder; may be repeated.")
-    private List<String> folders = new ArrayList<>();
-
-    @Option(
-        names = "--rights",
-        split = ",",
-        paramLabel = "RIGHT",
-        defaultValue = "read,write",
-        description = "Of read, write, safe_write and admin; read,write by default.")
-    private List<String> rights;
+    @Mixin private RightFlags rights;
 
     @Option(
         names = "--ttl",
@@ -78,8 +158,11 @@ public final class TokenCommands {
         description = "Let it expire after this time, such as 30d.")
     private Duration ttl;
 
-    @Option(names = "--json", description = "Print the token and its keys for S3 as JSON instead.")
-    private boolean isJson;
+    @Option(
+        names = "--parent",
+        paramLabel = "NAME",
+        description = "A user or token that it never exceeds, and ends with.")
+    private String parent;
 
     Create(CommandContext context) {
       super(context);
@@ -87,47 +170,50 @@ public final class TokenCommands {
 
     @Override
     protected int run(RemoteKeys keys) throws IOException {
-      program = Ascii.toLowerCase(program);
-      rights = rights.stream().map(right -> Ascii.toLowerCase(right.strip())).toList();
-      List<String> prefixes =
-          folders.stream().map(folder -> RemoteKeys.folder(keyOrFolder(folder))).toList();
-      check(prefixes);
-      for (String prefix : prefixes) {
-        warnIfNoBucket(keys, prefix, ", so no quota limits this token");
+      checkProgram(rights.prefixes(this));
+      Map<String, Object> fields = new TreeMap<>(Map.of("name", name));
+      if (ttl != null) {
+        fields.put("ttl", text(ttl));
       }
-      Token made =
-          keys.use(
-              client ->
-                  client.createToken(name, rights, prefixes.isEmpty() ? null : prefixes, ttl));
-      messages()
-          .println("Created the token " + name + " (" + made.id() + "). It is not shown again.");
-      ClientSetup setup =
-          new ClientSetup(
-              CharMatcher.is('/').trimTrailingFrom(keys.liveUrl("/")),
-              keys.authorities().map(file -> file.toAbsolutePath().toString()),
-              made.token(),
-              made.accessKey(),
-              made.secretKey(),
-              prefixes);
-      out().print(isJson ? WireJson.text(made) + "\n" : setup.of(program));
-      return ExitCode.OK;
+      if (parent != null) {
+        fields.put("parent", idOf(keys, parent));
+      }
+      return print(keys, rights.create(this, keys, fields));
+    }
+  }
+
+  private static String text(Duration time) {
+    return time.toMillisPart() == 0 ? time.toSeconds() + "s" : time.toMillis() + "ms";
+  }
+
+  @Command(name = "rotate", description = "Gives a token new keys, and prints them once.")
+  private static final class Rotate extends WithNewKeys {
+    @Parameters(paramLabel = "NAME", description = "Its name or id.")
+    private String name;
+
+    @Option(
+        names = "--overlap",
+        converter = TimeSpan.class,
+        paramLabel = "TIME",
+        defaultValue = "1h",
+        description = "How long the old keys work; 1h by default.")
+    private Duration overlap;
+
+    Rotate(CommandContext context) {
+      super(context);
     }
 
-    private void check(List<String> prefixes) {
-      if (!ClientSetup.PROGRAMS.contains(program)) {
-        throw wrong("--for takes one of " + String.join(", ", ClientSetup.PROGRAMS) + ".");
-      }
-      List<String> known =
-          Stream.of(AccessToken.Right.values()).map(AccessToken.Right::wireName).toList();
-      if (!known.containsAll(rights)) {
-        throw wrong("--rights takes some of " + String.join(", ", known) + ".");
-      }
-      if (!program.equals("kittenfs")
-          && !prefixes.stream()
-              .allMatch(prefix -> BucketName.isValid(prefix.substring(0, prefix.indexOf('/'))))) {
-        throw wrong(
-            "The name of a bucket has 3 to 63 lower-case letters, digits, dots and hyphens.");
-      }
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+      checkProgram(List.of());
+      Token made =
+          keys.ask(
+              Call.of("POST", "/tokens/" + idOf(keys, name) + "/rotate")
+                  .with("overlap", text(overlap)),
+              Token.class);
+      messages()
+          .println("The old keys work until " + Ls.seconds(made.createdAt().plus(overlap)) + ".");
+      return print(keys, made);
     }
   }
 
@@ -141,9 +227,10 @@ public final class TokenCommands {
 
     @Override
     protected int run(RemoteKeys keys) throws IOException {
-      List<Token> tokens = keys.use(KittenClient::tokens);
+      List<TokenInfo> tokens = list(keys);
       out().printf(ROW, "id", "name", "rights", "expires", "keys", "last used");
-      for (Token token : tokens) {
+      for (TokenInfo info : tokens) {
+        Token token = info.token();
         out()
             .printf(
                 ROW,
@@ -151,8 +238,10 @@ public final class TokenCommands {
                 token.name(),
                 joined(token.rights()),
                 Optional.ofNullable(token.expiresAt()).map(Ls::seconds).orElse("never"),
-                token.prefixes() != null ? joined(token.prefixes()) : "all",
-                Objects.toString(token.lastUsedOn(), "-"));
+                token.prefixes() != null
+                    ? joined(token.prefixes())
+                    : token.rights().isEmpty() ? "none" : "all",
+                Objects.toString(token.lastUsedOn(), "-") + details(info));
       }
       return ExitCode.OK;
     }
@@ -162,7 +251,7 @@ public final class TokenCommands {
     }
   }
 
-  @Command(name = "rm", description = "Deletes a token. The URLs that it signed stop working.")
+  @Command(name = "rm", description = "Deletes a token. Its children and signed URLs stop working.")
   private static final class Remove extends ClientCommand {
     @Parameters(paramLabel = "NAME", description = "Its name or id.")
     private String name;
@@ -173,23 +262,10 @@ public final class TokenCommands {
 
     @Override
     protected int run(RemoteKeys keys) throws IOException {
-      List<String> ids =
-          keys.use(KittenClient::tokens).stream()
-              .filter(token -> token.name().equals(name) || token.id().equals(name))
-              .map(token -> token.id())
-              .toList();
-      if (ids.isEmpty()) {
-        throw new CommandFailure(
-            "There is no token " + name + ". kittenfs token ls lists all.",
-            CommandFailure.NOT_FOUND);
-      }
-      if (ids.size() > 1) {
-        throw new CommandFailure(
-            "Several tokens have this name. Give one of their ids: " + String.join(", ", ids));
-      }
+      String id = idOf(keys, name);
       return keys.use(
           client -> {
-            client.deleteToken(ids.get(0));
+            client.deleteToken(id);
             return ExitCode.OK;
           });
     }

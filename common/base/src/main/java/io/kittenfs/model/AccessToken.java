@@ -1,13 +1,18 @@
 package io.kittenfs.model;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * The part of a token that the nodes store. The token, which identifies a client, cannot be derived
@@ -23,6 +28,7 @@ import java.util.Optional;
  * @param createdAt when it was made
  * @param expiresAt when it expires; null, and not written, for never
  * @param keys for S3; null, and not written, if those are the id and the SHA-256
+ * @param grants not stored. Those of its rights and prefixes, until a node has resolved its account
  */
 public record AccessToken(
     String id,
@@ -32,8 +38,39 @@ public record AccessToken(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> prefixes,
     Instant createdAt,
     @JsonInclude(JsonInclude.Include.NON_NULL) Instant expiresAt,
-    @JsonInclude(JsonInclude.Include.NON_NULL) ChosenKeys keys) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) ChosenKeys keys,
+    @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = NoAccount.class) Account account,
+    @JsonIgnore Grants grants) {
   private static final int ID_DIGITS = 12;
+
+  /** The id of the root user. */
+  public static final String ROOT = "0".repeat(ID_DIGITS);
+
+  /** Keeps the JSON of a token without an account as it is in format 5. */
+  static final class NoAccount {
+    @Override
+    public boolean equals(Object account) {
+      return Account.NONE.equals(account);
+    }
+
+    @Override
+    public int hashCode() {
+      return 0;
+    }
+  }
+
+  /** One without an account. */
+  public AccessToken(
+      String id,
+      String name,
+      String sha256,
+      List<Right> rights,
+      List<String> prefixes,
+      Instant createdAt,
+      Instant expiresAt,
+      ChosenKeys keys) {
+    this(id, name, sha256, rights, prefixes, createdAt, expiresAt, keys, null, null);
+  }
 
   /** A permission of a token. */
   public enum Right implements WireName {
@@ -54,6 +91,8 @@ public record AccessToken(
     Objects.requireNonNull(createdAt, "created_at");
     rights = List.copyOf(rights);
     prefixes = prefixes == null ? List.of() : List.copyOf(prefixes);
+    account = Objects.requireNonNullElse(account, Account.NONE);
+    grants = grants == null ? Grants.of(rights, prefixes) : grants;
   }
 
   /** The SHA-256 by which nodes know a token, or the secret that is sent in place of one. */
@@ -103,25 +142,97 @@ public record AccessToken(
 
   /** Whether its owner has this right for some keys. */
   public boolean has(Right right) {
-    return rights.contains(right)
-        || rights.contains(Right.ADMIN)
-        || (right == Right.WRITE && !mayDestroy());
+    return switch (right) {
+      case ADMIN -> grants.isAdmin();
+      case SAFE_WRITE -> grants.holds();
+      default ->
+          !grants.prefixes(action -> action.verb().reads() == (right == Right.READ)).isEmpty();
+    };
   }
 
   /** Whether its writes, if it may write, need not hold what they delete or replace. */
   public boolean mayDestroy() {
-    return !rights.contains(Right.SAFE_WRITE);
+    return !grants.holds();
   }
 
   /** The same with keys that its owner has chosen. */
   public AccessToken with(ChosenKeys chosen) {
-    return new AccessToken(id, name, sha256, rights, prefixes, createdAt, expiresAt, chosen);
+    return new AccessToken(
+        id, name, sha256, rights, prefixes, createdAt, expiresAt, chosen, account, null);
+  }
+
+  /** The same with another account. */
+  public AccessToken with(Account other) {
+    return new AccessToken(
+        id, name, sha256, rights, prefixes, createdAt, expiresAt, keys, other, null);
+  }
+
+  /** The same with another end; null for none. */
+  public AccessToken until(Instant end) {
+    return new AccessToken(id, name, sha256, rights, prefixes, createdAt, end, keys, account, null);
+  }
+
+  /** The same as a node sees it, with all that its account adds and its parent takes away. */
+  public AccessToken resolved(Grants effective, Instant end) {
+    return new AccessToken(
+        id, name, sha256, rights, prefixes, createdAt, end, keys, account, effective);
+  }
+
+  /**
+   * Sets the secret key. If it is another one, the token itself and its signed URLs stop working,
+   * too.
+   */
+  public AccessToken withPassword(String password, RandomGenerator random) {
+    ChosenKeys next = new ChosenKeys(accessKey(), password);
+    return next.equals(keys)
+        ? this
+        : new AccessToken(
+            id,
+            name,
+            hashOf(newText(random)).toString(),
+            rights,
+            prefixes,
+            createdAt,
+            expiresAt,
+            next,
+            account,
+            null);
+  }
+
+  /** The secret text of a new token, from an unpredictable source. */
+  public static String newText(RandomGenerator random) {
+    byte[] bytes = new byte[32];
+    random.nextBytes(bytes);
+    return "kfs_" + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+  }
+
+  /** Whether it is a user: it has a name and a password, and no parent. */
+  public boolean belongsToUser() {
+    return keys != null && account.parent() == null && !id.equals(ROOT);
+  }
+
+  /** Its grants as the rights that earlier clients know. */
+  public List<Right> shownRights() {
+    return grants.equals(Grants.of(rights, prefixes))
+        ? rights
+        : has(Right.ADMIN)
+            ? List.of(Right.ADMIN)
+            : Stream.of(Right.READ, Right.WRITE)
+                .filter(this::has)
+                .map(it -> it == Right.WRITE && !mayDestroy() ? Right.SAFE_WRITE : it)
+                .toList();
+  }
+
+  /** The prefixes for which it has such an action; empty if that is all keys, or none. */
+  public List<String> prefixesFor(Predicate<Action> wanted) {
+    List<String> all = grants.prefixes(wanted);
+    return all.contains("") ? List.of() : all;
   }
 
   /** The token of a node's root user. Its id tells nothing of the password. */
   public static AccessToken ofRoot(ChosenKeys root) {
     return new AccessToken(
-        "0".repeat(ID_DIGITS),
+        ROOT,
         root.accessKey(),
         root.hash().toString(),
         List.of(Right.ADMIN),
@@ -141,17 +252,19 @@ public record AccessToken(
     return keys == null ? sha256 : keys.secretKey();
   }
 
-  /**
-   * Whether its owner may use a key, or all keys with a prefix.
-   *
-   * @param start the key, or the prefix
-   */
-  public boolean isFor(String start) {
-    return prefixes.isEmpty() || prefixes.stream().anyMatch(start::startsWith);
+  /** Whether its owner may do something with all keys that have a prefix. */
+  public boolean mayForAll(Action action, String prefix) {
+    return grants.allow(action, prefix, false);
   }
 
   /** Whether its owner may use any key with this prefix. */
   public boolean isForAnyOf(String start) {
-    return isFor(start) || prefixes.stream().anyMatch(it -> it.startsWith(start));
+    return grants.all().stream()
+        .anyMatch(it -> it.covers(start, false) || it.prefix().startsWith(start));
+  }
+
+  /** Whether policies say what it may do. They also say whether it may look at a bucket. */
+  public boolean followsPolicies() {
+    return rights.isEmpty() && account.grants().isEmpty();
   }
 }

@@ -13,12 +13,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.*;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -29,16 +31,18 @@ import java.util.stream.Stream;
  * @param writeVersion that of the last change of the {@link WriteRules}; 0 if there was none
  * @param buckets those that have any, by the first segment of their keys
  * @param deletions of buckets whose objects undo may still keep
+ * @param policies the documents of the policies for users, by name
  */
 public record PrefixRules(
     long version,
     long writeVersion,
     NavigableMap<String, BucketSettings> buckets,
     SettingChanges changes,
-    Map<String, Deletion> deletions) {
+    Map<String, Deletion> deletions,
+    Map<String, String> policies) {
   /** Those of a new cluster. */
   public static final PrefixRules NONE =
-      new PrefixRules(0, 0, ImmutableSortedMap.of(), SettingChanges.NONE, Map.of());
+      new PrefixRules(0, 0, ImmutableSortedMap.of(), SettingChanges.NONE, Map.of(), Map.of());
 
   /** The janitors of the stores need some time, too. */
   private static final Duration REMOVAL_TIME = Duration.ofHours(1);
@@ -52,6 +56,7 @@ public record PrefixRules(
         ImmutableSortedMap.copyOf(
             Maps.filterValues(buckets, it -> !it.equals(BucketSettings.NONE)));
     deletions = ImmutableSortedMap.copyOf(deletions);
+    policies = ImmutableSortedMap.copyOf(policies);
   }
 
   /** Earlier releases read the first three members. */
@@ -65,7 +70,9 @@ public record PrefixRules(
           Map<String, BucketSettings> buckets,
       @JsonInclude(JsonInclude.Include.NON_NULL) SettingChanges changes,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-          Map<String, Deletion> deletions) {}
+          Map<String, Deletion> deletions,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+          Map<String, String> policies) {}
 
   @JsonValue
   Json json() {
@@ -76,7 +83,8 @@ public record PrefixRules(
         writeVersion,
         further(),
         changes.equals(SettingChanges.NONE) ? null : changes,
-        deletions);
+        deletions,
+        policies);
   }
 
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
@@ -86,7 +94,8 @@ public record PrefixRules(
         json.writeVersion(),
         byBucket(json.open(), allRules(json.expiries(), json.buckets()), json.buckets()),
         Objects.requireNonNullElse(json.changes(), SettingChanges.NONE),
-        json.deletions());
+        json.deletions(),
+        json.policies());
   }
 
   /** All lifecycle rules, from what {@link #expiries} and {@link #further} return. */
@@ -111,11 +120,11 @@ public record PrefixRules(
   /** Settings by bucket: these public folders and lifecycle rules, and the rest of the others. */
   public static NavigableMap<String, BucketSettings> byBucket(
       PublicPrefixes open, List<Expiry> expiries, Map<String, BucketSettings> others) {
-    ListMultimap<String, String> read = Multimaps.index(open.read(), PrefixRules::top);
-    ListMultimap<String, String> list = Multimaps.index(open.list(), PrefixRules::top);
+    Set<String> opened = open.all().map(PrefixRules::top).collect(Collectors.toSet());
+    IdentityHashMap<List<String>, ListMultimap<String, String>> indexed = new IdentityHashMap<>();
     ListMultimap<String, Expiry> rules = Multimaps.index(expiries, rule -> top(rule.prefix()));
     NavigableMap<String, BucketSettings> all = new TreeMap<>();
-    Stream.of(read.keySet(), list.keySet(), rules.keySet(), others.keySet())
+    Stream.of(opened, rules.keySet(), others.keySet())
         .flatMap(Set::stream)
         .distinct()
         .forEach(
@@ -125,7 +134,14 @@ public record PrefixRules(
                     others
                         .getOrDefault(name, BucketSettings.NONE)
                         .with(
-                            new PublicPrefixes(read.get(name), list.get(name)), rules.get(name))));
+                            PublicPrefixes.from(
+                                kind ->
+                                    indexed
+                                        .computeIfAbsent(
+                                            kind.apply(open),
+                                            prefixes -> Multimaps.index(prefixes, PrefixRules::top))
+                                        .get(name)),
+                            rules.get(name))));
     return all;
   }
 
@@ -203,9 +219,8 @@ public record PrefixRules(
 
   /** All public folders. Takes a look at each bucket; requests for keys use {@link #of}. */
   public PublicPrefixes open() {
-    return new PublicPrefixes(
-        buckets.values().stream().flatMap(it -> it.open().read().stream()).toList(),
-        buckets.values().stream().flatMap(it -> it.open().list().stream()).toList());
+    return PublicPrefixes.from(
+        kind -> buckets.values().stream().flatMap(it -> kind.apply(it.open()).stream()).toList());
   }
 
   /** The lifecycle rules that delete keys. Earlier releases would take 0 days for one. */
@@ -278,7 +293,7 @@ public record PrefixRules(
   private PrefixRules with(
       NavigableMap<String, BucketSettings> others, Map<String, Deletion> deleted, Instant now) {
     long next = Math.max(version + 1, now.toEpochMilli());
-    PrefixRules after = new PrefixRules(next, writeVersion, others, changes, deleted);
+    PrefixRules after = new PrefixRules(next, writeVersion, others, changes, deleted, policies);
     if (after.buckets.equals(buckets) && deleted.equals(deletions)) {
       return this;
     }
@@ -287,6 +302,20 @@ public record PrefixRules(
         after.writeRules().equals(writeRules()) ? writeVersion : next,
         others,
         changes.with(this, after, now),
-        deleted);
+        deleted,
+        policies);
+  }
+
+  /** The next version with these policies; this one if they are the same. */
+  public PrefixRules withPolicies(Map<String, String> others, Instant now) {
+    return others.equals(policies)
+        ? this
+        : new PrefixRules(
+            Math.max(version + 1, now.toEpochMilli()),
+            writeVersion,
+            buckets,
+            changes,
+            deletions,
+            others);
   }
 }

@@ -10,6 +10,7 @@ import io.kittenfs.error.KittenException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -18,8 +19,11 @@ import java.util.stream.Stream;
  * @param read anybody may read the values of these. One with {@link Stars} is a pattern for whole
  *     keys
  * @param list anybody may list these
+ * @param put anybody may store objects below these through S3, on nodes with {@code --minio}
+ * @param delete likewise for deleting
  */
-public record PublicPrefixes(List<String> read, List<String> list) {
+public record PublicPrefixes(
+    List<String> read, List<String> list, List<String> put, List<String> delete) {
   /** Everything is private. */
   public static final PublicPrefixes NONE = new PublicPrefixes(List.of(), List.of());
 
@@ -30,6 +34,33 @@ public record PublicPrefixes(List<String> read, List<String> list) {
   public PublicPrefixes {
     read = checked(read, "?");
     list = checked(list, "*?");
+    put = checked(put, "*?");
+    delete = checked(delete, "*?");
+  }
+
+  /** Prefixes that nobody may write. */
+  public PublicPrefixes(List<String> read, List<String> list) {
+    this(read, list, List.of(), List.of());
+  }
+
+  /** Makes each list from that of the same kind elsewhere. */
+  public static PublicPrefixes from(
+      Function<Function<PublicPrefixes, List<String>>, List<String>> each) {
+    return new PublicPrefixes(
+        each.apply(PublicPrefixes::read),
+        each.apply(PublicPrefixes::list),
+        each.apply(PublicPrefixes::put),
+        each.apply(PublicPrefixes::delete));
+  }
+
+  /** The prefixes of all kinds. */
+  public Stream<String> all() {
+    return Stream.of(read, list, put, delete).flatMap(List::stream);
+  }
+
+  /** Whether anybody may change something. */
+  public boolean allowWrites() {
+    return !put.isEmpty() || !delete.isEmpty();
   }
 
   /** Patterns have a member of their own, which earlier releases ignore, and so keep closed. */
@@ -37,17 +68,25 @@ public record PublicPrefixes(List<String> read, List<String> list) {
       List<String> read,
       List<String> list,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-          List<String> patterns) {}
+          List<String> patterns,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+          List<String> put,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+          List<String> delete) {}
 
   @JsonValue
   Json json() {
-    return new Json(read.stream().filter(it -> !it.contains("*")).toList(), list, patterns());
+    return new Json(
+        read.stream().filter(it -> !it.contains("*")).toList(), list, patterns(), put, delete);
   }
 
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
   static PublicPrefixes of(Json json) {
     return new PublicPrefixes(
-        Stream.concat(json.read().stream(), json.patterns().stream()).toList(), json.list());
+        Stream.concat(json.read().stream(), json.patterns().stream()).toList(),
+        json.list(),
+        json.put(),
+        json.delete());
   }
 
   /** Those with a star. */
@@ -105,8 +144,7 @@ public record PublicPrefixes(List<String> read, List<String> list) {
   }
 
   PublicPrefixes replacing(String scope, PublicPrefixes others) {
-    return new PublicPrefixes(
-        replacing(read, scope, others.read), replacing(list, scope, others.list));
+    return from(kind -> replacing(kind.apply(this), scope, kind.apply(others)));
   }
 
   private static List<String> replacing(List<String> before, String scope, List<String> others) {

@@ -162,7 +162,7 @@ public final class SettingsChange {
 
   /** Whether the previous release would drop a part of it. */
   public boolean needsFormat6() {
-    return block != null;
+    return block != null || (open != null && open.allowWrites());
   }
 
   /** Whether it is about the {@link WriteRules}. */

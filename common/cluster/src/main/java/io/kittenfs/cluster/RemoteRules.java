@@ -26,6 +26,9 @@ public final class RemoteRules implements RuleChanges {
   /** The route for a change that a master of 1.1.0 would make only in part. */
   public static final String PATH_OF_FORMAT_6 = "/local/rules/6";
 
+  /** The route for an {@link AccountChange}. */
+  public static final String ACCOUNTS = "/local/accounts";
+
   /** Further routes to which nodes of 1.1.0 send some kinds of changes. */
   public static final ImmutableList<String> PATHS_OF_PREVIOUS_RELEASE =
       ImmutableList.of("/local/rules", "/local/rules/patterns");
@@ -56,13 +59,15 @@ public final class RemoteRules implements RuleChanges {
 
   @Override
   public void apply(SettingsChange change) {
+    send(change.needsFormat6() ? PATH_OF_FORMAT_6 : PATH, change);
+  }
+
+  /** Sends a change of either kind to its route. */
+  public void send(String path, Object change) {
     NodeUrl url = master.get().orElseThrow(() -> unavailable("This node has no master."));
     try {
       sender.accept(
-          http.request(
-                  NodeAddress.ofMaster(url),
-                  "POST",
-                  RequestTarget.of(change.needsFormat6() ? PATH_OF_FORMAT_6 : PATH))
+          http.request(NodeAddress.ofMaster(url), "POST", RequestTarget.of(path))
               .body(http.body(change)),
           DEADLINE);
     } catch (NodeUnreachableException e) {

@@ -1,6 +1,9 @@
 package io.kittenfs.keys;
 
+import io.kittenfs.model.AccountChange;
 import io.kittenfs.model.SettingsChange;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Changes the rules for prefixes. Safe for use by many threads. */
 @FunctionalInterface
@@ -10,4 +13,9 @@ public interface RuleChanges {
    * write of {@link KeyOperations} does.
    */
   void apply(SettingsChange change);
+
+  /** Changes users and policies in the same way. Only masters offer that. */
+  default Optional<Consumer<AccountChange>> accounts() {
+    return Optional.empty();
+  }
 }

@@ -79,6 +79,17 @@ public final class Bulkhead {
     return new Bulkhead(max, "Too many batches at once. Retry, or use another node.");
   }
 
+  /** For Argon2, which takes 64 MiB. One runs at a time, and some wait. */
+  public static Bulkhead forPasswordHashes(Scheduler scheduler) {
+    return new Bulkhead(
+        1,
+        ThreadBudget.FORWARDING / 2,
+        turn -> {
+          boolean unused = scheduler.awaitUninterruptibly(turn, Duration.ofMinutes(1));
+        },
+        "Too many commands of mc admin at once. Retry.");
+  }
+
   /** For ZIP files. They also count as lists, and take at most a quarter of those places. */
   public static Bulkhead forArchives(long heap) {
     return new Bulkhead(maxArchives(heap), "Too many ZIP downloads at once. Try again later.");

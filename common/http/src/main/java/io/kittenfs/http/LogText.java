@@ -13,7 +13,8 @@ public final class LogText {
           "(?i)(?<=[?&])((?=[^?&=]*(?:signature|token|secret|password|%))[^?&=]*+)=[^&]*+");
 
   /** Anything longer than the id of a token may be the token itself. */
-  private static final Pattern MISTAKEN_ID = Pattern.compile("(?i)^(/+tokens?/)[^?]{13,}");
+  private static final Pattern MISTAKEN_ID =
+      Pattern.compile("(?i)^(/+tokens?/)(?![0-9a-f]{12}/(?:rotate|password))[^?]{13,}");
 
   private static final Pattern TOKEN = Pattern.compile("kfs_[\\w-]{43}");
 

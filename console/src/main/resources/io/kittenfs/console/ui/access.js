@@ -5,6 +5,7 @@ import {badge, button, card, confirm, copyable, dialog, empty, field, heading, s
 import {time, visible} from './format.js';
 import {icon} from './icons.js';
 import {ask, url} from './api.js';
+import {logOut} from './login.js';
 import {ROOT} from './root.js';
 
 const CA_FILE = '~/Downloads/ca.pem';
@@ -33,8 +34,25 @@ const present = (token, caller) => {
     caller.has_ca && h('div.row.apart', {}, h('small', {}, `It expects the certificate in ${CA_FILE}.`), certificate())).classList.add('wide');
 };
 
-/** @type {(tokens: Token[], caller: Caller, draw: () => Promise<void>) => void} */
-const create = (tokens, caller, draw) => {
+const newPassword = () => h('input', {type: 'password', required: true, minLength: 8, maxLength: 256, autocomplete: 'new-password'});
+
+/** @type {(id: string, caller: Caller) => void} */
+export const changePassword = (id, caller) => {
+  const password = newPassword();
+  confirm({
+    title: 'Change password',
+    content: [field('New password', password, 'At least 8 characters. Shared links stop working, and the user logs in again.')],
+    label: 'Change',
+    action: async () => {
+      await ask('PUT', `/tokens/${id}/password`, {password: password.value});
+      if (id === caller.id) logOut();
+    },
+  });
+};
+
+/** @type {(tokens: Token[], caller: Caller, draw: () => Promise<void>, isUser: boolean) => void} */
+const create = (tokens, caller, draw, isUser) => {
+  const password = newPassword();
   const name = h('input', {required: true, pattern: '[A-Za-z0-9._@\\-]{1,64}', title: 'Letters, digits and . _ @ -', placeholder: 'laptop'});
   const folder = h('input', {placeholder: 'backups'});
   const rights = select({
@@ -43,8 +61,8 @@ const create = (tokens, caller, draw) => {
   const ttl = select({'': 'Never', '1d': 'After a day', '30d': 'After 30 days', '365d': 'After a year'});
   let warned = '';
   confirm({
-    title: 'New token',
-    content: [field('Name', name), field('Bucket or folder', folder, 'Leave it empty for all files.'), field('It may', rights), field('Expires', ttl)],
+    title: isUser ? 'New user' : 'New token',
+    content: [field('Name', name), isUser && field('Password', password), field('Bucket or folder', folder, 'Leave it empty for all files.'), field('It may', rights), field('Expires', ttl)],
     label: 'Create',
     action: async () => {
       if (tokens.some(token => token.name === name.value)) throw new Error('A token has this name already. Choose another one.');
@@ -54,12 +72,14 @@ const create = (tokens, caller, draw) => {
         warned = bucket;
         throw new Error(`There is no bucket ${bucket}, so no quota limits this token. Check the name, or press Create again.`);
       }
-      present(await ask('POST', url('/tokens', {endpoint: location.origin + ROOT, ca_file: caller.has_ca ? CA_FILE : null}), {
+      const made = await ask('POST', url('/tokens', {endpoint: location.origin + ROOT, ca_file: caller.has_ca ? CA_FILE : null}), {
         name: name.value,
         rights: rights.value.split(','),
         prefixes: prefix ? [prefix.endsWith('/') ? prefix : `${prefix}/`] : undefined,
         ttl: ttl.value || undefined,
-      }), caller);
+        ...isUser && {access_key: name.value, secret_key: password.value},
+      });
+      if (!isUser) present(made, caller);
       await draw();
     },
   });
@@ -67,13 +87,17 @@ const create = (tokens, caller, draw) => {
 
 /** @type {(tokens: Token[], caller: Caller, draw: () => Promise<void>) => HTMLElement} */
 const list = (tokens, caller, draw) => table([['Token', 'name'], ['Access key'], ['Permissions'], ['Files'], ['Created'], ['Last used'], ['Expires'], ['Actions', 'actions']], tokens.map(token => [
-  h('div.row', {}, h('strong', {}, token.name), token.id === caller.id && badge('info', 'this login')),
+  h('div.row', {}, h('strong', {}, token.name), token.id === caller.id && badge('info', 'this login'),
+    token.account?.flags?.filter(flag => flag === 'disabled' || flag === 'rotated').map(flag => badge('warn', flag))),
   h('code', {}, token.access_key ?? token.id),
-  h('div.row', {}, token.rights.map(right => badge(right === 'admin' ? 'warn' : 'neutral', right))),
-  token.prefixes?.map(visible).join(', ') ?? 'All',
+  h('div.row', {}, (token.account?.policies ?? token.account?.grants?.map(grant => grant.actions.join(', ')) ?? token.rights)
+    .map(right => badge(token.rights.includes('admin') ? 'warn' : 'neutral', right))),
+  token.prefixes?.map(visible).join(', ') ?? (token.rights.length ? 'All' : 'None'),
   time(token.created_at),
   token.last_used_on ?? '–',
   time(token.expires_at) ?? 'Never',
+  h('div.row', {}, token.access_key && !token.account?.parent
+    && button('Password', () => changePassword(token.id, caller), {'aria-label': `Password of ${token.name}`}),
   button('Delete', () => confirm({
     title: `Delete the token ${token.name}`,
     content: [token.id === caller.id && h('strong.bad', {}, 'You are logged in with this token. To log in again, you will need another token or the cluster’s secret.'),
@@ -82,7 +106,7 @@ const list = (tokens, caller, draw) => table([['Token', 'name'], ['Access key'],
     label: 'Delete',
     isDangerous: true,
     action: () => ask('DELETE', `/tokens/${token.id}`).then(draw),
-  }), {'aria-label': `Delete ${token.name}`}),
+  }), {'aria-label': `Delete ${token.name}`})),
 ]));
 
 /** @param {import('./console.js').Visit} visit */
@@ -96,7 +120,8 @@ export async function access({page, caller}) {
     /** @type {Token[]} */
     const tokens = await ask('GET', '/tokens');
     show(page,
-      heading('Access', button([icon('plus'), 'New token'], () => create(tokens, caller, draw), {className: 'primary'})),
+      heading('Access', button('New user', () => create(tokens, caller, draw, true)),
+        button([icon('plus'), 'New token'], () => create(tokens, caller, draw, false), {className: 'primary'})),
       tokens.length ? list(tokens, caller, draw) : empty('key', 'No tokens yet', h('p', {}, 'Give each program a token of its own. It comes with keys for S3.')),
       caller.has_ca && card('Certificate', h('p', {}, 'This cluster has its own certificate authority. Programs need its certificate to connect.'), h('div', {}, certificate())));
   }

@@ -1,6 +1,7 @@
 package io.kittenfs.master.health;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import io.kittenfs.api.ClusterProblem;
 import io.kittenfs.keys.ClusterKeys;
@@ -20,6 +21,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The usage of buckets, for problems and metrics. It asks the groups only when somebody wants it.
@@ -27,8 +29,12 @@ import java.util.function.Supplier;
  * Thread-safe.
  */
 public final class BucketWatch implements Closeable {
-  /** The type of the {@link #warnings}, which are risks and no faults. */
-  public static final String LOCK_WITHOUT_QUOTA = "lock-without-quota";
+  private static final String LOCK_WITHOUT_QUOTA = "lock-without-quota";
+  private static final String PUBLIC_UPLOADS = "public-uploads";
+
+  /** The types of the {@link #warnings}. */
+  public static final ImmutableSet<String> WARNINGS =
+      ImmutableSet.of(LOCK_WITHOUT_QUOTA, PUBLIC_UPLOADS);
 
   private static final Duration RECENT = Duration.ofSeconds(30);
   private static final Duration WAIT_WITH_RECENT = Duration.ofMillis(500);
@@ -134,8 +140,27 @@ public final class BucketWatch implements Closeable {
             + full.quota().remedies(full.bucket(), full.usage()));
   }
 
-  /** One for each bucket in which a stolen token could fill the disks with locked objects. */
+  /** The risks of buckets, which are no faults. */
   public List<ClusterProblem> warnings(Predicate<String> isShown) {
+    return Stream.concat(
+            locksWithoutQuota(isShown).stream(),
+            Maps.filterValues(rules.get().buckets(), it -> it.open().allowWrites())
+                .keySet()
+                .stream()
+                .filter(isShown)
+                .limit(MAX_PROBLEMS)
+                .map(
+                    bucket ->
+                        new ClusterProblem(
+                            PUBLIC_UPLOADS,
+                            "Anybody may write to the bucket " + bucket + ".",
+                            "Limit it with `kittenfs bucket set %1$s --quota SIZE`, or close it with `kittenfs public kv:%1$s/ --off`."
+                                .formatted(bucket))))
+        .toList();
+  }
+
+  /** In these, a stolen token could fill the disks with locked objects. */
+  private List<ClusterProblem> locksWithoutQuota(Predicate<String> isShown) {
     return Maps.filterValues(
             rules.get().buckets(), it -> it.lock().enabled() && it.quota().bytes() == null)
         .keySet()

@@ -8,7 +8,7 @@ import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.master.rebalance.MissingReplicas;
 import io.kittenfs.master.registry.RegistrySnapshot;
-import io.kittenfs.model.AccessToken;
+import io.kittenfs.model.Account;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.MemberState;
 import io.kittenfs.tls.CertificateDates;
@@ -423,7 +423,8 @@ public final class ClusterProblems {
         || view.tokens().stream()
             .anyMatch(
                 token ->
-                    !token.wasDeleted() && token.rights().contains(AccessToken.Right.SAFE_WRITE));
+                    !token.wasDeleted()
+                        && (!token.mayDestroy() || token.account().is(Account.Flag.HOLDS)));
   }
 
   private void compare(Group group) {

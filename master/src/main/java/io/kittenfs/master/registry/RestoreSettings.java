@@ -1,5 +1,7 @@
 package io.kittenfs.master.registry;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.BucketSettings;
@@ -45,7 +47,16 @@ public record RestoreSettings(
    *
    * @param all including tombstones
    */
-  public record SavedTokens(UUID cluster, Instant savedAt, List<AccessToken> all) {}
+  public record SavedTokens(
+      UUID cluster,
+      Instant savedAt,
+      List<AccessToken> all,
+      @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> policies) {
+    /** Without policies. */
+    public SavedTokens(UUID cluster, Instant savedAt, List<AccessToken> all) {
+      this(cluster, savedAt, all, Map.of());
+    }
+  }
 
   /** Something that the cluster has refused. */
   public record Failure(String name, String detail) {}
@@ -101,6 +112,24 @@ public record RestoreSettings(
     if (mayChangeRules) {
       after = after.with(ChangeRules.checked(now.rules(), rules, false));
     }
+    Map<String, String> policies = new TreeMap<>(now.rules().policies());
+    tokens
+        .policies()
+        .forEach(
+            (name, document) -> {
+              String own = policies.putIfAbsent(name, document);
+              if (own == null) {
+                (mayChange ? restored : needsForce).add("policy " + name);
+              } else if (!own.equals(document)) {
+                leftOut.add("policy " + name + " (this cluster has another one)");
+              }
+            });
+    if (mayChange) {
+      after =
+          after.with(
+              ChangeRules.checked(
+                  after.rules(), after.rules().withPolicies(policies, time), false));
+    }
     return after.answer(
         new Report(restored, needsForce, leftOut, List.of()).with(failed, mayChange));
   }
@@ -125,6 +154,14 @@ public record RestoreSettings(
         leftOut.add(nameOf(token) + " (this cluster has deleted it)");
       } else if (mayHaveForgotten) {
         leftOut.add(nameOf(token) + " (this cluster may have deleted it long ago)");
+      } else if (token.account().policies().stream()
+          .anyMatch(
+              name ->
+                  now.rules().policies().containsKey(name)
+                      && !now.rules().policies().get(name).equals(tokens.policies().get(name)))) {
+        failed.add(
+            new Failure(
+                nameOf(token), "This cluster has another policy with the name of one of its own."));
       } else {
         try {
           row = row.with(token);
@@ -146,19 +183,18 @@ public record RestoreSettings(
 
   private PrefixRules rulesAfter(PrefixRules own, List<String> changed, List<String> leftOut) {
     PublicPrefixes ownOpen = own.open();
-    Stream.concat(
-            open.read().stream().filter(prefix -> !ownOpen.mayReadAll(prefix)),
-            open.list().stream().filter(prefix -> !ownOpen.mayList(prefix)))
-        .distinct()
-        .forEach(prefix -> changed.add("public folder kv:" + prefix));
+    PublicPrefixes added =
+        PublicPrefixes.from(
+            kind ->
+                kind.apply(open).stream()
+                    .filter(
+                        prefix ->
+                            kind.apply(ownOpen).stream()
+                                .noneMatch(it -> !it.contains("*") && prefix.startsWith(it)))
+                    .toList());
+    added.all().distinct().forEach(prefix -> changed.add("public folder kv:" + prefix));
     PublicPrefixes both =
-        new PublicPrefixes(
-            concat(
-                ownOpen.read(),
-                open.read().stream().filter(prefix -> !ownOpen.mayReadAll(prefix)).toList()),
-            concat(
-                ownOpen.list(),
-                open.list().stream().filter(prefix -> !ownOpen.mayList(prefix)).toList()));
+        PublicPrefixes.from(kind -> concat(kind.apply(ownOpen), kind.apply(added)));
     List<PrefixRules.Expiry> all = new ArrayList<>(own.allRules());
     for (PrefixRules.Expiry rule : PrefixRules.allRules(expiries, buckets)) {
       String name = "lifecycle rule for kv:" + rule.prefix();

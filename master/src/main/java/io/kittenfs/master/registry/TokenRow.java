@@ -12,7 +12,9 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * The access tokens of the cluster, including tombstones, in the order of their creation.
@@ -113,7 +115,7 @@ record TokenRow(
   }
 
   /**
-   * Returns the row without one token, whose tombstone stays for three months.
+   * Returns the row without one token and its children, whose tombstones stay for three months.
    *
    * @throws Refusal NOT_FOUND when there is none with this id
    */
@@ -124,13 +126,32 @@ record TokenRow(
       throw new Refusal(
           ErrorCode.NOT_FOUND, "There is no token with this id. GET /tokens lists all.");
     }
-    all.put(id, token.tombstone(now.plus(TOMBSTONE)));
+    bury(token, all, now);
     return of(all);
+  }
+
+  private void bury(AccessToken token, Map<String, AccessToken> all, Instant now) {
+    all.put(token.id(), token.tombstone(now.plus(TOMBSTONE)));
+    childrenOf(token.id()).forEach(child -> bury(child, all, now));
+  }
+
+  List<AccessToken> childrenOf(String id) {
+    return tokens.stream().filter(it -> id.equals(it.account().parent())).toList();
+  }
+
+  /** A token that is not deleted. */
+  Optional<AccessToken> find(Predicate<AccessToken> wanted) {
+    return tokens.stream().filter(it -> !it.wasDeleted() && wanted.test(it)).findAny();
+  }
+
+  /** Whether only the last quarter of the room is left, which is for admins. */
+  boolean isCrowded(Instant now) {
+    return tokens.size() >= MAX_ROWS / 4 * 3 || living(tokens, now) >= MAX_TOKENS / 4 * 3;
   }
 
   /**
    * Merges the row with the tokens that another node knows. A token that either of them knows as
-   * deleted is deleted.
+   * deleted is deleted; otherwise the later revision wins.
    */
   TokenRow told(List<AccessToken> others) {
     if (others.isEmpty()) {
@@ -138,7 +159,15 @@ record TokenRow(
     }
     Map<String, AccessToken> all = byId();
     for (AccessToken other : others) {
-      all.merge(other.id(), other, (ours, theirs) -> theirs.wasDeleted() ? theirs : ours);
+      all.merge(
+          other.id(),
+          other,
+          (ours, theirs) ->
+              theirs.wasDeleted()
+                      || (!ours.wasDeleted()
+                          && theirs.account().revision() > ours.account().revision())
+                  ? theirs
+                  : ours);
     }
     return of(all);
   }

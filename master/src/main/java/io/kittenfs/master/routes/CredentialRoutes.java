@@ -10,6 +10,7 @@ import io.kittenfs.http.access.Access;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.model.AccessToken;
+import io.kittenfs.model.Action;
 import io.kittenfs.tls.NodeTls;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
@@ -43,6 +44,7 @@ public final class CredentialRoutes {
    * @param prefixes empty for all keys
    * @param hasCa whether there is a {@code /ca.pem}
    * @param buckets those of {@code --buckets} that the sender may read
+   * @param user its name; omitted unless the token is a user
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record Sender(
@@ -53,7 +55,8 @@ public final class CredentialRoutes {
       List<String> prefixes,
       boolean hasCa,
       List<String> buckets,
-      String version) {}
+      String version,
+      String user) {}
 
   public void addTo(Routes routes) {
     routes
@@ -71,13 +74,14 @@ public final class CredentialRoutes {
                     "token",
                     token.id(),
                     token.name(),
-                    token.rights(),
-                    token.prefixes(),
+                    token.shownRights(),
+                    token.prefixesFor(any -> true),
                     hasCa(),
                     buckets.stream()
-                        .filter(it -> token.has(AccessToken.Right.READ) && token.isFor(it + "/"))
+                        .filter(it -> token.mayForAll(Action.LIST_BUCKET, it + "/"))
                         .toList(),
-                    NodeVersion.text()))
+                    NodeVersion.text(),
+                    token.belongsToUser() ? token.accessKey() : null))
         .orElseGet(
             () ->
                 new Sender(
@@ -88,7 +92,8 @@ public final class CredentialRoutes {
                     List.of(),
                     hasCa(),
                     buckets,
-                    NodeVersion.text()));
+                    NodeVersion.text(),
+                    null));
   }
 
   private boolean hasCa() {

@@ -8,7 +8,6 @@ import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Documents;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.server.Route;
-import io.kittenfs.keys.RuleChanges;
 import io.kittenfs.master.node.MasterNode;
 import io.kittenfs.master.node.MasterStore;
 import io.kittenfs.master.standby.Election;
@@ -235,7 +234,7 @@ public final class MasterProxy implements Closeable {
   }
 
   /** Changes rules at another master, and gives up when this one's role changes. */
-  RuleChanges rulesAt(String target) {
+  RemoteRules rulesAt(String target) {
     return new RemoteRules(
         http,
         () -> Optional.of(NodeUrl.parse(target)),

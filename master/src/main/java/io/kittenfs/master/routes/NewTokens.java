@@ -7,12 +7,13 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.http.JsonBodies;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.AccessToken.Right;
+import io.kittenfs.model.Account;
 import io.kittenfs.model.ChosenKeys;
 import io.kittenfs.model.DurationText;
+import io.kittenfs.model.Grant;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,19 +21,27 @@ import java.util.random.RandomGenerator;
 
 /** Creates access tokens from requests. Safe for use by many threads. */
 public final class NewTokens {
-  private static final int BYTES = 32;
 
   /** Small, because every worker stores the description of each token. */
   private static final int BODY_LIMIT = 4 << 10;
 
   private static final Set<String> FIELDS =
-      Set.of("name", "rights", "prefixes", "ttl", "access_key", "secret_key");
+      Set.of(
+          "name",
+          "rights",
+          "prefixes",
+          "ttl",
+          "access_key",
+          "secret_key",
+          "grants",
+          "policies",
+          "parent");
   private static final Duration MAX_TTL = Duration.ofDays(3650);
   private static final String EXPLANATION =
       "Send a JSON object of at most 4 KiB, such as {\"name\": \"ci\", \"rights\": [\"read\","
           + " \"write\"], \"prefixes\": [\"photos/\"], \"ttl\": \"30d\"}. Rights are read, write,"
           + " safe_write and admin. Without prefixes the token is for all keys; without ttl it never"
-          + " expires. With access_key and secret_key you choose its keys for S3.";
+          + " expires. With access_key and secret_key you choose its keys for S3. In place of rights and prefixes, give grants such as [{\"prefix\": \"inbox/\", \"actions\": [\"list\", \"put\"]}], policies, or the id of a parent.";
 
   private final RandomGenerator random;
 
@@ -58,7 +67,21 @@ public final class NewTokens {
       List<String> prefixes,
       String ttl,
       String accessKey,
-      String secretKey) {
+      String secretKey,
+      List<Grant.Given> grants,
+      List<String> policies,
+      String parent) {
+    /** Whether these stand in place of its rights and prefixes. */
+    boolean hasGrants() {
+      return grants != null || policies != null;
+    }
+
+    Account account() {
+      return new Account(0, parent, grants, policies, null, null, null)
+          .with(Account.Flag.HOLDS, hasGrants() && rights != null)
+          .with(Account.Flag.INHERITS, parent != null && !hasGrants() && rights == null);
+    }
+
     ChosenKeys keys() {
       return accessKey == null && secretKey == null ? null : new ChosenKeys(accessKey, secretKey);
     }
@@ -73,25 +96,54 @@ public final class NewTokens {
     byte[] body = JsonBodies.body(exchange, BODY_LIMIT, EXPLANATION);
     Wanted wanted = JsonBodies.parseOnly(body, Wanted.class, FIELDS, EXPLANATION);
     check(wanted);
-    byte[] bytes = new byte[BYTES];
-    random.nextBytes(bytes);
-    String token = "kfs_" + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+    String token = AccessToken.newText(random);
     return new Made(
         token,
         AccessToken.of(
                 AccessToken.hashOf(token),
                 wanted.name(),
-                wanted.rights(),
+                wanted.hasGrants() || wanted.rights() == null ? List.of() : wanted.rights(),
                 Optional.ofNullable(wanted.prefixes()).orElse(List.of()),
                 now,
                 Optional.ofNullable(wanted.ttl()).map(ttl -> now.plus(time(ttl))))
-            .with(wanted.keys()));
+            .with(wanted.keys())
+            .with(wanted.account()));
+  }
+
+  /** A token with new keys and all else of another. */
+  Made successorOf(AccessToken old, Instant now) {
+    String token = AccessToken.newText(random);
+    return new Made(
+        token,
+        AccessToken.of(
+                AccessToken.hashOf(token),
+                old.name(),
+                old.rights(),
+                old.prefixes(),
+                now,
+                Optional.ofNullable(old.expiresAt()))
+            .with(old.account()));
+  }
+
+  /** The user with the password in the body of a request. */
+  AccessToken withPassword(AccessToken user, Exchange exchange) throws IOException {
+    record Body(String password) {}
+    String usage = "Send {\"password\": \"…\"}.";
+    return user.withPassword(
+        JsonBodies.parseOnly(
+                JsonBodies.body(exchange, BODY_LIMIT, usage), Body.class, Set.of("password"), usage)
+            .password(),
+        random);
   }
 
   private static void check(Wanted wanted) {
     // The name appears in the log.
     if (wanted.name() == null || !wanted.name().matches("[A-Za-z0-9._@-]{1,64}")) {
       throw invalid("A name has 1 to 64 letters, digits, dots, @, - and _. " + EXPLANATION);
+    }
+    if (wanted.hasGrants() || (wanted.parent() != null && wanted.rights() == null)) {
+      checkGrants(wanted);
+      return;
     }
     if (wanted.rights() == null || wanted.rights().isEmpty() || wanted.rights().contains(null)) {
       throw invalid("A token needs at least one right. " + EXPLANATION);
@@ -112,6 +164,20 @@ public final class NewTokens {
     }
     if (wanted.prefixes().contains("")) {
       throw invalid("The empty prefix matches all keys. For a token for all keys, omit prefixes.");
+    }
+  }
+
+  private static void checkGrants(Wanted wanted) {
+    if (wanted.prefixes() != null
+        || (wanted.rights() != null && !wanted.rights().equals(List.of(Right.SAFE_WRITE)))) {
+      throw invalid(
+          "Give either rights and prefixes, or grants and policies. Only safe_write goes with both.");
+    }
+    if ((wanted.grants() != null
+            && wanted.grants().stream().anyMatch(it -> it == null || it.actions().isEmpty()))
+        || (wanted.policies() != null && wanted.policies().contains(null))) {
+      throw invalid(
+          "A grant needs some of the actions list, get, put and delete, and a policy its name.");
     }
   }
 

@@ -10,11 +10,15 @@ import io.kittenfs.master.node.MasterNode;
 import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.master.node.MasterStore;
 import io.kittenfs.master.node.ViewPropagation;
+import io.kittenfs.master.registry.ChangeAccounts;
 import io.kittenfs.master.registry.ChangeRules;
+import io.kittenfs.model.AccountChange;
 import io.kittenfs.model.LockRule;
 import io.kittenfs.model.SettingsChange;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Changes the settings of buckets, for other nodes and for this master's own clients. Thread-safe.
@@ -49,6 +53,14 @@ public final class RuleRoutes implements RuleChanges {
 
   public void addTo(Routes forwarded) {
     forwarded.post(RemoteRules.PATH, this::answer).post(RemoteRules.PATH_OF_FORMAT_6, this::answer);
+    forwarded.post(
+        RemoteRules.ACCOUNTS,
+        exchange -> {
+          decideAbout(
+              JsonBodies.read(
+                  exchange, AccountChange.class, MAX_BODY_BYTES, "Only nodes use this route."));
+          exchange.status(204);
+        });
     RemoteRules.PATHS_OF_PREVIOUS_RELEASE.forEach(path -> forwarded.post(path, this::answer));
   }
 
@@ -85,5 +97,23 @@ public final class RuleRoutes implements RuleChanges {
     if (change.concernsWrites()) {
       confirmation.await(change.concernsQuota());
     }
+  }
+
+  @Override
+  public Optional<Consumer<AccountChange>> accounts() {
+    return Optional.of(
+        change -> {
+          String other = node.use(MasterStore::election).role().target();
+          if (other == null) {
+            decideAbout(change);
+          } else {
+            proxy.rulesAt(other).send(RemoteRules.ACCOUNTS, change);
+          }
+        });
+  }
+
+  private void decideAbout(AccountChange change) {
+    node.requireFormat6();
+    nodes.change(node, new ChangeAccounts(change, node.now()));
   }
 }

@@ -59,8 +59,15 @@ public record SettingsRoutes(
 
   private void save(Exchange exchange) throws IOException {
     ClusterView view = snapshot().view();
-    byte[] tokens = WireJson.write(new SavedTokens(view.cluster(), node.now(), view.tokens()));
-    Optional<ClusterSecret> secret = master.http().secret().filter(any -> !view.tokens().isEmpty());
+    byte[] tokens =
+        WireJson.write(
+            new SavedTokens(
+                view.cluster(), node.now(), view.tokens(), view.prefixRules().policies()));
+    Optional<ClusterSecret> secret =
+        master
+            .http()
+            .secret()
+            .filter(any -> !view.tokens().isEmpty() || !view.prefixRules().policies().isEmpty());
     Json.write(
         exchange,
         200,
@@ -142,6 +149,6 @@ public record SettingsRoutes(
         failures.add(new Failure(RestoreSettings.nameOf(token), e.getMessage()));
       }
     }
-    return new SavedTokens(tokens.cluster(), tokens.savedAt(), usable);
+    return new SavedTokens(tokens.cluster(), tokens.savedAt(), usable, tokens.policies());
   }
 }

@@ -7,17 +7,29 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.Query;
+import io.kittenfs.http.access.Access;
+import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.master.node.MasterNode;
 import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.master.node.ViewPropagation;
+import io.kittenfs.master.registry.ChangeAccounts;
 import io.kittenfs.master.registry.CreateToken;
 import io.kittenfs.master.registry.DeleteToken;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.model.AccessToken;
+import io.kittenfs.model.Account;
+import io.kittenfs.model.AccountChange;
+import io.kittenfs.model.DurationText;
+import io.kittenfs.wire.TokenInfo;
+import io.kittenfs.wire.TokenResolver;
 import java.io.IOException;
+import java.time.Instant;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The routes with which admins list, create and delete access tokens. */
 public final class TokenRoutes {
@@ -41,32 +53,56 @@ public final class TokenRoutes {
     routes.get("/tokens", this::list);
     routes.post("/tokens", this::create, "endpoint", "ca_file");
     routes.delete("/tokens/{id}", this::delete);
+    routes.command("/tokens/{id}/rotate", this::rotate, "overlap");
+    routes
+        .openTo(Access.KNOWN)
+        .put("/tokens/{id}/password", exchange -> setPassword(exchange, routes.control()));
   }
 
-  private static Token document(
-      AccessToken known, String token, Map<String, String> configurations, LocalDate lastUsedOn) {
-    return new Token(
-        known.id(),
-        known.name(),
-        known.rights().stream().map(AccessToken.Right::wireName).toList(),
-        known.prefixes().isEmpty() ? null : known.prefixes(),
-        known.createdAt(),
-        known.expiresAt(),
-        token,
-        token == null && known.keys() == null ? null : known.accessKey(),
-        token == null ? null : known.secretKey(),
-        configurations,
-        lastUsedOn);
+  /** The rights and prefixes of a token with an account only sum up what it may do. */
+  private static TokenInfo document(
+      AccessToken known,
+      TokenResolver resolver,
+      String token,
+      Map<String, String> configurations,
+      LocalDate lastUsedOn) {
+    AccessToken shown = resolver.withId(known.id()).orElse(known);
+    List<String> prefixes =
+        known.account().equals(Account.NONE) ? known.prefixes() : shown.prefixesFor(any -> true);
+    return new TokenInfo(
+        new Token(
+            known.id(),
+            known.name(),
+            shown.shownRights().stream().map(AccessToken.Right::wireName).toList(),
+            prefixes.isEmpty() ? null : prefixes,
+            known.createdAt(),
+            shown.expiresAt(),
+            token,
+            token == null && known.keys() == null ? null : known.accessKey(),
+            token == null ? null : known.secretKey(),
+            configurations,
+            lastUsedOn),
+        known.account());
+  }
+
+  private TokenResolver resolver() {
+    return new TokenResolver(
+        Stream.concat(
+            settings.http().s3().root().map(AccessToken::ofRoot).stream(), node.tokens().stream()),
+        node.view().prefixRules());
   }
 
   private void list(Exchange exchange) throws IOException {
     RegistrySnapshot now = node.use(store -> store.registry().snapshot());
+    TokenResolver resolver = resolver();
     Json.write(
         exchange,
         200,
         now.view().tokens().stream()
             .filter(token -> !token.wasDeleted())
-            .map(token -> document(token, null, null, now.lastUseOf(token.id()).orElse(null)))
+            .map(
+                token ->
+                    document(token, resolver, null, null, now.lastUseOf(token.id()).orElse(null)))
             .toList());
   }
 
@@ -80,11 +116,107 @@ public final class TokenRoutes {
     }
     NewTokens.Made made = newTokens.read(exchange, node.now());
     requireUsable(made.known(), settings, node);
-    workers.change(node, new CreateToken(made.known()));
+    AccessToken known = made.known();
+    String parent = known.account().parent();
+    if (parent != null && resolver().withId(parent).isEmpty()) {
+      throw KittenException.invalid("The parent is the id of a token. GET /tokens lists all.");
+    }
+    // CreateToken names the token that has its access key.
+    boolean isTaken =
+        node.tokens().stream()
+            .anyMatch(it -> !it.wasDeleted() && it.accessKey().equals(known.accessKey()));
+    if (known.account().equals(Account.NONE) || isTaken) {
+      workers.change(node, new CreateToken(known));
+    } else {
+      change(known);
+    }
+    answerNew(exchange, made);
+  }
+
+  private void answerNew(Exchange exchange, NewTokens.Made made) throws IOException {
     Json.write(
         exchange,
         201,
-        document(made.known(), made.token(), configurations(exchange.query(), made), null));
+        document(
+            made.known(), resolver(), made.token(), configurations(exchange.query(), made), null));
+  }
+
+  private void change(AccessToken... tokens) {
+    node.requireFormat6();
+    workers.change(node, new ChangeAccounts(AccountChange.of(tokens), node.now()));
+  }
+
+  private AccessToken named(Exchange exchange) {
+    return node.tokens().stream()
+        .filter(it -> !it.wasDeleted() && it.id().equals(exchange.pathParameter("id")))
+        .findAny()
+        .orElseThrow(
+            () ->
+                new KittenException(
+                    ErrorCode.NOT_FOUND, "There is no token with this id. GET /tokens lists all."));
+  }
+
+  /** The old token becomes a child of the new one, and so follows its changes and its deletion. */
+  private void rotate(Exchange exchange) throws IOException {
+    AccessToken old = named(exchange);
+    Instant now = node.now();
+    Instant end =
+        now.plus(
+            exchange
+                .query()
+                .get("overlap")
+                .flatMap(DurationText::parse)
+                .filter(time -> time.toDays() <= 365)
+                .orElseThrow(
+                    () ->
+                        KittenException.invalid(
+                            "Say for how long the old keys work, such as ?overlap=1h or 0s; at most a year.")));
+    if (old.belongsToUser() || old.account().is(Account.Flag.ROTATED) || old.isExpired(now)) {
+      throw new KittenException(
+          ErrorCode.CONFLICT,
+          old.belongsToUser()
+              ? "This token is a user. Give it another password with `kittenfs user passwd`."
+              : "This token has expired, or was rotated already. Nothing was changed.");
+    }
+    NewTokens.Made made = newTokens.successorOf(old, now);
+    String id = made.known().id();
+    AccessToken ending =
+        old.until(old.isExpired(end) ? old.expiresAt() : end)
+            .with(
+                Account.NONE
+                    .withRevision(old.account().revision())
+                    .withParent(id)
+                    .withPolicy(null)
+                    .with(Account.Flag.ROTATED, true));
+    change(
+        Stream.concat(
+                Stream.of(made.known(), ending),
+                node.tokens().stream()
+                    .filter(it -> old.id().equals(it.account().parent()))
+                    .map(child -> child.with(child.account().withParent(id))))
+            .toArray(AccessToken[]::new));
+    answerNew(exchange, made);
+  }
+
+  private void setPassword(Exchange exchange, AccessControl control) throws IOException {
+    Optional<AccessToken> sender = control.tokenOf(exchange);
+    sender
+        .filter(it -> !it.id().equals(exchange.pathParameter("id")))
+        .ifPresent(it -> control.require(it, AccessToken.Right.ADMIN));
+    AccessToken user = named(exchange);
+    if (!user.belongsToUser()) {
+      throw new KittenException(
+          ErrorCode.CONFLICT,
+          "This token has no password. Give it new keys with `kittenfs token rotate`.");
+    }
+    change(newTokens.withPassword(user, exchange));
+    control.log(
+        exchange,
+        sender
+            .map(it -> "token " + it.name() + " (" + it.id() + ")")
+            .orElse("the cluster's secret"),
+        204);
+    exchange.status(204);
   }
 
   private static Map<String, String> configurations(Query query, NewTokens.Made made) {
@@ -115,7 +247,11 @@ public final class TokenRoutes {
       throw new KittenException(
           ErrorCode.CONFLICT, "The root user has this access key. Choose another one.");
     }
-    if (!token.mayDestroy() && settings.keepDeleted().isZero()) {
+    if (!token.account().equals(Account.NONE)) {
+      node.requireFormat6();
+    }
+    if ((!token.mayDestroy() || token.account().is(Account.Flag.HOLDS))
+        && settings.keepDeleted().isZero()) {
       throw new KittenException(
           ErrorCode.CONFLICT,
           "With --keep-deleted 0 nothing can be brought back, so safe_write would protect nothing.");

@@ -1,7 +1,7 @@
 package io.kittenfs.s3.operations;
 
 import io.kittenfs.keys.BucketDirectory;
-import io.kittenfs.model.AccessToken;
+import io.kittenfs.model.Action;
 import io.kittenfs.s3.protocol.Parameters;
 import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Target;
@@ -20,7 +20,11 @@ public record BucketList(BucketDirectory buckets) {
     int most = parameters.number("max-buckets", MAX_BUCKETS, 1, MAX_BUCKETS);
     NavigableMap<String, Instant> dates =
         buckets.list(
-            request.signer().token().map(AccessToken::prefixes).orElse(List.of()),
+            request
+                .signer()
+                .token()
+                .map(token -> token.prefixesFor(BucketList::showsBucket))
+                .orElse(List.of()),
             parameters.text("prefix"),
             parameters.text("continuation-token"),
             most + 1);
@@ -36,5 +40,12 @@ public record BucketList(BucketDirectory buckets) {
       answer.add("ContinuationToken", page.get(most - 1));
     }
     answer.write(request, 200);
+  }
+
+  /** Whether the list has the buckets for which a token has this action. */
+  public static boolean showsBucket(Action action) {
+    return action == Action.LIST_BUCKET
+        || action == Action.GET_BUCKET_LOCATION
+        || action == Action.LIST_ALL_MY_BUCKETS;
   }
 }

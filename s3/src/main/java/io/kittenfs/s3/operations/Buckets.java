@@ -7,6 +7,7 @@ import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.BucketDirectory;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.AccessToken.Right;
+import io.kittenfs.model.Action;
 import io.kittenfs.model.LockRule;
 import io.kittenfs.model.SettingsChange;
 import io.kittenfs.model.VersionId;
@@ -87,7 +88,10 @@ public final class Buckets {
         && request
             .signer()
             .token()
-            .filter(token -> !isFor(token, bucket) || !token.mayDestroy())
+            .filter(
+                token ->
+                    !token.mayForAll(Action.PUT_BUCKET_TAGGING, bucket.text())
+                        || !token.mayDestroy())
             .isPresent()) {
       throw S3Error.denied("The tags of a bucket need the write right for all of it.");
     }
@@ -109,6 +113,7 @@ public final class Buckets {
       directory.forRequest(request.requestId()).create(bucket.bucket());
     } else if (mustExist(request)
         && !(request.signer().token().orElseThrow().isForAnyOf(bucket.text())
+            && !request.signer().token().orElseThrow().followsPolicies()
             && directory.exists(bucket.bucket()))) {
       // Only then: programs create their bucket even with a token for a part of it.
       throw S3Error.denied("Creating a bucket needs the write right for all of it.");
@@ -157,7 +162,7 @@ public final class Buckets {
   }
 
   private static boolean isFor(AccessToken token, Target bucket) {
-    return token.has(Right.WRITE) && token.isFor(bucket.text());
+    return token.mayForAll(Action.CREATE_BUCKET, bucket.text());
   }
 
   /** Whether the bucket of a target keeps versions, or has done so. */

@@ -13,6 +13,7 @@ import io.kittenfs.keys.KeyOperations;
 import io.kittenfs.keys.KeyOutcome;
 import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.keys.ValueInfo;
+import io.kittenfs.model.Action;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
@@ -271,7 +272,12 @@ public final class Deletions {
   private Wanted admit(S3Request request, Listed object, Function<Target, Target> resolved) {
     Optional<VersionId> version = Versions.parse(object.elements.getOrDefault("VersionId", ""));
     Target target = resolved.apply(object.named);
-    request.signer().token().ifPresent(token -> control.require(token, "DELETE", target.text()));
+    new ObjectRights(control, names.settings())
+        .require(
+            request.signer(),
+            Action.DELETE_OBJECT,
+            target,
+            version.map(VersionId::text).orElse(""));
     List<String> etags = Stream.ofNullable(object.elements.get("ETag")).toList();
     return new Wanted(
         target.key(),

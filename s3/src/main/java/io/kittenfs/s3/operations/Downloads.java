@@ -12,7 +12,7 @@ import io.kittenfs.keys.ReadSource;
 import io.kittenfs.keys.Value;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.keys.ValueReceiver;
-import io.kittenfs.model.AccessToken;
+import io.kittenfs.model.Action;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.RequestId;
 import io.kittenfs.model.VersionId;
@@ -136,7 +136,7 @@ public final class Downloads {
         && request
             .signer()
             .token()
-            .map(token -> token.has(AccessToken.Right.READ) && token.isFor(target.text()))
+            .map(token -> token.grants().allow(Action.GET_OBJECT, target.text(), true))
             .orElse(true);
   }
 

@@ -5,6 +5,7 @@ import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.model.AccessToken.Right;
+import io.kittenfs.model.Action;
 import io.kittenfs.model.LockRule;
 import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.VersionId;
@@ -31,6 +32,11 @@ public record ObjectLocks(
   public void requirePossible(S3Request request, Target target) {
     ObjectLock lock = LockFields.of(request.fields());
     if (!lock.isNone()) {
+      ObjectRights rights = new ObjectRights(control, settings);
+      lock.period()
+          .ifPresent(any -> rights.require(request.signer(), Action.PUT_OBJECT_RETENTION, target));
+      lock.legalHold()
+          .ifPresent(any -> rights.require(request.signer(), Action.PUT_OBJECT_LEGAL_HOLD, target));
       requireEnabled(target);
       lock.period().ifPresent(this::requirePossible);
     }

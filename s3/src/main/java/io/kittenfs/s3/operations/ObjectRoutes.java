@@ -15,6 +15,7 @@ import io.kittenfs.keys.ReadSource;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.keys.ValueTags;
 import io.kittenfs.keys.WriteResult;
+import io.kittenfs.model.Action;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
@@ -124,10 +125,12 @@ public final class ObjectRoutes {
     request
         .notes()
         .copies(source.object().text(), source.version().map(VersionId::text).orElse(""));
-    request
-        .signer()
-        .token()
-        .ifPresent(token -> control.require(token, "GET", source.object().text()));
+    new ObjectRights(control, names.settings())
+        .require(
+            request.signer(),
+            Action.GET_OBJECT,
+            source.object(),
+            source.version().map(VersionId::text).orElse(""));
     return source;
   }
 

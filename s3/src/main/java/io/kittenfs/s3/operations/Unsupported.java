@@ -109,14 +109,4 @@ public final class Unsupported {
     }
     return false;
   }
-
-  /** MinIO's administration looks like requests for objects of a bucket. */
-  public static void refuseAdministration(S3Request request, Target target) {
-    if (target.bucket().equals("minio")
-        && target.object().matches("admin/v[0-9]+/.*")
-        && request.header("User-Agent").orElse("").contains("madmin")) {
-      throw S3Error.notImplemented(
-          "mc admin. For a user, run kittenfs token create; POST /tokens also takes your own keys");
-    }
-  }
 }

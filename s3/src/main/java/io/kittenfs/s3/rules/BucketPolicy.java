@@ -1,15 +1,17 @@
 package io.kittenfs.s3.rules;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Multimaps;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.model.Action;
+import io.kittenfs.model.Grant;
 import io.kittenfs.model.PublicPrefixes;
-import io.kittenfs.model.Stars;
 import io.kittenfs.s3.protocol.S3Error;
-import io.kittenfs.wire.WireJson;
-import java.io.IOException;
+import io.kittenfs.wire.PolicyStatement;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +23,7 @@ import java.util.stream.Stream;
  * Translates between a bucket policy and public prefixes. Refuses a policy that says anything else.
  */
 final class BucketPolicy {
-  private static final String ARN = "arn:aws:s3:::";
+  private static final String ARN = PolicyStatement.ARN;
   private static final String READ = "s3:GetObject";
   private static final String LIST = "s3:ListBucket";
   private static final String LOCATE = "s3:GetBucketLocation";
@@ -34,14 +36,16 @@ final class BucketPolicy {
           "s3:ListBucketMultipartUploads",
           "s3:ListMultipartUploadParts");
 
-  private static final String PREFIX = "s3:prefix";
-  private static final String VERSION = "2012-10-17";
-  private static final int MAX_BYTES = 20 << 10;
+  private static final String PUT = "s3:PutObject";
+  private static final String DELETE = "s3:DeleteObject";
+  private static final String ABORT = "s3:AbortMultipartUpload";
 
   private final String bucket;
   private final boolean likeMinio;
   private final List<String> read = new ArrayList<>();
   private final List<String> list = new ArrayList<>();
+  private final List<String> put = new ArrayList<>();
+  private final List<String> delete = new ArrayList<>();
 
   private BucketPolicy(String bucket, boolean likeMinio) {
     this.likeMinio = likeMinio;
@@ -54,25 +58,42 @@ final class BucketPolicy {
     List<String> listed =
         open.list().stream().map(prefix -> prefix.substring(bucket.length() + 1)).toList();
     List<Map<String, Object>> statements = new ArrayList<>();
-    if (!listed.isEmpty()) {
+    if (!listed.isEmpty() || open.allowWrites()) { // mc knows a bucket for uploads by the last one.
       statements.add(
-          statement(listed.contains("") ? List.of(LOCATE, LIST) : List.of(LOCATE), itself));
+          statement(
+              Stream.of(LOCATE, LIST, "s3:ListBucketMultipartUploads")
+                  .filter(
+                      action ->
+                          action.equals(LOCATE)
+                              || (action.equals(LIST)
+                                  ? listed.contains("")
+                                  : !open.put().isEmpty()))
+                  .toList(),
+              itself));
     }
     List<String> folders = listed.stream().filter(prefix -> !prefix.isEmpty()).toList();
     if (!folders.isEmpty()) {
       Map<String, Object> limited = statement(List.of(LIST), itself);
-      limited.put("Condition", Map.of("StringEquals", Map.of(PREFIX, folders)));
+      limited.put("Condition", Map.of("StringEquals", Map.of(PolicyStatement.PREFIX, folders)));
       statements.add(limited);
     }
-    if (!open.read().isEmpty()) {
-      statements.add(
-          statement(
-              List.of(READ),
-              open.read().stream()
-                  .map(prefix -> ARN + prefix + (prefix.contains("*") ? "" : "*"))
-                  .toList()));
-    }
-    return ImmutableMap.of("Version", VERSION, "Statement", statements);
+    ListMultimap<String, String> actions = LinkedListMultimap.create();
+    open.read().forEach(prefix -> actions.put(prefix, READ));
+    open.put()
+        .forEach(
+            prefix -> actions.putAll(prefix, List.of(PUT, ABORT, "s3:ListMultipartUploadParts")));
+    open.delete().forEach(prefix -> actions.put(prefix, DELETE));
+    Multimaps.index(actions.keySet(), actions::get)
+        .asMap()
+        .forEach(
+            (same, prefixes) ->
+                statements.add(
+                    statement(
+                        same,
+                        prefixes.stream()
+                            .map(prefix -> ARN + prefix + (prefix.contains("*") ? "" : "*"))
+                            .toList())));
+    return ImmutableMap.of("Version", PolicyStatement.VERSION, "Statement", statements);
   }
 
   private static Map<String, Object> statement(List<String> actions, List<String> resources) {
@@ -90,162 +111,118 @@ final class BucketPolicy {
 
   /** The prefixes that a policy opens. */
   static PublicPrefixes parse(String bucket, byte[] document, boolean likeMinio) {
-    JsonNode root = json(document);
-    requireOnly(root, "Version", "Id", "Statement");
-    if (!Set.of(VERSION, "2008-10-17").contains(root.path("Version").asText(VERSION))
-        || !root.has("Statement")) {
-      throw malformed("A policy has the Version " + VERSION + " and a Statement.");
-    }
-    BucketPolicy policy = new BucketPolicy(bucket, likeMinio);
-    all(root.get("Statement")).forEach(policy::add);
-    if (policy.read.isEmpty() && policy.list.isEmpty() && !all(root.get("Statement")).isEmpty()) {
-      throw unsupported("neither " + READ + " nor " + LIST);
-    }
-    return new PublicPrefixes(policy.read, policy.list);
-  }
-
-  private static JsonNode json(byte[] document) {
-    if (document.length > MAX_BYTES) {
+    if (document.length > PolicyStatement.MAX_BYTES) {
       throw new S3Error(400, "PolicyTooLarge", "A policy has at most 20 KiB.");
     }
+    BucketPolicy policy = new BucketPolicy(bucket, likeMinio);
     try {
-      return WireJson.readStrictly(document, JsonNode.class);
-    } catch (IOException e) {
-      throw malformed(WireJson.explain(e, "A policy is a JSON object."));
+      policy.addAll(PolicyStatement.allOf(document));
+    } catch (KittenException e) {
+      throw e.code() == ErrorCode.NOT_IMPLEMENTED
+          ? new S3Error(501, "NotImplemented", e.getMessage())
+          : new S3Error(400, "MalformedPolicy", e.getMessage());
+    }
+    return new PublicPrefixes(policy.read, policy.list, policy.put, policy.delete);
+  }
+
+  private void addAll(List<PolicyStatement> statements) {
+    statements.forEach(this::add);
+    boolean writes = !put.isEmpty() || !delete.isEmpty();
+    for (PolicyStatement statement : statements) {
+      // MinIO denies only to the public. AWS would deny to everybody.
+      if (!statement.allows()
+          && (!likeMinio
+              || writes
+              || !statement.actions().stream()
+                  .allMatch(action -> action.matches("(?i)s3:(Put|Delete|Abort).*")))) {
+        throw statement.unsupported("an Effect other than Allow");
+      }
+    }
+    if (read.isEmpty() && list.isEmpty() && !writes && !statements.isEmpty()) {
+      throw statements.get(0).unsupported("neither " + READ + " nor " + LIST);
     }
   }
 
-  private void add(JsonNode statement) {
-    requireOnly(statement, "Sid", "Effect", "Principal", "Action", "Resource", "Condition");
-    // MinIO denies only to the public, who never write here. AWS would deny to everybody.
-    boolean deniesWrites =
-        likeMinio
-            && statement.path("Effect").asText().equals("Deny")
-            && texts(statement.path("Action")).stream()
-                .allMatch(action -> action.matches("(?i)s3:(Put|Delete|Abort).*"));
-    if (!deniesWrites && !statement.path("Effect").asText().equals("Allow")) {
-      throw unsupported("an Effect other than Allow");
-    }
-    JsonNode principal = statement.path("Principal");
-    if (principal.isObject()) {
-      requireOnly(principal, "AWS");
-      principal = principal.path("AWS");
-    }
-    if (!texts(principal).equals(List.of("*"))) {
-      throw unsupported("a Principal other than *");
-    }
-    List<String> resources = texts(statement.path("Resource"));
-    for (String resource : resources) {
-      if (!(resource + "/").startsWith(ARN + bucket + "/")) {
-        throw malformed("The Resource " + resource + " is not of the bucket " + bucket + ".");
+  private void add(PolicyStatement statement) {
+    boolean allows = statement.allows();
+    statement.requirePublic();
+    for (String resource : statement.resources()) {
+      if (!(resource + "/").startsWith(bucket + "/")) {
+        throw statement.malformed("The Resource " + resource + " is not of the bucket " + bucket);
       }
     }
-    if (!deniesWrites) {
-      texts(statement.path("Action")).stream()
-          .flatMap(action -> expand(action, resources))
-          .forEach(action -> add(action, resources, statement.path("Condition")));
+    if (allows) {
+      statement.actions().stream()
+          .flatMap(action -> expand(action, statement))
+          .forEach(action -> add(action, statement));
     }
   }
 
   /** A star in an action that can only read stands for those that can be public here. */
-  private static Stream<String> expand(String action, List<String> resources) {
-    if (WITHOUT_EFFECT.stream().anyMatch(action::equalsIgnoreCase)) {
+  private Stream<Action> expand(String text, PolicyStatement statement) {
+    if (WITHOUT_EFFECT.stream().anyMatch(text::equalsIgnoreCase)
+        || (likeMinio && text.equalsIgnoreCase(ABORT))) {
       return Stream.empty();
     }
-    List<String> meant =
-        Stream.of(READ, LIST, LOCATE)
+    List<Action> meant =
+        PolicyStatement.meaning(text).stream()
             .filter(
-                known ->
-                    action.matches("(?i)s3:(Get|List).*")
-                        && Stars.match(Ascii.toLowerCase(action), Ascii.toLowerCase(known)))
+                action ->
+                    (likeMinio
+                            ? List.of(READ, LIST, LOCATE, PUT, DELETE)
+                            : List.of(READ, LIST, LOCATE))
+                        .contains(action.text()))
             .filter(
-                known ->
-                    resources.stream()
-                        .anyMatch(resource -> resource.contains("/") == known.equals(READ)))
+                action ->
+                    !text.contains("*")
+                        || (text.matches("(?i)s3:(Get|List).*")
+                            && !resourcesOf(action, statement).isEmpty()))
             .toList();
-    return meant.isEmpty() ? Stream.of(action) : meant.stream();
+    if (meant.isEmpty()) {
+      throw statement.unsupported(
+          "the Action "
+              + text
+              + ". It can let anybody read and list, as mc anonymous set download does, and with --minio also put and delete");
+    }
+    return meant.stream();
   }
 
-  private void add(String action, List<String> resources, JsonNode condition) {
-    if (Stream.of(READ, LIST, LOCATE).noneMatch(action::equalsIgnoreCase)) {
-      throw unsupported("the Action " + action);
-    }
-    boolean isRead = action.equalsIgnoreCase(READ);
-    List<String> fitting =
-        resources.stream().filter(resource -> resource.contains("/") == isRead).toList();
-    if (fitting.isEmpty()) {
-      throw malformed(
-          action + " needs a Resource such as " + ARN + bucket + (isRead ? "/*." : "."));
-    }
-    boolean isAlways = condition.isMissingNode() || (condition.isObject() && condition.isEmpty());
-    if (action.equalsIgnoreCase(LIST)) {
-      (isAlways ? List.of("") : listed(condition))
-          .forEach(prefix -> list.add(bucket + "/" + prefix));
-    } else if (!isAlways) {
-      throw unsupported("a Condition for " + action);
-    } else if (isRead) {
-      fitting.stream()
-          .map(resource -> resource.substring(ARN.length()))
-          .forEach(
-              pattern ->
-                  read.add(pattern.matches("(?s)[^*]*\\**") ? beforeStar(pattern) : pattern));
-    }
-  }
-
-  /** The list of a prefix shows all that a longer one would, so both operators mean the same. */
-  private static List<String> listed(JsonNode condition) {
-    requireOnly(condition, "StringEquals", "StringLike");
-    if (condition.size() != 1) {
-      throw unsupported("several conditions");
-    }
-    JsonNode compared = condition.iterator().next();
-    requireOnly(compared, PREFIX);
-    return texts(compared.path(PREFIX)).stream()
-        .map(text -> condition.has("StringLike") && text.endsWith("*") ? beforeStar(text) : text)
+  private static List<String> resourcesOf(Action action, PolicyStatement statement) {
+    return statement.resources().stream()
+        .filter(resource -> resource.contains("/") == action.isOfObject())
         .toList();
   }
 
-  private static String beforeStar(String pattern) {
-    String prefix = CharMatcher.is('*').trimTrailingFrom(pattern);
-    if (prefix.equals(pattern) || prefix.contains("*")) {
-      throw unsupported(pattern + ", which is not a prefix with one * at its end");
+  private void add(Action action, PolicyStatement statement) {
+    List<String> fitting = resourcesOf(action, statement);
+    if (fitting.isEmpty()) {
+      throw statement.malformed(
+          action.text()
+              + " needs a Resource such as "
+              + ARN
+              + bucket
+              + (action.isOfObject() ? "/*" : ""));
     }
-    return prefix;
-  }
-
-  private static void requireOnly(JsonNode object, String... names) {
-    if (!object.isObject()) {
-      throw malformed("The policy needs an object in place of " + object + ".");
-    }
-    for (Map.Entry<String, JsonNode> member : object.properties()) {
-      if (!List.of(names).contains(member.getKey())) {
-        throw unsupported(member.getKey());
+    if (action
+        == Action.LIST_BUCKET) { // The list of a prefix shows all that a longer one would, so both
+      // operators mean the same.
+      list.addAll(
+          statement.isConditional()
+              ? statement.lists(bucket, Set.of(action)).stream().map(Grant::prefix).toList()
+              : List.of(bucket + "/"));
+    } else if (statement.isConditional()) {
+      throw statement.unsupported("a Condition for " + action.text());
+    } else if (action.isOfObject()) {
+      for (String pattern : fitting) {
+        if (!pattern.contains("*")) {
+          throw statement.unsupported(pattern + ", which is not a prefix with one * at its end");
+        }
+        (action == Action.GET_OBJECT ? read : action == Action.PUT_OBJECT ? put : delete)
+            .add(
+                pattern.matches("(?s)[^*]*\\*+")
+                    ? CharMatcher.is('*').trimTrailingFrom(pattern)
+                    : pattern);
       }
     }
-  }
-
-  private static List<JsonNode> all(JsonNode oneOrMany) {
-    return oneOrMany.isArray() ? ImmutableList.copyOf(oneOrMany) : List.of(oneOrMany);
-  }
-
-  private static List<String> texts(JsonNode oneOrMany) {
-    List<JsonNode> all = all(oneOrMany);
-    if (all.isEmpty() || !all.stream().allMatch(JsonNode::isTextual)) {
-      throw malformed(
-          "A statement needs a Principal, an Action and a Resource, and texts as values.");
-    }
-    return all.stream().map(JsonNode::asText).toList();
-  }
-
-  private static S3Error malformed(String message) {
-    return new S3Error(400, "MalformedPolicy", message);
-  }
-
-  private static S3Error unsupported(String what) {
-    return S3Error.notImplemented(
-        "a policy with "
-            + what
-            + ". A policy can let anybody read and list prefixes, as that of mc anonymous set download"
-            + " does. Nothing was changed");
   }
 }

@@ -68,7 +68,7 @@ public final class Signatures {
       return Signer.ANYBODY;
     }
     if (form.field(Form.POLICY).isEmpty()) {
-      throw S3Error.denied("The form needs a signed policy.");
+      return Signer.NOBODY;
     }
     return signer(
         request, SignatureV2.isIn(form) ? SignatureV2.of(form) : SignatureV4.of(form, keys));
@@ -87,8 +87,8 @@ public final class Signatures {
                             + signature.accessKey()
                             + "\". `kittenfs token create` makes one, with its keys for S3."));
     Signer signer =
-        signature
-            .signer(token)
+        control
+            .verify(request, token, () -> signature.signer(token))
             .orElseThrow(
                 () ->
                     counted(

@@ -4,12 +4,14 @@ import com.google.common.base.Ascii;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.request.MediaTypes;
+import io.kittenfs.model.Action;
 import io.kittenfs.model.PercentEncoding;
 import io.kittenfs.s3.body.Form;
 import io.kittenfs.s3.operations.Buckets;
 import io.kittenfs.s3.operations.Encryption;
 import io.kittenfs.s3.operations.ObjectLocks;
 import io.kittenfs.s3.operations.ObjectNames;
+import io.kittenfs.s3.operations.ObjectRights;
 import io.kittenfs.s3.operations.ObjectRoutes;
 import io.kittenfs.s3.operations.Unsupported;
 import io.kittenfs.s3.protocol.S3Error;
@@ -74,7 +76,7 @@ public final class FormUploads {
     Signer signer = signatures.of(request, form);
     Target target = names.resolve(named);
     request.notes().about("POST_OBJECT", target.text());
-    signer.token().ifPresent(token -> control.require(token, "PUT", target.text()));
+    new ObjectRights(control, names.settings()).require(signer, Action.PUT_OBJECT, target);
     Unsupported.refuseDemands(
         form.fields().keySet().stream().map(Ascii::toLowerCase).toList(), form::field);
     buckets.require(request, bucket);

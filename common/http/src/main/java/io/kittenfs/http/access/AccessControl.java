@@ -11,6 +11,8 @@ import io.kittenfs.http.RequestNotes;
 import io.kittenfs.http.request.KeyPath;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.AccessToken.Right;
+import io.kittenfs.model.Account;
+import io.kittenfs.model.Action;
 import io.kittenfs.model.ChosenKeys;
 import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.PrefixRules;
@@ -81,7 +83,7 @@ public final class AccessControl {
     this.clock = clock;
     this.callers =
         secret
-            .map(known -> new Callers(known, root.map(AccessToken::ofRoot), tokens, clock))
+            .map(known -> new Callers(known, root.map(AccessToken::ofRoot), tokens, rules, clock))
             .orElse(null);
     this.signed = callers == null ? null : new SignedUrls(callers, clock);
     this.failed = new FailedAttempts(clock);
@@ -119,13 +121,16 @@ public final class AccessControl {
           exchange,
           access,
           requireSigned(
-              exchange, access == Access.PER_FOLDER ? UrlSignature.ZIP : exchange.method(), start));
+              exchange,
+              access,
+              access == Access.PER_FOLDER ? UrlSignature.ZIP : exchange.method(),
+              start));
     }
     if (ofAnybody.isPresent() && exchange.header("Authorization").isEmpty()) {
       return ofAnybody.get();
     }
     Caller caller = callerOf(exchange);
-    if (ofAnybody.isPresent() && !(caller.has(Right.READ) && caller.mayUse(start))) {
+    if (ofAnybody.isPresent() && !may(caller, KeyActions.of(exchange, access, start), start)) {
       return ofAnybody.get();
     }
     require(exchange, caller, access, start);
@@ -143,7 +148,10 @@ public final class AccessControl {
   /** Keeps the next owner of a deleted bucket from the objects that undo still has of it. */
   public void requireOwnHistory(Exchange exchange, String start) {
     tokenOf(exchange)
-        .filter(token -> !token.isFor(""))
+        .filter(
+            token ->
+                !token.mayForAll(Action.GET_OBJECT, "")
+                    && !token.mayForAll(Action.DELETE_OBJECT_VERSION, ""))
         .ifPresent(
             token ->
                 rules()
@@ -151,7 +159,8 @@ public final class AccessControl {
                     .forEach(
                         (bucket, deletion) -> {
                           if ((start.startsWith(bucket + "/") || bucket.startsWith(start))
-                              && token.createdAt().isAfter(deletion.time())
+                              && (token.createdAt().isAfter(deletion.time())
+                                  || token.account().revision() > deletion.time().toEpochMilli())
                               && clock.instant().isBefore(deletion.keptUntil())) {
                             throw new KittenException(
                                 ErrorCode.FORBIDDEN,
@@ -194,13 +203,13 @@ public final class AccessControl {
       case KNOWN -> {}
       case READERS -> require(caller, Right.READ);
       case PER_KEY, PER_KEY_OR_SIGNED, PER_LIST, PER_FOLDER -> {
-        require(caller, rightFor(exchange.method()), start);
+        require(caller, KeyActions.of(exchange, access, start), start);
         if (exchange.query().get(DRY_RUN).isPresent()) {
           // A dry run reveals which keys there are.
-          require(caller, Right.READ, start);
+          require(caller, KeyActions.forAll(Action.LIST_BUCKET), start);
         }
         for (String source : exchange.headers(KeyPath.COPY_FROM)) {
-          require(caller, Right.READ, KeyPath.ofCopy(source).text());
+          require(caller, KeyActions.GET, KeyPath.ofCopy(source).text());
         }
       }
       default -> require(caller, Right.ADMIN);
@@ -208,23 +217,24 @@ public final class AccessControl {
   }
 
   /**
-   * Checks that the sender of a request may also send one with this method for a key.
+   * Checks that the sender of a request may also do this with a key or a prefix.
    *
    * @throws KittenException UNAUTHENTICATED or FORBIDDEN when it may not
    */
-  public void requireForKey(Exchange exchange, String method, String key) {
+  public void requireForKey(Exchange exchange, KeyActions actions, String key) {
     if (callers != null) {
-      require(callerOf(exchange), rightFor(method), key);
+      require(callerOf(exchange), actions, key);
     }
   }
 
-  /** Whether the sender of a request, which has been allowed, may also read this key. */
+  /**
+   * Whether the sender of a request, which has been allowed, may also list and read what begins so.
+   */
   public boolean mayRead(Exchange exchange, String key) {
     if (callers == null) {
       return true;
     }
-    Caller caller = identified(exchange);
-    return caller.has(Right.READ) && caller.mayUse(key);
+    return may(identified(exchange), KeyActions.of(UrlSignature.ZIP), key);
   }
 
   /** Whether a request has the credentials of a node, as far as the cluster has any. */
@@ -271,11 +281,24 @@ public final class AccessControl {
   /**
    * Checks that the owner of a token may send a request.
    *
-   * @param start the key that the request names, or the prefix of all keys that it asks for
+   * @param start the key of an object, the prefix of a list, or a bucket with its slash
    * @throws KittenException FORBIDDEN when the token does not allow it
    */
-  public void require(AccessToken token, String method, String start) {
-    require(Caller.of(token), rightFor(method), start);
+  public void require(AccessToken token, Action action, String start) {
+    if (!token.grants().allow(action, start, action.isOfObject())) {
+      throw refusal(Caller.of(token), action, start);
+    }
+  }
+
+  /** Compares a signature with the keys of a token, unless somebody seems to guess them. */
+  public <T> Optional<T> verify(
+      Exchange exchange, AccessToken token, Supplier<Optional<T>> comparison) {
+    return callers.guesses().check(exchange, token, comparison);
+  }
+
+  /** All tokens as they are stored, and that of the root user. */
+  public List<AccessToken> storedTokens() {
+    return callers == null ? List.of() : callers.stored();
   }
 
   /**
@@ -304,19 +327,20 @@ public final class AccessControl {
 
   /** Whether the sender of a request, which has been allowed, may do the same with all keys. */
   public boolean isForAllKeys(Exchange exchange) {
-    return callers == null || identified(exchange).mayUse("");
+    return callers == null
+        || may(identified(exchange), KeyActions.of(exchange, Access.PER_KEY, ""), "");
   }
 
-  private static Right rightFor(String method) {
-    return READING.contains(method) || method.equals(UrlSignature.ZIP) ? Right.READ : Right.WRITE;
+  private static boolean may(Caller caller, KeyActions actions, String start) {
+    return actions.all().stream().allMatch(action -> caller.may(action, start, actions.isForKey()));
   }
 
   /** Checks a signed URL, which gives every sender the same access. */
-  private Caller requireSigned(Exchange exchange, String used, String key) {
+  private Caller requireSigned(Exchange exchange, Access access, String used, String key) {
     String method = used.equals("HEAD") ? "GET" : used;
     Caller signer;
     try {
-      signer = signed.signerOf(UrlSignature.of(exchange.query()), method, key);
+      signer = signed.signerOf(exchange, UrlSignature.of(exchange.query()), method, key);
     } catch (KittenException e) {
       if (e.code() == ErrorCode.FORBIDDEN) {
         failed.add(exchange.remoteAddress());
@@ -324,7 +348,7 @@ public final class AccessControl {
       throw e;
     }
     signer.token().ifPresent(token -> noteUse(exchange, token));
-    require(signer, rightFor(method), key);
+    require(signer, KeyActions.of(exchange, access, key), key);
     SignedRequests.requireAsSigned(exchange);
     return signer;
   }
@@ -346,7 +370,7 @@ public final class AccessControl {
               + " start all nodes with --cluster-secret-file.");
     }
     Caller caller = callerOf(exchange);
-    require(caller, rightFor(method), key);
+    require(caller, KeyActions.of(method), key);
     AccessToken token = caller.token().orElseThrow(AccessControl::nothingToSignWith);
     return signed.sign(token, method, key, ttl);
   }
@@ -398,17 +422,30 @@ public final class AccessControl {
     }
   }
 
-  private static void require(Caller caller, Right right, String start) {
-    require(caller, right);
-    if (!caller.mayUse(start)) {
-      throw new KittenException(
-          ErrorCode.FORBIDDEN,
-          "The "
-              + caller.name()
-              + " may use only keys that start with one of "
-              + caller.token().map(AccessToken::prefixes).orElse(List.of())
-              + "; to list them, add ?prefix=. Nothing was changed.");
+  private static void require(Caller caller, KeyActions actions, String start) {
+    for (Action action : actions.all()) {
+      if (!caller.may(action, start, actions.isForKey())) {
+        throw refusal(caller, action, start);
+      }
     }
+  }
+
+  private static KittenException refusal(Caller caller, Action action, String start) {
+    AccessToken token = caller.token().orElseThrow();
+    if (!token.account().equals(Account.NONE)) {
+      return new KittenException(
+          ErrorCode.FORBIDDEN,
+          "The %s has no grant to %s (%s) for \"%s\". Nothing was changed."
+              .formatted(caller.name(), action.verb().wireName(), action.text(), start));
+    }
+    require(caller, action.verb().reads() ? Right.READ : Right.WRITE);
+    return new KittenException(
+        ErrorCode.FORBIDDEN,
+        "The "
+            + caller.name()
+            + " may use only keys that start with one of "
+            + token.prefixes()
+            + "; to list them, add ?prefix=. Nothing was changed.");
   }
 
   /**

@@ -2,6 +2,7 @@ package io.kittenfs.http.access;
 
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.AccessToken.Right;
+import io.kittenfs.model.Action;
 import java.util.Optional;
 
 /**
@@ -30,8 +31,7 @@ record Caller(String name, Optional<AccessToken> token) {
     return token.map(known -> known.has(right)).orElse(true);
   }
 
-  /** Whether it may use a key, or all keys with a prefix. */
-  boolean mayUse(String start) {
-    return token.map(known -> known.isFor(start)).orElse(true);
+  boolean may(Action action, String start, boolean isKey) {
+    return token.isEmpty() || token.get().grants().allow(action, start, isKey);
   }
 }

@@ -6,6 +6,8 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.ClusterSecret;
+import io.kittenfs.model.PrefixRules;
+import io.kittenfs.wire.TokenResolver;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.Base64;
@@ -25,6 +27,8 @@ final class Callers {
   private final Supplier<List<AccessToken>> tokens;
   private final InstantSource clock;
   private final Optional<AccessToken> root;
+  private final Supplier<PrefixRules> rules;
+  private final PasswordGuesses guesses;
   private volatile Known known;
 
   /**
@@ -34,22 +38,32 @@ final class Callers {
       ClusterSecret secret,
       Optional<AccessToken> root,
       Supplier<List<AccessToken>> tokens,
+      Supplier<PrefixRules> rules,
       InstantSource clock) {
+    this.rules = rules;
+    this.guesses = new PasswordGuesses(clock);
     this.secret = secret;
     this.tokens = tokens;
     this.clock = clock;
     this.root = root;
-    this.known = Known.of(List.of(), root);
+    this.known = Known.of(List.of(), PrefixRules.NONE, root);
   }
 
   /** The tokens of a list, and that of the root user, by everything that names them. */
   private record Known(
       List<AccessToken> list,
       Map<HashCode, AccessToken> byHash,
-      Map<String, AccessToken> byId,
+      long rulesVersion,
+      TokenResolver resolver,
       Map<String, AccessToken> byAccessKey) {
-    static Known of(List<AccessToken> list, Optional<AccessToken> root) {
-      Known known = new Known(list, new HashMap<>(), new HashMap<>(), new HashMap<>());
+    static Known of(List<AccessToken> list, PrefixRules rules, Optional<AccessToken> root) {
+      Known known =
+          new Known(
+              list,
+              new HashMap<>(),
+              rules.version(),
+              new TokenResolver(Stream.concat(root.stream(), list.stream()), rules),
+              new HashMap<>());
       Stream.concat(root.stream(), list.stream())
           .filter(token -> !token.wasDeleted())
           .forEach(known::add);
@@ -58,7 +72,7 @@ final class Callers {
 
     private void add(AccessToken token) {
       byHash.putIfAbsent(HashCode.fromString(token.sha256()), token);
-      byId.putIfAbsent(token.id(), token);
+
       byAccessKey.putIfAbsent(token.accessKey(), token);
       byHash.putIfAbsent(AccessToken.hashOf(token.accessKey() + ":" + token.secretKey()), token);
     }
@@ -87,9 +101,17 @@ final class Callers {
       if (secret.hasHash(sha256)) {
         return Caller.OPERATOR;
       }
-      AccessToken token = known().byHash().get(sha256);
-      if (token != null) {
-        return Caller.of(unexpired(token));
+      Known now = known();
+      Supplier<Optional<AccessToken>> lookup =
+          () ->
+              Optional.ofNullable(now.byHash().get(sha256))
+                  .flatMap(found -> now.resolver().withId(found.id()));
+      AccessToken user =
+          now.byAccessKey().get(password.substring(0, Math.max(0, password.indexOf(':'))));
+      Optional<AccessToken> token =
+          user == null ? lookup.get() : guesses.check(exchange, user, lookup);
+      if (token.isPresent()) {
+        return Caller.of(unexpired(token.get()));
       }
     }
     throw unknown();
@@ -102,6 +124,7 @@ final class Callers {
   /** The token with this access key, if it is valid now. */
   Optional<AccessToken> withAccessKey(String accessKey) {
     return Optional.ofNullable(known().byAccessKey().get(accessKey))
+        .flatMap(token -> tokenOf(token.id()))
         .filter(token -> !token.isExpired(clock.instant()));
   }
 
@@ -117,7 +140,16 @@ final class Callers {
 
   /** The token with this id; empty when it was deleted, or there never was one. */
   Optional<AccessToken> tokenOf(String id) {
-    return Optional.ofNullable(known().byId().get(id));
+    return known().resolver().withId(id);
+  }
+
+  /** All tokens as they are stored, and that of the root user. */
+  List<AccessToken> stored() {
+    return List.copyOf(known().byAccessKey().values());
+  }
+
+  PasswordGuesses guesses() {
+    return guesses;
   }
 
   /**
@@ -128,10 +160,11 @@ final class Callers {
   private Known known() {
     List<AccessToken> now = tokens.get();
     Known before = known;
-    if (before.list() == now) {
+    PrefixRules policies = rules.get();
+    if (before.list() == now && before.rulesVersion() == policies.version()) {
       return before;
     }
-    Known changed = Known.of(now, root);
+    Known changed = Known.of(now, policies, root);
     known = changed;
     return changed;
   }
@@ -158,7 +191,8 @@ final class Callers {
   }
 
   private static KittenException unknown() {
-    return unauthenticated("Unknown token: it was deleted, or belongs to another cluster.");
+    return unauthenticated(
+        "Unknown token: it was deleted or disabled, belongs to another cluster, or the password is wrong.");
   }
 
   private static KittenException unauthenticated(String detail) {

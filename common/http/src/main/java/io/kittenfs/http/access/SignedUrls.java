@@ -4,10 +4,12 @@ import static io.kittenfs.error.KittenException.invalid;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Exchange;
 import io.kittenfs.model.AccessToken;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Optional;
 
 /**
  * Signs URLs with tokens, and checks signed URLs. Called by threads that must not wait. Safe for
@@ -57,7 +59,7 @@ final class SignedUrls {
    * @param key the key of the request
    * @throws KittenException FORBIDDEN when the signature is invalid
    */
-  Caller signerOf(UrlSignature signature, String method, String key) {
+  Caller signerOf(Exchange exchange, UrlSignature signature, String method, String key) {
     AccessToken signer =
         callers
             .tokenOf(signature.token())
@@ -67,7 +69,13 @@ final class SignedUrls {
                         "The token that signed this URL is unknown: it was deleted, belongs to"
                             + " another cluster, or is new. A new token is known on all nodes"
                             + " within a second."));
-    if (!signature.isOf(signer, method, key)) {
+    if (callers
+        .guesses()
+        .check(
+            exchange,
+            signer,
+            () -> Optional.of(signer).filter(it -> signature.isOf(it, method, key)))
+        .isEmpty()) {
       throw refused(
           "This URL was signed for another method, key or time. Use it unchanged, with the method"
               + " that it was signed for.");

@@ -1,0 +1,94 @@
+package io.kittenfs.model;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Sets;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * What format 6 adds to a token. Immutable.
+ *
+ * @param revision rises with each change; also its time in milliseconds. 0 if there was none
+ * @param parent the id of the token that it never exceeds, and with which it ends; null for none
+ * @param policies by name
+ * @param policy a document of its own; null for none
+ * @param notes what {@code mc} calls its name and its description
+ */
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+public record Account(
+    long revision,
+    String parent,
+    List<Grant.Given> grants,
+    List<String> policies,
+    String policy,
+    Set<Flag> flags,
+    Map<String, String> notes) {
+  /** That of a token with only rights and prefixes. */
+  public static final Account NONE = new Account(0, null, null, null, null, null, null);
+
+  /** What a token may be. */
+  public enum Flag implements WireName {
+    /** It may do all that its parent may. */
+    INHERITS,
+    /** Its grants have the limits of the right safe_write. */
+    HOLDS,
+    /** It and its children are refused for now. */
+    DISABLED,
+    /** Its parent has replaced it, and it expires. */
+    ROTATED
+  }
+
+  /** Copies the collections; null stands for an empty one. */
+  public Account {
+    grants = grants == null ? List.of() : List.copyOf(grants);
+    policies = policies == null ? List.of() : policies.stream().distinct().sorted().toList();
+    flags = flags == null ? Set.of() : Sets.immutableEnumSet(flags);
+    notes = notes == null ? Map.of() : ImmutableSortedMap.copyOf(notes);
+  }
+
+  /** Whether it has this flag. */
+  public boolean is(Flag flag) {
+    return flags.contains(flag);
+  }
+
+  /** Sets or clears a flag. */
+  public Account with(Flag flag, boolean isSet) {
+    return new Account(
+        revision,
+        parent,
+        grants,
+        policies,
+        policy,
+        isSet ? Sets.union(flags, Set.of(flag)) : Sets.difference(flags, Set.of(flag)),
+        notes);
+  }
+
+  /** Sets the revision. */
+  public Account withRevision(long next) {
+    return new Account(next, parent, grants, policies, policy, flags, notes);
+  }
+
+  /** Sets the parent. */
+  public Account withParent(String id) {
+    return new Account(revision, id, grants, policies, policy, flags, notes);
+  }
+
+  /** Replaces the named policies. */
+  public Account withPolicies(Collection<String> names) {
+    return new Account(revision, parent, grants, List.copyOf(names), policy, flags, notes);
+  }
+
+  /** Replaces its own document. Without one, it inherits. */
+  public Account withPolicy(String document) {
+    return new Account(revision, parent, grants, policies, document, flags, notes)
+        .with(Flag.INHERITS, document == null);
+  }
+
+  /** Replaces the notes. */
+  public Account withNotes(Map<String, String> all) {
+    return new Account(revision, parent, grants, policies, policy, flags, all);
+  }
+}

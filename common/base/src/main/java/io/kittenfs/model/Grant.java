@@ -1,0 +1,46 @@
+package io.kittenfs.model;
+
+import com.google.common.collect.Sets;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Some actions on the keys with a prefix. Immutable.
+ *
+ * @param isExact whether it is for the one key, or the one list, that equals the prefix
+ */
+public record Grant(String prefix, boolean isExact, Set<Action> actions) {
+  /** A grant as people give it. */
+  public record Given(String prefix, List<Action.Verb> actions) {
+    /** Checks what arrives from others. */
+    public Given {
+      Objects.requireNonNull(prefix, "prefix");
+      actions = List.copyOf(actions);
+    }
+
+    /** All that its words include. */
+    public Grant grant() {
+      return new Grant(prefix, false, Action.all(action -> actions.contains(action.verb())));
+    }
+  }
+
+  boolean covers(String start, boolean isOne) {
+    return isExact ? isOne && start.equals(prefix) : start.startsWith(prefix);
+  }
+
+  /** What both allow. */
+  public Optional<Grant> within(Grant other) {
+    Grant inner =
+        covers(other.prefix, other.isExact) ? other : other.covers(prefix, isExact) ? this : null;
+    return Optional.ofNullable(inner)
+        .map(
+            it ->
+                new Grant(
+                    it.prefix,
+                    it.isExact,
+                    Sets.immutableEnumSet(Sets.intersection(actions, other.actions))))
+        .filter(it -> !it.actions.isEmpty());
+  }
+}

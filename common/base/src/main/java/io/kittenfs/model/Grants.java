@@ -1,0 +1,85 @@
+package io.kittenfs.model;
+
+import io.kittenfs.model.AccessToken.Right;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * All that a token may do. Immutable.
+ *
+ * @param holds whether its writes must hold what they delete or replace
+ */
+public record Grants(List<Grant> all, boolean isAdmin, boolean holds) {
+  /** Nothing. */
+  public static final Grants NONE = new Grants(List.of(), false, false);
+
+  /** Everything. */
+  public static final Grants ADMIN =
+      new Grants(List.of(new Grant("", false, Action.all(any -> true))), true, false);
+
+  /** What rights allow for some prefixes, or for all keys without any. */
+  static Grants of(List<Right> rights, List<String> prefixes) {
+    boolean holds = rights.contains(Right.SAFE_WRITE);
+    boolean isAdmin = rights.contains(Right.ADMIN);
+    Set<Action> actions =
+        Action.all(
+            action ->
+                isAdmin
+                    || (action.verb().reads()
+                        ? rights.contains(Right.READ)
+                        : holds || rights.contains(Right.WRITE)));
+    return actions.isEmpty()
+        ? NONE
+        : new Grants(
+            (prefixes.isEmpty() ? List.of("") : prefixes)
+                .stream().map(prefix -> new Grant(prefix, false, actions)).toList(),
+            isAdmin,
+            holds);
+  }
+
+  /**
+   * Decides about a request. Every route comes here.
+   *
+   * @param start a key, or the prefix of all keys that the request is about
+   * @param isKey which of the two it is
+   */
+  public boolean allow(Action action, String start, boolean isKey) {
+    boolean isOne = isKey || action.isList();
+    for (Grant grant : all) {
+      if (grant.covers(start, isOne) && grant.actions().contains(action)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** The prefixes of the grants that have such an action; the empty one stands for all keys. */
+  public List<String> prefixes(Predicate<Action> wanted) {
+    return all.stream()
+        .filter(grant -> grant.actions().stream().anyMatch(wanted))
+        .map(Grant::prefix)
+        .distinct()
+        .toList();
+  }
+
+  /** What either allows. */
+  public Grants plus(Grants other) {
+    return new Grants(
+        Stream.concat(all.stream(), other.all.stream()).distinct().toList(),
+        isAdmin || other.isAdmin,
+        holds || other.holds);
+  }
+
+  /** What both allow. */
+  public Grants within(Grants other) {
+    return new Grants(
+        all.stream()
+            .flatMap(own -> other.all.stream().flatMap(theirs -> own.within(theirs).stream()))
+            .distinct()
+            .toList(),
+        isAdmin && other.isAdmin,
+        holds || other.holds);
+  }
+}

@@ -1,0 +1,29 @@
+package io.kittenfs.wire;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.kittenfs.api.Token;
+import io.kittenfs.model.Account;
+
+/**
+ * A token as {@code /tokens} shows it.
+ *
+ * @param account null, and not written, for a token with only rights and prefixes
+ */
+public record TokenInfo(
+    @JsonUnwrapped Token token, @JsonInclude(JsonInclude.Include.NON_NULL) Account account) {
+  /** Takes an empty account as none. */
+  public TokenInfo {
+    account = Account.NONE.equals(account) ? null : account;
+  }
+
+  /** Whether it is a user. */
+  public boolean belongsToUser() {
+    return token.accessKey() != null && (account == null || account.parent() == null);
+  }
+
+  /** Whether it has this flag. */
+  public boolean is(Account.Flag flag) {
+    return account != null && account.is(flag);
+  }
+}

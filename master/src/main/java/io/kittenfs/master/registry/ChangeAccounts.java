@@ -1,0 +1,101 @@
+package io.kittenfs.master.registry;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.Refusal;
+import io.kittenfs.model.AccessToken;
+import io.kittenfs.model.AccountChange;
+import io.kittenfs.model.Grants;
+import io.kittenfs.model.PrefixRules;
+import io.kittenfs.wire.TokenResolver;
+import io.kittenfs.wire.UserPolicy;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Stores users, their policies and their children. What is so already is not written again. */
+public record ChangeAccounts(AccountChange change, Instant time) implements RegistryCommand<Void> {
+  /** The most children that a user may create. */
+  private static final int MAX_OWN_CHILDREN = 50;
+
+  @Override
+  public Applied<Void> applyTo(RegistrySnapshot now) {
+    TokenRow row = now.tokens();
+    for (AccessToken token : change.tokens()) {
+      row = with(row, token);
+    }
+    for (String id : change.deleted()) {
+      row = row.find(it -> it.id().equals(id)).isPresent() ? row.without(id, time) : row;
+    }
+    PrefixRules rules = rulesAfter(now.rules());
+    for (AccessToken token : change.policy() == null ? change.tokens() : row.tokens()) {
+      if (change.policy() == null || token.account().policies().contains(change.policy())) {
+        Grants unused = UserPolicy.grantsOf(token, rules);
+      }
+    }
+    return (row.equals(now.tokens()) ? now : now.with(row)).with(rules).answer(null);
+  }
+
+  private PrefixRules rulesAfter(PrefixRules before) {
+    if (change.policy() == null) {
+      return before;
+    }
+    Map<String, String> policies = new TreeMap<>(before.policies());
+    policies.compute(change.policy(), (name, old) -> change.document());
+    return ChangeRules.checked(before, before.withPolicies(policies, time), false);
+  }
+
+  private TokenRow with(TokenRow row, AccessToken token) {
+    Optional<AccessToken> stored =
+        row.tokens().stream().filter(it -> it.id().equals(token.id())).findAny();
+    if (stored.isEmpty()) {
+      requirePlace(row, token);
+      return row.with(token);
+    }
+    long revision = stored.get().account().revision();
+    if (stored.get().wasDeleted() || revision != token.account().revision()) {
+      throw outdated(token);
+    }
+    return stored.get().equals(token)
+        ? row
+        : row.told(
+            List.of(
+                token.with(
+                    token.account().withRevision(Math.max(revision + 1, time.toEpochMilli())))));
+  }
+
+  private void requirePlace(TokenRow row, AccessToken token) {
+    String parent = token.account().parent();
+    if (row.find(it -> it.accessKey().equals(token.accessKey())).isPresent()) {
+      throw outdated(token);
+    }
+    if (change.byUser()
+        && (row.isCrowded(time) || row.childrenOf(parent).size() >= MAX_OWN_CHILDREN)) {
+      throw new Refusal(
+          ErrorCode.CONFLICT,
+          "There are too many tokens. Delete one, or ask an admin. Nothing was changed.");
+    }
+    for (int parents = 1; parent != null && !parent.equals(AccessToken.ROOT); parents++) {
+      String id = parent;
+      parent =
+          row.find(it -> it.id().equals(id)).orElseThrow(() -> outdated(token)).account().parent();
+      if (parents == TokenResolver.MAX_PARENTS) {
+        throw new Refusal(
+            ErrorCode.CONFLICT, "This parent has too many parents itself. Nothing was changed.");
+      }
+    }
+  }
+
+  private static Refusal outdated(AccessToken token) {
+    return new Refusal(
+        ErrorCode.PRECONDITION_FAILED,
+        "Another request has just changed " + token.name() + ". Nothing was changed; try again.");
+  }
+
+  /** A thief must not keep a password because the disk is full. */
+  @Override
+  public boolean needsSpace() {
+    return false;
+  }
+}

@@ -1,0 +1,101 @@
+package io.kittenfs.s3.admin;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.Comparators;
+import io.kittenfs.model.AccessToken;
+import io.kittenfs.model.Account;
+import io.kittenfs.model.AccountChange;
+import io.kittenfs.model.ChosenKeys;
+import io.kittenfs.s3.protocol.S3Error;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+
+/** Answers {@code mc admin user}. Thread-safe. */
+record AdminUsers(InstantSource clock, RandomGenerator random) {
+  /** A token without any rights, of which only these keys are ever shown. */
+  AccessToken newToken(ChosenKeys keys) {
+    String name = Ascii.truncate(keys.accessKey().replaceAll("[^\\w.@-]", "_"), 64, "");
+    return AccessToken.of(
+            AccessToken.hashOf(AccessToken.newText(random)),
+            name,
+            List.of(),
+            List.of(),
+            clock.instant(),
+            Optional.empty())
+        .with(keys);
+  }
+
+  /** Creates a user, or sets its password and enables it. */
+  void add(AdminCall call) throws IOException {
+    String name = call.parameter("accessKey");
+    call.requireAdminOr(name);
+    ChosenKeys keys = new ChosenKeys(name, call.field("secretKey").orElse(""));
+    AccessToken user = call.token(name).orElseGet(() -> newToken(keys));
+    if (!user.belongsToUser() || call.field("policy").isPresent()) {
+      throw new S3Error(
+          403,
+          "XMinioInvalidIAMCredentials",
+          "A user needs a name that neither root nor another token has, and gets policies by attaching them.");
+    }
+    AccessToken changed = user.withPassword(keys.secretKey(), random);
+    call.apply(
+        AccountChange.of(
+            user.id().equals(call.sender().id())
+                ? changed
+                : withStatus(changed, call.field("status").orElse("enabled"))));
+    call.done(200);
+  }
+
+  static AccessToken withStatus(AccessToken token, String status) {
+    if (!status.matches("enabled|disabled|on|off")) {
+      throw AdminCall.invalid("The status is enabled or disabled.");
+    }
+    return token.with(token.account().with(Account.Flag.DISABLED, status.matches("disabled|off")));
+  }
+
+  void setStatus(AdminCall call) {
+    call.apply(AccountChange.of(withStatus(other(call), call.parameter("status"))));
+    call.done(200);
+  }
+
+  void remove(AdminCall call) {
+    call.apply(AccountChange.deleting(other(call)));
+    call.done(200);
+  }
+
+  private static AccessToken other(AdminCall call) {
+    AccessToken user = call.user(call.parameter("accessKey"));
+    if (user.id().equals(call.sender().id())) {
+      throw AdminCall.invalid("A user cannot disable or remove itself.");
+    }
+    return user;
+  }
+
+  void info(AdminCall call) throws IOException {
+    call.requireAdminOr(call.parameter("accessKey"));
+    call.answer(describe(call.user(call.parameter("accessKey"))));
+  }
+
+  void list(AdminCall call) throws IOException {
+    call.answerSealed(
+        call.tokens()
+            .filter(AccessToken::belongsToUser)
+            .collect(Collectors.toMap(AccessToken::accessKey, AdminUsers::describe)));
+  }
+
+  private static Map<String, Object> describe(AccessToken user) {
+    return Map.of(
+        "status",
+        user.account().is(Account.Flag.DISABLED) ? "disabled" : "enabled",
+        "policyName",
+        String.join(",", user.account().policies()),
+        "updatedAt",
+        Comparators.max(user.createdAt(), Instant.ofEpochMilli(user.account().revision())));
+  }
+}

@@ -1,0 +1,58 @@
+package io.kittenfs.s3.operations;
+
+import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.http.server.S3Settings;
+import io.kittenfs.model.Action;
+import io.kittenfs.model.PublicPrefixes;
+import io.kittenfs.model.VersionId;
+import io.kittenfs.model.Versioning;
+import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.Signer;
+import io.kittenfs.s3.protocol.Target;
+import java.util.List;
+
+/** Checks what a signer, or else anybody, may do to one object. Thread-safe. */
+public record ObjectRights(AccessControl control, S3Settings settings) {
+  /** Whether the policy of its bucket lets anybody do this. */
+  public boolean isPublic(Action action, Target object) {
+    PublicPrefixes open = control.rules().ofBucket(object.bucket()).open();
+    List<String> prefixes =
+        switch (action) {
+          case PUT_OBJECT, ABORT_MULTIPART_UPLOAD, LIST_MULTIPART_UPLOAD_PARTS -> open.put();
+          case DELETE_OBJECT -> open.delete();
+          default -> List.of();
+        };
+    return settings.likeMinio()
+        && !prefixes.isEmpty()
+        && prefixes.stream().anyMatch(object.text()::startsWith);
+  }
+
+  public void require(Signer signer, Action action, Target object) {
+    if (!isPublic(action, object)) {
+      if (signer.equals(Signer.NOBODY)) {
+        throw S3Error.denied("This is not public. Sign the request, or the policy of the form.");
+      }
+      signer.token().ifPresent(token -> control.require(token, action, object.text()));
+    }
+  }
+
+  /** Also checks the action for old versions, if the id may be that of one. */
+  public void require(Signer signer, Action action, Target object, String versionId) {
+    require(signer, action, object);
+    if (mayBeOld(object, versionId) && (action == Action.DELETE_OBJECT || action.verb().reads())) {
+      require(
+          signer,
+          action.verb().reads() ? Action.GET_OBJECT_VERSION : Action.DELETE_OBJECT_VERSION,
+          object);
+    }
+  }
+
+  /**
+   * @param id empty text for none
+   */
+  public boolean mayBeOld(Target object, String id) {
+    return !id.isEmpty()
+        && (!id.equals(VersionId.NULL.text())
+            || control.rules().ofBucket(object.bucket()).versioning() != Versioning.OFF);
+  }
+}
