@@ -320,6 +320,24 @@
     </dependency>
   </dependencies>
 
+  <!-- Why these tools for builds and tests:
+       axe-core, for tests of the console: names, roles and contrasts by WCAG.
+       maven-shade, for self-contained jars: built beside the plain jar, so that a second run does not take the first
+         result as input. Time stamps are fixed. No Maven wrapper, which would have to name a download host.
+       buildnumber-maven-plugin 3.3.1, for the commit in the version: the last that Maven 3.8 can run. Outside a git
+         checkout the commit is unknown, or -Dkittenfs.commit.
+       Error Prone 2.42.0, for checks while compiling: the last version that runs on JDK 17. Two checks about shared
+         arrays are off. plexus-compiler-javac-errorprone loads it once for all modules, which saves a third of the time
+         to compile; 2.15.0 is the last that Maven 3.8 can read.
+       google-java-format 1.28.0, for format: the last for JDK 17; does not run on 25, where the format is not checked.
+       JUnit 6, for tests: random tests are ordinary tests over seeds (Seeds): a library for properties would pin the
+         platform.
+       Jazzer, for inputs that parsers fail on: the build replays saved inputs; JAZZER_FUZZ=1 searches for new ones.
+       Commons Math, for tests of the planner: its linear programs give the best capacity and the fewest moves,
+         independently of the planner.
+       Jimfs, for commands on the file systems of Windows and macOS: in memory, so a test can also fill or unplug it.
+       Selenium, for tests in a browser: 14 MB, with the system's Chromium and driver. Playwright brings 202 MB.
+  -->
   <build>
     <pluginManagement>
       <plugins>

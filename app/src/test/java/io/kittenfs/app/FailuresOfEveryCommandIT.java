@@ -44,6 +44,7 @@ class FailuresOfEveryCommandIT {
           "bucket ls",
           "bucket info old",
           "token ls",
+          "user ls",
           "cluster ls");
 
   /** These meet it at their first write. */
@@ -62,6 +63,10 @@ class FailuresOfEveryCommandIT {
           "bucket rm old",
           "token create new",
           "token rm old",
+          "token rotate old --overlap 1h",
+          "user add bob",
+          "user passwd ann",
+          "user rm ann",
           "cluster drain 0",
           "cluster rm 0",
           "cluster copies 1",
@@ -87,8 +92,9 @@ class FailuresOfEveryCommandIT {
             "backup all.tar",
             "rm kv:gone",
             "bucket create old",
-            "token create old")) {
-      assertThat(shell.run(line)).as(shell.messages()).isZero();
+            "token create old",
+            "user add ann")) {
+      assertThat(shell.run(line, "a-long-password")).as(shell.messages()).isZero();
     }
   }
 
@@ -128,7 +134,7 @@ class FailuresOfEveryCommandIT {
           request ->
               reads || (request.body() != null && request.url().queryParameter("dry_run") == null),
           status);
-      exitCodes.add(shell.run(line));
+      exitCodes.add(shell.run(line, "a-long-password"));
       assertThat(shell.messages())
           .contains(status == LOST ? "lost" : "It failed.")
           .doesNotContain("Exception");

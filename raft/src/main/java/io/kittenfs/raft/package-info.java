@@ -26,5 +26,27 @@
  * leader gets it. If it was committed, it is acknowledged. If a later leader has overwritten it,
  * the answer is a 503, and if its fate is unknown after five seconds, a 504. An entry names the
  * term for which it was made, and is ignored in any other.
+ *
+ * <h2>Reads by a lease</h2>
+ *
+ * <p>A leader answers reads from its own store while it holds a lease. Ratis' own reads returned
+ * overwritten values for some milliseconds after a frozen leader woke up.
+ *
+ * <ul>
+ *   <li>The lease lasts 100 ms from before a batch was proposed, once that batch is committed in
+ *       the leader's own term.
+ *   <li>A new leader answers nothing for 133 ms after its election.
+ *   <li>Without a lease, a read waits for an entry proposed after it arrived.
+ *   <li>After reading, the leader checks that nothing of a later term was applied meanwhile, and
+ *       otherwise reads again.
+ * </ul>
+ *
+ * <p>Why it holds. A majority accepted the batch after the time t before it was proposed. A later
+ * leader was elected by a majority, too, so one member did both, and accepted before it voted. So
+ * the election was after t: the new leader answers from t + 133 ms, the old one until t + 100 ms.
+ * This needs steady clocks that never stop and whose speeds differ by less than a third.
+ *
+ * <p>The price: an eighth of a second at each change of leaders, and up to twenty entries a second
+ * in a group that is only read.
  */
 package io.kittenfs.raft;

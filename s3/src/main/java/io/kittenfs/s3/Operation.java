@@ -53,7 +53,7 @@ public enum Operation {
   DELETE_BUCKET_LIFECYCLE("DELETE", BUCKET, "lifecycle", Need.ADMIN, on -> on.rules::lifecycle),
   GET_BUCKET_CORS("GET", BUCKET, "cors", Action.GET_BUCKET_CORS, on -> on.rules::cors),
   PUT_BUCKET_CORS("PUT", BUCKET, "cors", Action.PUT_BUCKET_CORS, on -> on.rules::cors),
-  DELETE_BUCKET_CORS("DELETE", BUCKET, "cors", Action.PUT_BUCKET_CORS, on -> on.rules::cors),
+  DELETE_BUCKET_CORS("DELETE", BUCKET, "cors", Action.DELETE_BUCKET_CORS, on -> on.rules::cors),
   GET_BUCKET_TAGGING("GET", BUCKET, "tagging", Action.GET_BUCKET_TAGGING, on -> on.rules::tags),
   PUT_BUCKET_TAGGING("PUT", BUCKET, "tagging", Action.PUT_BUCKET_TAGGING, on -> on.rules::tags),
   DELETE_BUCKET_TAGGING(
@@ -69,7 +69,7 @@ public enum Operation {
       "GET", BUCKET, "publicAccessBlock", Action.GET_BUCKET_POLICY, on -> on.rules::block),
   PUT_PUBLIC_ACCESS_BLOCK("PUT", BUCKET, "publicAccessBlock", Need.ADMIN, on -> on.rules::block),
   DELETE_PUBLIC_ACCESS_BLOCK(
-      "DELETE", BUCKET, "publicAccessBlock", Action.PUT_BUCKET_POLICY, on -> on.rules::block),
+      "DELETE", BUCKET, "publicAccessBlock", Action.DELETE_BUCKET, on -> on.rules::block),
   GET_BUCKET_ENCRYPTION(
       "GET",
       BUCKET,
@@ -93,7 +93,7 @@ public enum Operation {
   GET_BUCKET_REQUEST_PAYMENT("GET", "requestPayment", Action.GET_BUCKET_POLICY),
   PUT_BUCKET_REQUEST_PAYMENT("PUT", "requestPayment", Action.PUT_BUCKET_POLICY),
   GET_BUCKET_OWNERSHIP_CONTROLS("GET", "ownershipControls", Action.GET_BUCKET_POLICY),
-  DELETE_BUCKET_OWNERSHIP_CONTROLS("DELETE", "ownershipControls", Action.PUT_BUCKET_POLICY),
+  DELETE_BUCKET_OWNERSHIP_CONTROLS("DELETE", "ownershipControls", Action.DELETE_BUCKET),
   GET_BUCKET_REPLICATION("GET", "replication", Action.GET_REPLICATION_CONFIGURATION),
   DELETE_BUCKET_REPLICATION("DELETE", "replication", Action.PUT_REPLICATION_CONFIGURATION),
   GET_BUCKET_WEBSITE("GET", "website", Action.GET_BUCKET_POLICY),

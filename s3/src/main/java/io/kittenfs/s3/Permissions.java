@@ -89,7 +89,7 @@ final class Permissions {
     switch (operation.need()) {
       case TOKEN -> {}
       case ANY_READ -> {
-        if (token.grants().prefixes(BucketList::showsBucket).isEmpty()) {
+        if (BucketList.shownTo(token).isEmpty()) {
           control.require(token, Action.LIST_ALL_MY_BUCKETS, "");
         }
       }
@@ -98,7 +98,8 @@ final class Permissions {
           control.require(
               token,
               operation == Operation.HEAD_BUCKET ? Action.LIST_BUCKET : Action.GET_BUCKET_LOCATION,
-              start);
+              // A grant for only the top of the bucket is not enough.
+              start + "*");
         } else if (!token.isForAnyOf(start)) {
           throw S3Error.denied("The token is for other buckets.");
         }

@@ -68,7 +68,8 @@ class OnlyFalseSuccessIsRefusedTest {
 
     assertThat(SERVER.send("DELETE", "/empty?" + name, "").status()).isEqualTo(204);
     assertThat(SERVER.send("GET", "/empty?" + name, "").status()).isEqualTo(404);
-    assertThat(SERVER.send("PUT", "/empty?" + name, "<A/>").status()).isEqualTo(501);
+    assertThat(SERVER.send("PUT", "/empty?" + name, "<A/>").status())
+        .isEqualTo(name.equals("publicAccessBlock") ? 400 : 501);
     assertThat(SERVER.send("GET", "/", "").text()).contains("<Name>empty</Name>");
   }
 

@@ -138,7 +138,8 @@ class S3AnswersTest {
           "x-amz-if-match-last-modified-time: Thu, 01 Jan 2015 00:00:00 GMT"
         }) {
       assertRefused(send("DELETE", "/answers/deleted", "", wrong), 412, "PreconditionFailed");
-      assertThat(send("DELETE", "/answers/missing", "", wrong).status()).isEqualTo(204);
+      assertThat(send("DELETE", "/answers/missing", "", wrong).status())
+          .isEqualTo(wrong.startsWith("If-Match") ? 404 : 204);
     }
     String right = "x-amz-if-match-size: 5";
     assertThat(send("DELETE", "/answers/deleted", "", right).status()).isEqualTo(204);

@@ -166,7 +166,7 @@ class S3FormsTest {
   @Test
   void nothingIsStoredWithoutTheRightOrFromHalfAForm() {
     S3Server node = SERVER;
-    assertRefused(post(Map.of("key", "no"), "meow"), 403, "signed policy", "forms/no");
+    assertRefused(post(Map.of("key", "no"), "meow"), 403, "the policy of the form", "forms/no");
     assertRefused(
         post(signed("no", policy("2001", "forms", "")), "meow"),
         403,

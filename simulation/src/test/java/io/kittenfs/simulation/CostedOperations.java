@@ -400,6 +400,7 @@ final class CostedOperations {
     command("status", 1, "status");
     command("bucket", 1, "bucket info box");
     command("token", 1, "token ls");
+    command("user", 1, "user ls");
     command("rm", elements, "rm --yes kv:%s");
     command("rm --exclude", elements, "rm --yes --forever --exclude *.tmp kv:%s");
     command("mv", elements, "mv kv:%s kv:box/crowded/1-moved/");

@@ -3,6 +3,7 @@ package io.kittenfs.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ObjectArrays;
 import com.google.common.collect.Streams;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
@@ -38,6 +39,10 @@ final class ServedStore implements TestedCluster, Closeable {
   private final KittenServer server;
 
   ServedStore(Path directory) throws IOException {
+    this(directory, Map.of());
+  }
+
+  ServedStore(Path directory, Map<String, String> variables) throws IOException {
     this.directory = Files.createDirectories(directory);
     // The native engine enlarges its files in advance.
     this.server =
@@ -45,15 +50,19 @@ final class ServedStore implements TestedCluster, Closeable {
             ServerSettings.of(
                 directory.resolve("data"),
                 0,
-                Map.of(
-                    "KITTEN_CLUSTER_SECRET",
-                    GuardedRoutes.SECRET,
-                    "KITTEN_ACCESS_LOG",
-                    accessLog().toString(),
-                    "KITTEN_ENGINE",
-                    "java",
-                    "KITTEN_FSYNC",
-                    "off")));
+                ImmutableMap.<String, String>builder()
+                    .putAll(variables)
+                    .putAll(
+                        Map.of(
+                            "KITTEN_CLUSTER_SECRET",
+                            GuardedRoutes.SECRET,
+                            "KITTEN_ACCESS_LOG",
+                            accessLog().toString(),
+                            "KITTEN_ENGINE",
+                            "java",
+                            "KITTEN_FSYNC",
+                            "off"))
+                    .buildOrThrow()));
   }
 
   /** It is complete once the store is closed. */

@@ -64,5 +64,25 @@
  *   <li>A disk is lost or damaged only while all copies are complete, and no worker joins a single
  *       master that has just lost its disk.
  * </ul>
+ *
+ * <h2>What is replaced</h2>
+ *
+ * <p>A node gets everything outside itself from its {@code Machine}.
+ *
+ * <ul>
+ *   <li>time and threads: {@code SystemScheduler} is replaced by {@code Simulator}, one event at a
+ *       time
+ *   <li>HTTP: Jetty and Javalin is replaced by {@code SimulatedRequest}; routes, guards and
+ *       forwarding are real
+ *   <li>databases: LevelDB is replaced by {@code MemoryEngine}, which loses unsynced writes with
+ *       the power
+ *   <li>consensus: Ratis is replaced by {@code FakeConsensus}, a small Raft; the log and its lease
+ *       are real
+ * </ul>
+ *
+ * <p>Nodes use blocking code, so a task that waits keeps its thread, and the simulator passes the
+ * turn to another. Only one thread runs at a time. This works because every wait goes through the
+ * {@code Scheduler}. A task that waits in another way, such as for a monitor that a waiting task
+ * holds, stalls the simulation, which reports its stack after a minute.
  */
 package io.kittenfs.simulation;

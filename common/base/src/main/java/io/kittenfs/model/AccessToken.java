@@ -2,6 +2,7 @@ package io.kittenfs.model;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.google.common.base.Ascii;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
 import java.nio.charset.StandardCharsets;
@@ -118,6 +119,13 @@ public record AccessToken(
         createdAt,
         expiresAt.orElse(null),
         null);
+  }
+
+  /** One without any rights, of which only these keys are ever shown. */
+  public static AccessToken ofKeys(ChosenKeys keys, Instant createdAt, RandomGenerator random) {
+    String name = Ascii.truncate(keys.accessKey().replaceAll("[^\\w.@-]", "_"), 64, "");
+    return of(hashOf(newText(random)), name, List.of(), List.of(), createdAt, Optional.empty())
+        .with(keys);
   }
 
   /**

@@ -7,7 +7,7 @@ import io.kittenfs.error.KittenException;
 public record ChosenKeys(String accessKey, String secretKey) {
   /** Throws a {@link KittenException} with INVALID_REQUEST for keys that clients could not send. */
   public ChosenKeys {
-    if (accessKey == null || !accessKey.matches("[!-~&&[^/:,=]]{3,128}")) {
+    if (!canBeAccessKey(accessKey)) {
       throw KittenException.invalid(
           "An access key has 3 to 128 ASCII characters, without spaces and without / : , or =.");
     }
@@ -24,5 +24,10 @@ public record ChosenKeys(String accessKey, String secretKey) {
   @Override
   public String toString() {
     return accessKey;
+  }
+
+  /** Whether clients could send this access key. */
+  public static boolean canBeAccessKey(String text) {
+    return text != null && text.matches("[!-~&&[^/:,=]]{3,128}");
   }
 }

@@ -156,6 +156,7 @@ class WireJsonTest {
     ListingPage read = WireJson.read(page.getBytes(StandardCharsets.UTF_8), ListingPage.class);
 
     assertThat(read.entries())
+        .usingRecursiveFieldByFieldElementComparator()
         .containsExactly(
             new ListedKey(Key.of("\u00e4\n\\"), one),
             new ListedKey(Key.of("b"), "{\"key\":\"b\"}"));

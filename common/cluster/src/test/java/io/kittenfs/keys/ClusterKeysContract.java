@@ -309,6 +309,8 @@ public abstract class ClusterKeysContract {
             key -> new KeyCall.Delete(key, change, false),
             key -> new KeyCall.Delete(key, ChangeOptions.NONE.when(condition), true),
             key -> new KeyCall.Undo(key, plain),
+            key -> new KeyCall.Tag(key, Optional.empty(), "a=b"),
+            key -> new KeyCall.Touch(key, ChangeOptions.NONE.when(condition), ttl),
             key -> new KeyCall.Lock(key, ObjectLock.parse("legal-hold=on")),
             each -> new KeyCall.Delete(each, ChangeOptions.NONE, Removal.HELD));
     assertThat(kinds.stream().map(kind -> kind.apply(Key.of(name)).getClass()).distinct())

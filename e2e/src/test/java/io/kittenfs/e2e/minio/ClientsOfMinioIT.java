@@ -67,7 +67,7 @@ class ClientsOfMinioIT {
               fails curl -fs $URL/local/pub/cat
               fails curl -fs "$URL/local?prefix=pub/"
             done
-            fails mc anonymous set public new/local
+            mc anonymous set public new/local
             mc ilm rule add --expire-days 7 --prefix tmp/ new/local
             mc ilm rule add --expire-days 90 new/local
             mc ilm rule ls new/local | grep tmp/
@@ -77,8 +77,6 @@ class ClientsOfMinioIT {
             mc tag set new/local/pub/cat 'mood=very happy'
             mc tag list new/local/pub/cat | grep 'very happy'
             mc tag remove new/local/pub/cat
-            fails mc admin user add new someone a-long-password 2>refusal
-            grep 'POST /tokens' refusal
             mc anonymous set download new/local
             mc rb --force new/local
             mc mb new/local

@@ -1,7 +1,7 @@
 package io.kittenfs.s3.admin;
 
-import com.google.common.base.Ascii;
 import com.google.common.collect.Comparators;
+import io.kittenfs.error.KittenException;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.Account;
 import io.kittenfs.model.AccountChange;
@@ -10,9 +10,7 @@ import io.kittenfs.s3.protocol.S3Error;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
@@ -20,22 +18,14 @@ import java.util.stream.Collectors;
 record AdminUsers(InstantSource clock, RandomGenerator random) {
   /** A token without any rights, of which only these keys are ever shown. */
   AccessToken newToken(ChosenKeys keys) {
-    String name = Ascii.truncate(keys.accessKey().replaceAll("[^\\w.@-]", "_"), 64, "");
-    return AccessToken.of(
-            AccessToken.hashOf(AccessToken.newText(random)),
-            name,
-            List.of(),
-            List.of(),
-            clock.instant(),
-            Optional.empty())
-        .with(keys);
+    return AccessToken.ofKeys(keys, clock.instant(), random);
   }
 
   /** Creates a user, or sets its password and enables it. */
   void add(AdminCall call) throws IOException {
     String name = call.parameter("accessKey");
     call.requireAdminOr(name);
-    ChosenKeys keys = new ChosenKeys(name, call.field("secretKey").orElse(""));
+    ChosenKeys keys = keys(name, call.field("secretKey").orElse(""));
     AccessToken user = call.token(name).orElseGet(() -> newToken(keys));
     if (!user.belongsToUser() || call.field("policy").isPresent()) {
       throw new S3Error(
@@ -97,5 +87,16 @@ record AdminUsers(InstantSource clock, RandomGenerator random) {
         String.join(",", user.account().policies()),
         "updatedAt",
         Comparators.max(user.createdAt(), Instant.ofEpochMilli(user.account().revision())));
+  }
+
+  static ChosenKeys keys(String accessKey, String secretKey) {
+    try {
+      return new ChosenKeys(accessKey, secretKey);
+    } catch (KittenException e) {
+      throw new S3Error(
+          400,
+          "XMinioAdminInvalid" + (ChosenKeys.canBeAccessKey(accessKey) ? "SecretKey" : "AccessKey"),
+          e.getMessage());
+    }
   }
 }

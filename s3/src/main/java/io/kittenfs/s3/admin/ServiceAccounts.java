@@ -33,7 +33,7 @@ record ServiceAccounts(AdminUsers users) {
     call.requireAdminOr(call.sender().accessKey());
     AccessToken parent = owner(call, call.field("targetUser").orElse(""));
     ChosenKeys keys =
-        new ChosenKeys(
+        AdminUsers.keys(
             call.field("accessKey").orElseGet(() -> randomText(20)),
             call.field("secretKey").orElseGet(() -> randomText(40)));
     if (call.token(keys.accessKey()).isPresent()) {

@@ -1,6 +1,7 @@
 package io.kittenfs.s3.operations;
 
 import io.kittenfs.keys.BucketDirectory;
+import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.Action;
 import io.kittenfs.s3.protocol.Parameters;
 import io.kittenfs.s3.protocol.S3Request;
@@ -23,7 +24,8 @@ public record BucketList(BucketDirectory buckets) {
             request
                 .signer()
                 .token()
-                .map(token -> token.prefixesFor(BucketList::showsBucket))
+                .map(BucketList::shownTo)
+                .filter(prefixes -> !prefixes.contains(""))
                 .orElse(List.of()),
             parameters.text("prefix"),
             parameters.text("continuation-token"),
@@ -42,8 +44,14 @@ public record BucketList(BucketDirectory buckets) {
     answer.write(request, 200);
   }
 
-  /** Whether the list has the buckets for which a token has this action. */
-  public static boolean showsBucket(Action action) {
+  /** The prefixes whose buckets a token sees. As in MinIO, a policy for a folder shows none. */
+  public static List<String> shownTo(AccessToken token) {
+    return token.grants().prefixes(BucketList::showsBucket).stream()
+        .filter(prefix -> !token.followsPolicies() || !prefix.matches("(?s).*/.+"))
+        .toList();
+  }
+
+  private static boolean showsBucket(Action action) {
     return action == Action.LIST_BUCKET
         || action == Action.GET_BUCKET_LOCATION
         || action == Action.LIST_ALL_MY_BUCKETS;

@@ -1,0 +1,236 @@
+package io.kittenfs.e2e.minio;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.base.Splitter;
+import com.google.common.base.Strings;
+import com.google.common.collect.ImmutableMap;
+import io.kittenfs.fixture.Effort;
+import io.kittenfs.http.Reply;
+import io.kittenfs.model.Action;
+import io.kittenfs.model.PrefixRules;
+import io.kittenfs.s3.Operation;
+import io.kittenfs.simulation.checks.S3Sample;
+import io.kittenfs.wire.PolicyStatement;
+import io.kittenfs.wire.UserPolicy;
+import io.kittenfs.wire.WireJson;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Generated policies allow no request that MinIO denies, and the manual explains those that only
+ * MinIO allows.
+ */
+@EnabledOnOs(OS.LINUX)
+class GeneratedPoliciesIT {
+  /** The further actions of AWS that MinIO knows, and some that it does not. */
+  private static final String OTHER_ACTIONS =
+      "BypassGovernanceRetention DeleteBucketPolicy DeleteObjectVersionTagging GetBucketAcl GetBucketPolicyStatus GetObjectAcl GetObjectVersionAttributes GetObjectVersionForReplication GetObjectVersionTagging PutBucketObjectLockConfiguration PutLifecycleConfiguration PutObjectAcl PutObjectVersionTagging ReplicateDelete ReplicateObject ReplicateTags RestoreObject";
+
+  private static final List<String> ACTIONS =
+      Stream.concat(
+              Stream.of(Action.values()).map(Action::text),
+              Splitter.on(' ').splitToStream(OTHER_ACTIONS).map(name -> "s3:" + name))
+          .toList();
+  private static final List<String> COMMON =
+      List.of(
+          "s3:*",
+          "s3:Get*",
+          "s3:Put*",
+          "s3:List*",
+          "s3:Delete*",
+          "s3:*Object",
+          "s3:GetObject",
+          "s3:PutObject",
+          "s3:ListBucket");
+  private static final List<String> RESOURCES =
+      List.of(
+          "*",
+          "box",
+          "box*",
+          "bo*",
+          "box/*",
+          "box/*",
+          "box/in/*",
+          "box/in*",
+          "box/in/a",
+          "box/",
+          "box-2",
+          "box-2/*",
+          "box/*/a");
+  private static final List<String> KEYS =
+      List.of("box/a", "box/in/a", "box/in/ab", "box/inner", "box-2/in/a");
+
+  /** Words of docs/users.md, with the requests that they explain. */
+  private static final ImmutableMap<String, String> REASONS =
+      ImmutableMap.of(
+          "DeleteBucketWebsite",
+          "DELETE_BUCKET_WEBSITE .*",
+          "need an admin",
+          "(PUT|DELETE)_(BUCKET_(POLICY|LIFECYCLE|VERSIONING)|OBJECT_LOCK_CONFIGURATION|PUBLIC_ACCESS_BLOCK) .*",
+          "needs the action for versions",
+          "LIST_OBJECT_VERSIONS .*|.*[vV]ersionId.*");
+
+  private final Random random = new Random(Effort.seed());
+  @TempDir private Path directory;
+
+  private <T> T any(List<T> all) {
+    return all.get(random.nextInt(all.size()));
+  }
+
+  private <T> List<T> some(int most, Supplier<T> one) {
+    return Stream.generate(one).limit(1L + random.nextInt(most)).distinct().toList();
+  }
+
+  private Map<String, Object> statement() {
+    if (random.nextInt(6) == 0) {
+      return Map.of(
+          "Effect",
+          "Allow",
+          "Action",
+          "s3:ListBucket",
+          "Resource",
+          PolicyStatement.ARN + "box",
+          "Condition",
+          Map.of(
+              any(List.of("StringLike", "StringEquals")),
+              Map.of("s3:prefix", some(2, () -> any(List.of("", "in/", "in/*", "in*"))))));
+    }
+    return Map.of(
+        "Effect",
+        random.nextInt(6) == 0 ? "Deny" : "Allow",
+        "Action",
+        some(4, () -> any(random.nextInt(3) == 0 ? COMMON : ACTIONS)),
+        "Resource",
+        some(2, () -> PolicyStatement.ARN + any(RESOURCES)));
+  }
+
+  @Test
+  void noRequestIsAllowedThatMinioDenies() throws Exception {
+    Map<String, String> tooMuch = new TreeMap<>();
+    Map<String, String> unexplained = new TreeMap<>();
+    int allowedByBoth = 0;
+    try (ServerProcess ours =
+            ServerProcess.kittenfs(directory.resolve("ours"), Map.of("KITTEN_FSYNC", "off"));
+        ServerProcess minio = ServerProcess.minio(directory.resolve("minio"))) {
+      prepare(ours);
+      prepare(minio);
+      for (int round = 0; round < Effort.times(120); round++) {
+        String policy =
+            WireJson.text(
+                Map.of("Version", PolicyStatement.VERSION, "Statement", some(3, this::statement)));
+        var stored = store(ours, policy);
+        if (stored.status() != 200) {
+          assertThat(stored.text()).as(policy).contains("(statement ");
+          continue;
+        }
+        if (store(minio, policy).status() != 200) {
+          continue;
+        }
+        for (Operation operation : Operation.values()) {
+          String key = any(KEYS);
+          boolean hasVersion = random.nextInt(3) == 0;
+          String prefix = any(List.of("", "in/", "in/a", "i"));
+          Answer own = send(ours, operation, key, hasVersion, prefix);
+          Answer theirs = send(minio, operation, key, hasVersion, prefix);
+          String report = own + " " + theirs.status + " " + policy + "\n";
+          if (own.isAllowed() && theirs.isDenied) {
+            tooMuch.merge(operation.name(), report, GeneratedPoliciesIT::shorter);
+          } else if (own.isDenied
+              && theirs.status < 300
+              && !theirs.isDenied
+              && REASONS.values().stream().noneMatch(own.request::matches)) {
+            unexplained.merge(operation.name(), report, GeneratedPoliciesIT::shorter);
+          }
+          allowedByBoth += own.isAllowed() && theirs.isAllowed() ? 1 : 0;
+        }
+      }
+    }
+    assertThat(List.of(tooMuch.values(), unexplained.values()))
+        .as("only KittenFS allows; only MinIO allows")
+        .allMatch(Collection::isEmpty);
+    assertThat(allowedByBoth).isGreaterThan(200);
+    assertThat(Files.readString(Path.of("../docs/users.md"))).contains(REASONS.keySet());
+  }
+
+  private static String shorter(String one, String other) {
+    return one.length() < other.length() ? one : other;
+  }
+
+  private void prepare(ServerProcess server) throws IOException, InterruptedException {
+    assertThat(store(server, UserPolicy.all(PrefixRules.NONE).get("readonly")).status())
+        .isEqualTo(200);
+    server.run(
+        directory,
+        "mc",
+        """
+    mc alias set s $URL "$AWS_ACCESS_KEY_ID" "$AWS_SECRET_ACCESS_KEY"
+    mc mb --with-lock s/box
+    mc mb s/box-2
+    echo stays | mc pipe s/box-2/stays
+    echo stays | mc pipe s/box/stays
+    mc admin user add s tester a-long-password
+    mc admin policy attach s tried --user tester
+    """);
+  }
+
+  private static Reply store(ServerProcess server, String policy) {
+    return server.root().s3("PUT", "/minio/admin/v3/add-canned-policy?name=tried", policy);
+  }
+
+  private record Answer(String request, int status, boolean isDenied) {
+    /** That something is missing is an answer, too. */
+    boolean isAllowed() {
+      return !isDenied && (status < 300 || status == 404);
+    }
+  }
+
+  private static Answer send(
+      ServerProcess server, Operation operation, String key, boolean hasVersion, String prefix) {
+    boolean needsObject =
+        operation.takesVersion() || operation.name().matches(".*(COPY|OBJECTS).*");
+    String version =
+        needsObject
+            ? Strings.nullToEmpty(
+                server.root().s3("PUT", "/" + key, "meow").header("x-amz-version-id"))
+            : "";
+    String upload =
+        operation.parameter().equals("uploadId")
+            ? SigningClient.uploadId(server.root().s3("POST", "/" + key + "?uploads", ""))
+            : "";
+    S3Sample sample =
+        S3Sample.of(
+            operation,
+            new S3Sample.Subject(key, hasVersion ? version : "", upload, "none", Instant.now()));
+    String target =
+        sample.target()
+            + (operation.action() != null && operation.action().isList()
+                ? (sample.target().contains("?") ? "&" : "?") + "max-keys=1&prefix=" + prefix
+                : "");
+    var reply =
+        new SigningClient(server.client(), "tester", "a-long-password")
+            .s3(sample.method(), target, sample.body(), sample.headerLines());
+    return new Answer(
+        operation
+            + " "
+            + target
+            + " "
+            + key
+            + (hasVersion && !version.isEmpty() ? " versionId" : ""),
+        reply.status(),
+        reply.status() == 403 || reply.text().contains("<Code>AccessDenied"));
+  }
+}
