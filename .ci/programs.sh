@@ -2,7 +2,7 @@
 # For .ci/run: installs the programs that suites need, and builds earlier releases. Sourced, never run.
 
 RELEASES=$CACHE/releases
-export PATH="$PATH:/usr/sbin:/sbin:$CACHE/programs/bin"
+export PATH="$PATH:/usr/sbin:/sbin:$CACHE/programs/bin:$CACHE/minio-2023/bin"
 
 is_installed() { # PROGRAM
   case $1 in
@@ -31,6 +31,7 @@ packages_of() { # PROGRAM
     gitea | litestream | s5cmd | terraform-provider-aws) echo conda "$1" ;;
     mc) echo conda minio-client ;;
     minio) echo conda minio-server ;;
+    minio-2023) ;;
     npm) echo conda nodejs ;;
     pwsh) echo conda powershell ;;
     tofu) echo conda opentofu ;;
@@ -58,6 +59,10 @@ install_programs() { # PROGRAM...
   if [ -n "$packages" ] && is_installed micromamba; then
     [ ! -d "$CACHE/programs/conda-meta" ] || verb=install
     micromamba $verb -y -q -p "$CACHE/programs" --override-channels -c conda-forge $packages
+  fi
+  if [[ " $* " == *" minio-2023 "* ]] && ! is_installed minio-2023 && is_installed micromamba; then
+    micromamba create -y -q -p "$CACHE/minio-2023" --override-channels -c conda-forge minio-server=2023.08.23.10.07.06 &&
+      ln -sf minio "$CACHE/minio-2023/bin/minio-2023"
   fi
   for program in java mvn git curl "$@"; do
     is_installed "$program" || { echo "$program is missing, and could not be installed." >&2 && status=$CANNOT_RUN; }

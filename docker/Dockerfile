@@ -58,12 +58,23 @@ ENV KITTEN_PORT=3001 KITTEN_DATA_POOL=/data
 EXPOSE 3001
 ENTRYPOINT ["/opt/kittenfs/node.sh", "worker"]
 
-FROM node
+FROM node AS with-checks
 # The health checks in compose files for MinIO run curl or mc.
 USER root
 RUN command -v curl || ! command -v apt-get || \
     { apt-get update -qq && apt-get install -y -qq --no-install-recommends curl && rm -rf /var/lib/apt/lists/*; }
 COPY docker/mc.sh /usr/local/bin/mc
+
+# --target minio replaces the image of MinIO: it takes its command, and runs as root, who owns its volumes.
+FROM with-checks AS minio
+COPY docker/minio.sh /usr/local/bin/minio
+ENV KITTEN_PORT=9000 KITTEN_MINIO=true
+WORKDIR /
+EXPOSE 9000
+ENTRYPOINT ["minio"]
+CMD ["server", "/data"]
+
+FROM with-checks
 USER kitten
 ENV KITTEN_PORT=3000
 EXPOSE 3000

@@ -4,6 +4,7 @@
 if [ "$KITTEN_PORT" = 3000 ] && { [[ ${KITTEN_MINIO:-} == @([Tt][Rr][Uu][Ee]|1) ]] || grep -qzx -e --minio /proc/1/cmdline; }; then
   KITTEN_PORT=9000
 fi
+[ ! -s /dev/shm/kittenfs-port ] || read -r KITTEN_PORT </dev/shm/kittenfs-port
 exec 3<>"/dev/tcp/127.0.0.1/$KITTEN_PORT" || exit 1
 if [ -n "${KITTEN_TLS_CERT:-}" ] || [ -f /data/tls/cert.pem ] || grep -qz -e '^--tls-cert' /proc/1/cmdline; then
   # Bash cannot use TLS, so an open port is enough for /health.

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# minio.yml: KittenFS in the place of MinIO. Needs MinIO's mc for Linux.
+# minio.yml: KittenFS in the place of MinIO. Needs MinIO and its mc for Linux.
 set -euo pipefail
 self=$(readlink -f "${BASH_SOURCE[0]}")
 # shellcheck source=docker/test-lib.sh
@@ -7,26 +7,35 @@ self=$(readlink -f "${BASH_SOURCE[0]}")
 
 compose_file=tests/minio.yml
 export KITTEN_TAG=$KITTEN_TAG-minio PORT=$base
+export STORE_IMAGE=kittenfs-clients:$KITTEN_TAG
 remove_cluster() { compose down --volumes --timeout 0 --rmi all; }
 
-if [[ $(MC_UPDATE=off mc --version 2>&1) != *linux*MinIO* ]]; then
-  say "NOT tested: MinIO's mc for Linux is not installed"
+if [[ $(MC_UPDATE=off mc --version 2>&1) != *linux*MinIO* ]] || ! command -v minio >/dev/null; then
+  say "NOT tested: MinIO or its mc for Linux is not installed"
   exit 0
 fi
 
 starts() {
-  quietly docker build -f "$ROOT/docker/Dockerfile" -t "kittenfs:$KITTEN_TAG" \
+  quietly docker build -f "$ROOT/docker/Dockerfile" --target minio -t "kittenfs:$KITTEN_TAG" \
     --build-arg KITTEN_BUILD_IMAGE --build-arg KITTEN_RUNTIME_IMAGE "$ROOT"
-  cp "$(command -v mc)" "$scratch/mc"
-  printf 'FROM kittenfs:%s\nENV MC_UPDATE=off\nCOPY mc /usr/local/bin/mc\n' "$KITTEN_TAG" >"$scratch/Dockerfile"
+  cp "$(command -v mc)" "$(command -v minio)" "$scratch"
+  printf 'FROM kittenfs:%s\nENV MC_UPDATE=off MINIO_UPDATE=off MINIO_BROWSER=off\nCOPY mc minio /usr/local/bin/\n' \
+    "$KITTEN_TAG" >"$scratch/Dockerfile"
   quietly docker build -t "kittenfs-clients:$KITTEN_TAG" "$scratch"
+  runs_the_application
+}
+runs_the_application() {
   quietly compose up -d
   [ "$(docker wait "$(compose ps -a -q application)")" = 0 ]
 }
-set_up "the job makes a public bucket, and the application uploads to it" starts
+set_up "with MinIO, the job makes a public bucket, and the application uploads to it" starts
 
-is_public() { [ "$(curl -fsS "$(url_of "$PORT")/uploads/cat.txt")" = meow ]; }
-check "anyone reads the upload" is_public
+quietly compose down
+STORE_IMAGE=kittenfs:$KITTEN_TAG
+set_up "they run again with only the image changed" runs_the_application
+
+is_public() { [ "$(curl -fsS "$(url_of "$PORT")/uploads/cat.txt")" = meowmeow ]; }
+check "anyone reads what both runs have written" is_public
 
 status_with() { curl -s -o /dev/null -w '%{http_code}' --aws-sigv4 aws:amz:us-east-1:s3 -u "admin:$1" "$(url_of "$PORT")/"; }
 checks_the_password() { [ "$(status_with a-password) $(status_with another-one)" = "200 403" ]; }

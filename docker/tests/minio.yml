@@ -1,8 +1,8 @@
-# A compose file as people write it for MinIO. Only the image and the command of that service are changed.
+# A compose file as people write it for MinIO. Only the image of that service changes.
 services:
   minio:
-    image: kittenfs:${KITTEN_TAG}
-    command: serve --minio /data
+    image: ${STORE_IMAGE}
+    command: server /data --console-address :9001
     ports:
       - "127.0.0.1:${PORT}:9000"
     environment:
@@ -11,7 +11,7 @@ services:
     volumes:
       - data:/data
     healthcheck:
-      test: ["CMD", "curl", "-f", "http://localhost:9000/minio/health/live"]
+      test: ["CMD", "curl", "-f", "http://localhost:9000/minio/health/cluster"]
       interval: 1s
       retries: 120
 
@@ -32,7 +32,7 @@ services:
         condition: service_completed_successfully
     environment:
       MC_HOST_s3: http://admin:a-password@minio:9000
-    entrypoint: sh -ec "echo meow | mc pipe s3/uploads/cat.txt"
+    entrypoint: sh -ec "{ mc cat s3/uploads/cat.txt || true; printf meow; } >/tmp/next; mc cp /tmp/next s3/uploads/cat.txt"
 
 volumes:
   data:

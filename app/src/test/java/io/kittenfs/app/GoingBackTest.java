@@ -41,7 +41,9 @@ class GoingBackTest {
     owner.run("rm --yes kv:small/");
 
     assertThat(owner.run("undo kv:small/")).contains("Restored 30 keys");
-    assertThat(owner.usage("small")).isEqualTo(before);
+    for (String figure : List.of("objects", "bytes", "versions", "version_bytes")) {
+      assertThat(owner.usage("small").required(figure)).isEqualTo(before.get(figure));
+    }
     assertThat(owner.machine.get("small/29")).hasSize(69_000);
   }
 

@@ -128,7 +128,7 @@ class PackageArrowsTest {
             "wire",
             "model",
             "error")
-        .from("transport", "tls", "tasks", "wire", "model", "error")
+        .from("transport", "tls", "tasks", "wire", "model", "error", "http")
         .from("keys", "http.request", "http", "wire", "model", "error")
         .from(
             "cluster",
@@ -141,7 +141,7 @@ class PackageArrowsTest {
             "wire",
             "model",
             "error")
-        .from("cli", "http.server", "log", "leveldb", "tls", "files", "model", "error")
+        .from("cli", "http.server", "log", "leveldb", "tls", "files", "model", "error", "tasks")
         .from("machine", "transport", "http.server", "leveldb", "tls", "tasks", "model")
         .from("raft", "log", "leveldb", "files", "tasks", "model", "error")
         .from("raft.ratis", "raft", "log", "tls", "files", "tasks", "model")
@@ -185,7 +185,8 @@ class PackageArrowsTest {
             "tasks",
             "wire",
             "model",
-            "error")
+            "error",
+            "s3.admin")
         .from("launch")
         .from(
             "worker.registration",
@@ -271,7 +272,8 @@ class PackageArrowsTest {
             "tasks",
             "wire",
             "model",
-            "error")
+            "error",
+            "cluster")
         .from(
             "worker.groups.scrub",
             "worker.links",
@@ -438,7 +440,8 @@ class PackageArrowsTest {
             "files",
             "wire",
             "model",
-            "error")
+            "error",
+            "http.server")
         .from(
             "app.background",
             "master.routes",
@@ -466,7 +469,8 @@ class PackageArrowsTest {
             "wire",
             "app.home",
             "model",
-            "error")
+            "error",
+            "app.minio")
         .from("app.cp", "client", "client.internal", "app.client", "keys", "model", "error")
         .from(
             "app.mirror",
@@ -503,7 +507,8 @@ class PackageArrowsTest {
             "files",
             "wire",
             "model",
-            "error")
+            "error",
+            "app.minio")
         .from(
             "app",
             "tls",
@@ -534,6 +539,31 @@ class PackageArrowsTest {
             "s3.rules",
             "tasks",
             "wire")
+        .from(
+            "app.minio",
+            "model",
+            "app.client",
+            "wire",
+            "client.internal",
+            "client",
+            "error",
+            "s3.protocol",
+            "s3.rules",
+            "s3.operations",
+            "http.request",
+            "master.registry")
+        .from(
+            "s3.admin",
+            "keys",
+            "model",
+            "s3.protocol",
+            "wire",
+            "http.access",
+            "http",
+            "s3.body",
+            "http.request",
+            "error",
+            "tasks")
         .from("s3.protocol", "error", "http", "http.server", "keys", "model", "tasks")
         .from(
             "s3.rules",
@@ -677,6 +707,9 @@ class PackageArrowsTest {
   void commandsReadAnswersAsRecords() {
     noClasses()
         .that()
+        // It reads the files of another program.
+        .resideOutsideOfPackage("io.kittenfs.app.minio")
+        .and()
         .resideInAPackage("io.kittenfs.app..")
         .should()
         .dependOnClassesThat()

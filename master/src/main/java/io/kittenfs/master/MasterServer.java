@@ -266,6 +266,7 @@ public final class MasterServer implements Closeable {
                           routes.control(),
                           figures,
                           buckets,
+                          settings.http().importing(),
                           clock,
                           engine.name(),
                           fsync)

@@ -3,6 +3,7 @@ package io.kittenfs.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.http.server.HttpSettings;
+import io.kittenfs.http.server.ImportState;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.leveldb.TestEngine;
 import io.kittenfs.log.Fsync;
@@ -39,7 +40,8 @@ class StopOfAMasterTest {
                 Optional.empty(),
                 TlsFiles.NONE,
                 S3Settings.DEFAULT,
-                Optional.empty()),
+                Optional.empty(),
+                ImportState.NONE),
             directory,
             TestEngine.choice(),
             Fsync.OFF,

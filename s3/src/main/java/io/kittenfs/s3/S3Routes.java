@@ -14,6 +14,7 @@ import io.kittenfs.http.server.Routes;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.BucketDirectory;
 import io.kittenfs.model.Key;
+import io.kittenfs.s3.operations.ObjectNames;
 import io.kittenfs.s3.operations.ObjectRoutes;
 import io.kittenfs.s3.operations.Unsupported;
 import io.kittenfs.s3.operations.Versions;
@@ -241,6 +242,10 @@ public final class S3Routes {
       handlers.buckets.require(request, target);
     }
     requireSupported(request, admitted);
+    String version = request.parameters().text(Versions.PARAMETER);
+    if (operation.takesVersion() && ObjectNames.isOfMinio(version)) {
+      request.setImportedVersion(handlers.names.version(target, version));
+    }
     operation.handlerIn(handlers).answer(request, target);
   }
 }

@@ -101,11 +101,13 @@ class NeighboursIT {
         store.order("POST", "/kv:buckets/" + bucket + "?quota_bytes=" + QUOTA + settings, "");
         TokenUser tenant = store.user(store.token(bucket, "read", right));
         Target target = store.store(bucket + "/a", VALUE);
+        // The headers of a completed upload and its part stay as garbage until a compaction.
+        int copies = request.equals(Operation.COMPLETE_MULTIPART_UPLOAD.name()) ? 3 : 1;
         long start = store.bytesOnDisk();
         long before;
         do {
           before = store.bytesOnDisk();
-          assertThat(before - start).as(request).isLessThan(3 * QUOTA + LOG_OF_DATABASE);
+          assertThat(before - start).as(request).isLessThan(copies * 3L * QUOTA + LOG_OF_DATABASE);
           for (int i = 0; i < 5; i++) {
             byte[] noise = new byte[1_400];
             store.random().nextBytes(noise);

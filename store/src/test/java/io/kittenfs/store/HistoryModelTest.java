@@ -148,7 +148,9 @@ class HistoryModelTest {
           model.values().stream().map(ModelHistory::usage).reduce(Usage.ZERO, Usage::plus);
       await()
           .untilAsserted(
-              () -> assertThat(store.buckets().usage("", 1).of("box")).isEqualTo(expected));
+              () ->
+                  assertThat(store.buckets().usage("", 1).of("box").withOverhead(0))
+                      .isEqualTo(expected));
       assertThat(new CountersCheck(store.parts.database, () -> false).run()).isEmpty();
     }
 

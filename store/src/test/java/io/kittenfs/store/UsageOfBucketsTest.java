@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Maps;
 import io.kittenfs.api.VersionEntry;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -190,7 +191,12 @@ class UsageOfBucketsTest {
   }
 
   private static void assertCounted(Store store) {
-    assertThat(store.buckets().usage("", 1_000).buckets()).isEqualTo(count(store));
+    assertThat(
+            Maps.filterValues(
+                Maps.transformValues(
+                    store.buckets().usage("", 1_000).buckets(), usage -> usage.withOverhead(0)),
+                usage -> !usage.equals(Usage.ZERO)))
+        .isEqualTo(count(store));
   }
 
   @Test

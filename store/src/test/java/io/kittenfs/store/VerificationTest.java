@@ -193,7 +193,16 @@ class VerificationTest {
 
     copies.leader().newCheckpoint(true);
 
-    await().until(() -> copies.leader().buckets().usage("box", 1).of("box").equals(Usage.of(1, 4)));
+    await()
+        .until(
+            () ->
+                copies
+                    .leader()
+                    .buckets()
+                    .usage("box", 1)
+                    .of("box")
+                    .withOverhead(0)
+                    .equals(Usage.of(1, 4)));
     assertThat(copies.leader().damage()).isEmpty();
   }
 

@@ -58,17 +58,23 @@ public record WorkerSettings(
     Optional<String> zone) {
   /** The same settings, with a master that it asks before the others. */
   public WorkerSettings withFirstMaster(NodeUrl first) {
-    return with(data, Stream.concat(Stream.of(first), masters.stream()).toList());
+    return with(http, data, Stream.concat(Stream.of(first), masters.stream()).toList());
   }
 
   /** The same settings in another directory. */
   WorkerSettings withData(Path directory) {
-    return with(new DataDirectory.OneDirectory(directory), masters);
+    return with(http, new DataDirectory.OneDirectory(directory), masters);
   }
 
-  private WorkerSettings with(DataDirectory otherData, List<NodeUrl> otherMasters) {
+  /** The same settings with another HTTP service. */
+  public WorkerSettings withHttp(HttpSettings other) {
+    return with(other, data, masters);
+  }
+
+  private WorkerSettings with(
+      HttpSettings otherHttp, DataDirectory otherData, List<NodeUrl> otherMasters) {
     return new WorkerSettings(
-        http,
+        otherHttp,
         otherData,
         otherMasters,
         advertise,

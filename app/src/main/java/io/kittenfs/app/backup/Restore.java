@@ -13,14 +13,23 @@ import io.kittenfs.app.client.FailureLog;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.Selection;
 import io.kittenfs.app.client.Sequence;
+import io.kittenfs.app.minio.Ellipses;
+import io.kittenfs.app.minio.Loss;
+import io.kittenfs.app.minio.MinioDrives;
+import io.kittenfs.app.minio.MinioImport;
+import io.kittenfs.error.KittenException;
 import io.kittenfs.model.GivenVersion;
 import io.kittenfs.wire.SavedSettings;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,7 +49,7 @@ public final class Restore extends ClientCommand {
       paramLabel = "FILE",
       description =
           "The backup; a dash for standard input. If made with --since, name the earlier ones"
-              + " before it, in order.")
+              + " before it, in order. Or all drives of a MinIO that has stopped.")
   private List<Path> files;
 
   @Option(
@@ -75,6 +84,14 @@ public final class Restore extends ClientCommand {
       description = "Do not ask before replacing values that undo cannot bring back.")
   private boolean isSure;
 
+  @Option(
+      names = Loss.FLAG,
+      split = ",",
+      paramLabel = "KIND",
+      converter = Loss.Name.class,
+      description = "Import from MinIO without what --check has named.")
+  private Set<Loss> accepted = new HashSet<>();
+
   @Mixin private Selection selection;
 
   /** What this command leaves out of the backup. */
@@ -88,6 +105,11 @@ public final class Restore extends ClientCommand {
 
   @Override
   protected int run(RemoteKeys keys) throws IOException {
+    List<Path> drives = directories();
+    if (drives.stream().anyMatch(MinioDrives::isDrive)) {
+      importMinio(keys, drives);
+      return 0;
+    }
     String named = only == null ? "" : keyOrFolder(only);
     FailureLog failures = new FailureLog(messages());
     try (Closer closer = Closer.create()) {
@@ -121,6 +143,38 @@ public final class Restore extends ClientCommand {
       messages().println(printable(manifest.notIncluded(omissions)));
     }
     return failures.exitCode();
+  }
+
+  private List<Path> directories() {
+    try {
+      return Files.isRegularFile(files.get(0)) ? List.of() : Ellipses.expandAll(files);
+    } catch (KittenException e) {
+      throw wrong(e.getMessage());
+    }
+  }
+
+  private void importMinio(RemoteKeys keys, List<Path> drives) throws IOException {
+    if (only != null
+        || isOnlyMissing
+        || isWithoutVersions
+        || wantsSettings != null
+        || selection.excludesAny()) {
+      throw wrong(
+          "An import from MinIO brings everything. It takes only --check and " + Loss.FLAG + ".");
+    }
+    MinioImport work =
+        new MinioImport(
+            new MinioDrives(drives),
+            accepted,
+            Optional.ofNullable(context().environment().get("MINIO_ROOT_USER")),
+            messages(),
+            context().clock(),
+            new SecureRandom());
+    if (isCheck || selection.isDryRun()) {
+      work.check();
+    } else {
+      work.run(keys);
+    }
   }
 
   private static Sequence<String> namesBelow(String folder, Archive backup) {

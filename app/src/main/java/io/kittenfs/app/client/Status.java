@@ -6,6 +6,7 @@ import io.kittenfs.api.ClusterProblem;
 import io.kittenfs.api.ClusterStatus;
 import io.kittenfs.client.KittenClient;
 import io.kittenfs.client.internal.Call;
+import io.kittenfs.http.server.ImportState;
 import io.kittenfs.master.health.BucketWatch;
 import io.kittenfs.master.rebalance.RebalanceStatus;
 import io.kittenfs.model.NodeUrl;
@@ -108,7 +109,11 @@ public final class Status extends ClientCommand {
         Stream.of(
                 keys.ask(
                     Call.of("GET", "/problems").with("warnings", true), ClusterProblem[].class))
-            .collect(Collectors.partitioningBy(it -> BucketWatch.WARNINGS.contains(it.type())));
+            .collect(
+                Collectors.partitioningBy(
+                    it ->
+                        BucketWatch.WARNINGS.contains(it.type())
+                            || it.type().equals(ImportState.ADVICE)));
     return new Report(
         isWarning.get(false),
         isWarning.get(true),
@@ -244,7 +249,7 @@ public final class Status extends ClientCommand {
   }
 
   /** Such as 1.2 GB. */
-  static String size(long bytes) {
+  public static String size(long bytes) {
     String[] units = {"B", "kB", "MB", "GB", "TB", "PB"};
     double number = bytes;
     int unit = 0;

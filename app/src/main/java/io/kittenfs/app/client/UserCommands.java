@@ -1,6 +1,5 @@
 package io.kittenfs.app.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.CharMatcher;
 import io.kittenfs.api.Token;
 import io.kittenfs.client.Body;
@@ -37,6 +36,9 @@ public final class UserCommands {
         .addSubcommand(new Passwd(context))
         .addSubcommand(new Remove(context));
   }
+
+  /** A part of the answer to {@code GET /whoami}. */
+  record Self(String id, String user) {}
 
   private static String idOf(RemoteKeys keys, String name) throws IOException {
     return TokenCommands.list(keys).stream()
@@ -141,9 +143,8 @@ public final class UserCommands {
 
     @Override
     protected int run(RemoteKeys keys) throws IOException {
-      JsonNode self = keys.ask("/whoami", JsonNode.class);
-      String id =
-          name.equals(self.path("user").textValue()) ? self.path("id").asText() : idOf(keys, name);
+      Self self = keys.ask("/whoami", Self.class);
+      String id = name.equals(self.user()) ? self.id() : idOf(keys, name);
       keys.ask(
           Call.of("PUT", "/tokens/" + id + "/password")
               .withBody(Body.of(WireJson.write(Map.of("password", readPassword(this))))));

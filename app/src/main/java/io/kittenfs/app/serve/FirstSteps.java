@@ -109,18 +109,24 @@ final class FirstSteps {
   private String newToken(String url) {
 
     try {
-      RemoteKeys cluster =
-          new RemoteKeys(
-              Map.of(
-                  "KITTEN_URL", url,
-                  "KITTEN_TOKEN", TextFile.read(flags.home().secret()),
-                  "KITTEN_TLS_CA", authority().orElse("")));
-      return cluster
+      return admin(url)
           .use(client -> client.createToken("owner", List.of("admin"), null, null))
           .token();
     } catch (IOException e) {
       out.println("No token was created: " + e.getMessage() + " The secret works as a token, too.");
       return "YOUR_TOKEN";
     }
+  }
+
+  /** A client of this server with all rights. */
+  RemoteKeys admin(String url) throws IOException {
+    return new RemoteKeys(
+        Map.of(
+            "KITTEN_URL",
+            url,
+            "KITTEN_TOKEN",
+            TextFile.read(flags.home().secret()),
+            "KITTEN_TLS_CA",
+            authority().orElse("")));
   }
 }

@@ -24,13 +24,10 @@ final class ForeignData {
         .map(
             it ->
                 it
-                    +
-"""
- holds data of MinIO, which KittenFS cannot read. Keep MinIO running on it, start
-KittenFS on a new directory or volume, and copy the buckets:
-  mc alias set old http://MINIO:9000 USER PASSWORD
-  mc alias set new http://KITTENFS:9000 USER PASSWORD
-  mc mirror --preserve old new""");
+                    + """
+ holds data of MinIO, which this store does not show. To import them, run one of:
+                      kittenfs serve --minio OLD_DIR...
+                      kittenfs serve --minio NEW_DIR --restore OLD_DIR""");
   }
 
   static Optional<String> ofSingleNode(Path directory) {

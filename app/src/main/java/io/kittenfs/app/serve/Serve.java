@@ -1,9 +1,14 @@
 package io.kittenfs.app.serve;
 
+import io.kittenfs.app.client.ClientCommand;
+import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.disks.ServerDisks;
 import io.kittenfs.app.home.CertificateRenewal;
 import io.kittenfs.app.home.Home;
 import io.kittenfs.app.home.NodeFlags;
+import io.kittenfs.app.minio.Ellipses;
+import io.kittenfs.app.minio.Loss;
+import io.kittenfs.app.minio.MinioDrives;
 import io.kittenfs.cli.EnvironmentDefaults;
 import io.kittenfs.cli.NodeOptions;
 import io.kittenfs.cli.NodeProcess;
@@ -11,23 +16,28 @@ import io.kittenfs.cli.NodeProtection;
 import io.kittenfs.cli.S3Options;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.server.AccessLogFile;
+import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.machine.SystemMachine;
 import io.kittenfs.model.ChosenKeys;
 import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.worker.WorkerMachine;
 import io.kittenfs.worker.groups.storage.ClassArchiveWarmUp;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -112,6 +122,22 @@ public final class Serve implements Callable<Integer> {
               + " root user of MINIO_ROOT_USER and MINIO_ROOT_PASSWORD. [KITTEN_MINIO]")
   private boolean isMinio;
 
+  @Option(
+      names = "--restore",
+      split = ",",
+      paramLabel = "OLD_DIR",
+      description =
+          "With --minio: first import these drives of MinIO. Not needed if DIR is one. [KITTEN_RESTORE]")
+  private List<Path> restored = new ArrayList<>();
+
+  @Option(
+      names = Loss.FLAG,
+      split = ",",
+      paramLabel = "KIND",
+      converter = Loss.Name.class,
+      description = "Import without what a refusal has named. [KITTEN_LEAVE_BEHIND]")
+  private Set<Loss> accepted = new HashSet<>();
+
   @Option(names = "--console-address", hidden = true)
   private String consoleAddress;
 
@@ -149,7 +175,8 @@ public final class Serve implements Callable<Integer> {
       Placement placement,
       NodeProtection protection,
       NodeSettings nodes,
-      StartReport.Before before) {}
+      StartReport.Before before,
+      Optional<ImportAtStart> importing) {}
 
   @Override
   public Integer call() throws IOException, GeneralSecurityException {
@@ -194,11 +221,59 @@ public final class Serve implements Callable<Integer> {
             plan.before().isNew(),
             placement.own().isPresent() && !plan.before().hadJoined());
     StartReport report = new StartReport(settings, nodes, command.commandLine());
-    KittenServer server = start(plan, settings, report);
+    KittenServer server =
+        start(plan, plan.importing().map(settings::with).orElse(settings), report);
     if (server.awaitReady()) {
+      if (plan.importing().filter(ImportAtStart::isRunning).isPresent()
+          && !runImport(
+              plan, server.address().port(), settings.master().orElseThrow().http().s3())) {
+        return CommandFailure.FAILED;
+      }
       report.printReady(server, placement, list, plan.before());
+      plan.importing().ifPresent(it -> it.review(this::warn));
     }
     return report.awaitEnd();
+  }
+
+  private boolean runImport(Plan plan, int port, S3Settings s3) {
+    PrintWriter messages = command.commandLine().getErr();
+    try {
+      plan.importing()
+          .orElseThrow()
+          .complete(
+              new FirstSteps(messages, plan.nodes()).admin(plan.nodes().flags().url(port)),
+              s3,
+              accepted,
+              messages);
+      return true;
+    } catch (IOException | UncheckedIOException e) {
+      messages.println(ClientCommand.printable(CommandFailure.of(e).getMessage()));
+      return false;
+    }
+  }
+
+  private Optional<ImportAtStart> planImport(ServerDisks disks, List<Path> volumes)
+      throws IOException {
+    Optional<ImportAtStart> found =
+        ImportAtStart.of(
+            disks.used().values(),
+            restored.isEmpty()
+                ? volumes.stream()
+                    .filter(
+                        it ->
+                            MinioDrives.isDrive(it)
+                                && !ImportAtStart.storeOn(it, isMinio).equals(it))
+                    .toList()
+                : Ellipses.expandAll(restored));
+    if (found.filter(ImportAtStart::isRunning).isPresent()) {
+      if (!isMinio || join != null) {
+        throw KittenException.invalid(
+            "An import at the start needs --minio, and no --join. For a cluster, use kittenfs restore.");
+      }
+      // What the store then records as imported must survive a power failure.
+      environment.put("KITTEN_FSYNC", "always");
+    }
+    return found;
   }
 
   /** Runs workers for the cluster of another machine, and a standby master where it can. */
@@ -248,11 +323,13 @@ public final class Serve implements Callable<Integer> {
       command.commandLine().setOut(command.commandLine().getErr());
     }
     List<Path> typed = directories.isEmpty() ? List.of(Path.of("kittenfs-data")) : directories;
+    List<Path> volumes = isMinio ? Ellipses.expandAll(typed) : typed;
     List<Path> given =
-        isMinio ? typed.stream().flatMap(name -> Ellipses.expand(name).stream()).toList() : typed;
+        volumes.stream().map(volume -> ImportAtStart.storeOn(volume, isMinio)).toList();
     Capacities limits = Capacities.parse(capacities, given);
     ServerDisks disks = new ServerDisks(given, UUID::randomUUID, new SystemScheduler(), this::warn);
     Path directory = disks.home();
+    Optional<ImportAtStart> importing = planImport(disks, volumes);
     if (isMinio) {
       replaceMinio(disks);
     }
@@ -303,7 +380,8 @@ public final class Serve implements Callable<Integer> {
         placement,
         protection,
         NodeSettings.of(flags, disks, limits, protection, placement, environment, command),
-        before);
+        before,
+        importing);
   }
 
   /** A store that exists keeps starting, with a warning. */

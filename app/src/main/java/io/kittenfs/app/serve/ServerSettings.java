@@ -2,6 +2,7 @@ package io.kittenfs.app.serve;
 
 import io.kittenfs.app.disks.DiskSet;
 import io.kittenfs.http.server.HttpSettings;
+import io.kittenfs.http.server.ImportState;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.worker.WorkerSettings;
@@ -46,6 +47,14 @@ public record ServerSettings(
   public ServerSettings(
       Order order, Optional<MasterSettings> master, List<WorkerSettings> workers) {
     this(order, master, workers, Optional.empty());
+  }
+
+  ServerSettings with(ImportState state) {
+    return new ServerSettings(
+        order,
+        master.map(it -> it.withHttp(it.http().with(state))),
+        workers.stream().map(it -> it.withHttp(it.http().with(state))).toList(),
+        disks);
   }
 
   /** The ports of its nodes, as far as they are chosen. */

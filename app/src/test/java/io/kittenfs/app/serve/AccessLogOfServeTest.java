@@ -92,7 +92,11 @@ class AccessLogOfServeTest {
             "PUT /kv:public box/");
     assertThat(lines.stream().flatMap(line -> Streams.stream(line.path("keys"))))
         .map(key -> values(key, "method", "key", "status"))
-        .containsExactly("DELETE box/listed 204", "DELETE box/kept 412", "GET box/kept 200");
+        .containsExactly(
+            "DELETE box/listed 204",
+            "DELETE box/kept 412",
+            "GET box/kept 200",
+            "DELETE box/folder/file 204");
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.fixture.GenerousWaits;
 import io.kittenfs.http.server.HttpSettings;
+import io.kittenfs.http.server.ImportState;
 import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.worker.WorkerSettings;
 import java.io.IOException;
@@ -54,7 +55,8 @@ class NoFixedWaitsTest {
         http.secret(),
         http.tls(),
         http.s3(),
-        http.accessLog());
+        http.accessLog(),
+        ImportState.NONE);
   }
 
   private static WorkerSettings slow(WorkerSettings worker) {

@@ -96,4 +96,9 @@ public record GivenOrigin(
   public GivenOrigin by(String storing, String ending) {
     return new GivenOrigin(storing, ending, spans, sameAs, undone);
   }
+
+  /** Who has stored a version that had this id in MinIO. No token is named so. */
+  public static String ofMinio(String id) {
+    return "minio:" + id;
+  }
 }

@@ -3,6 +3,7 @@ package io.kittenfs.wire;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.google.common.collect.ImmutableSortedMap;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.BucketName;
 import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.PrefixRules;
@@ -23,7 +24,46 @@ public record SavedSettings(
     @JsonInclude(JsonInclude.Include.NON_NULL) byte[] sealedTokens,
     PublicPrefixes publicFolders,
     List<PrefixRules.Expiry> lifecycleRules,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, BucketSettings> buckets) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, BucketSettings> buckets,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Users users) {
+  /** Users and policies in clear, which only an import sends. */
+  public record Users(List<AccessToken> tokens, Map<String, String> policies) {
+    /** Refuses what {@code mc admin} could not have made. */
+    public Users {
+      policies
+          .values()
+          .forEach(
+              document -> {
+                UserPolicy unused = UserPolicy.of(document);
+              });
+      if (!tokens.stream()
+          .allMatch(
+              it ->
+                  it.keys() != null
+                      && it.followsPolicies()
+                      && it.account().revision() == 0
+                      && !it.id().equals(AccessToken.ROOT)
+                      && (it.id() + " " + it.sha256() + " " + it.name())
+                          .matches("[0-9a-f]{12} [0-9a-f]{64} [\\w.@-]{1,64}"))) {
+        throw KittenException.invalid("Each user needs an id, a hash, a name and keys.");
+      }
+    }
+  }
+
+  /** Those of a backup. */
+  public SavedSettings(
+      byte[] sealedTokens,
+      PublicPrefixes publicFolders,
+      List<PrefixRules.Expiry> lifecycleRules,
+      Map<String, BucketSettings> buckets) {
+    this(sealedTokens, publicFolders, lifecycleRules, buckets, null);
+  }
+
+  /** Whether it has tokens in either form. */
+  public boolean hasTokens() {
+    return sealedTokens != null || (users != null && !users.tokens().isEmpty());
+  }
+
   public SavedSettings {
     Objects.requireNonNull(publicFolders, "public_folders");
     for (PrefixRules.Expiry rule : lifecycleRules) {

@@ -85,7 +85,7 @@ class ClientsOfMinioIT {
   }
 
   @Test
-  void bucketsAreCopiedAsTheRefusalOfTheirDirectorySays() throws Exception {
+  void bucketsAreCopiedFromARunningMinio() throws Exception {
     try (ServerProcess old = ServerProcess.minio(directory.resolve("minio"))) {
       server.run(
           directory,
@@ -98,9 +98,7 @@ class ClientsOfMinioIT {
               mc mb old/moved
               mc mirror --quiet --attr 'Cache-Control=max-age=60;owner=cat' files old/moved
               mc tag set 'old/moved/0 ü+' mood=happy
-              fails kittenfs serve --minio minio --host 127.0.0.1 --port $PORT 2>refusal
-              test "$(ls minio)" = moved
-              $(grep 'mc mirror' refusal)
+              mc mirror --preserve old new
               mc mirror --quiet new/moved back
               diff -r files back
               mc stat 'new/moved/20000000 ü+' | tee stat

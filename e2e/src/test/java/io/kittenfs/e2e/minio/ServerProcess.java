@@ -63,11 +63,16 @@ final class ServerProcess implements AutoCloseable {
 
   /** Skips the test if MinIO is not installed. */
   static ServerProcess minio(Path data) throws IOException, InterruptedException {
-    Programs.run("minio", "");
+    return minio("minio", data);
+  }
+
+  /** The same for the release with this command. */
+  static ServerProcess minio(String program, Path data) throws IOException, InterruptedException {
+    Programs.run(program, "");
     int port = LeasedPorts.next();
     ProcessBuilder command =
         new ProcessBuilder(
-            "minio", "server", "--quiet", "--address=127.0.0.1:" + port, data.toString());
+            program, "server", "--quiet", "--address=127.0.0.1:" + port, data.toString());
     command.environment().putAll(VARIABLES);
     command
         .environment()
@@ -77,6 +82,9 @@ final class ServerProcess implements AutoCloseable {
                 "off",
                 "MINIO_BROWSER",
                 "off",
+                // Lets several drives share a disk.
+                "MINIO_CI_CD",
+                "on",
                 "MINIO_CALLHOME_ENABLE",
                 "off",
                 "HOME",

@@ -11,6 +11,7 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.access.Access;
 import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.http.server.ImportState;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.master.events.StatsHistory;
 import io.kittenfs.master.health.BucketWatch;
@@ -53,6 +54,7 @@ public final class AdminRoutes {
   private final AccessControl control;
   private final StatsHistory history;
   private final BucketWatch buckets;
+  private final ImportState importing;
   private final InstantSource clock;
   private final Instant started;
   private final String engine;
@@ -70,6 +72,7 @@ public final class AdminRoutes {
       AccessControl control,
       StatsHistory history,
       BucketWatch buckets,
+      ImportState importing,
       InstantSource clock,
       String engine,
       String fsync) {
@@ -78,6 +81,7 @@ public final class AdminRoutes {
     this.control = control;
     this.history = history;
     this.buckets = buckets;
+    this.importing = importing;
     this.clock = clock;
     this.started = clock.instant();
     this.engine = engine;
@@ -153,6 +157,7 @@ public final class AdminRoutes {
         new ArrayList<>(withBuckets(exchange, node.use(MasterStore::problems)));
     if (exchange.query().flag("warnings")) {
       all.addAll(buckets.warnings(readableBy(exchange)));
+      importing.advice().filter(any -> control.mayRead(exchange, "")).ifPresent(all::add);
     }
     Json.write(exchange, 200, all);
   }

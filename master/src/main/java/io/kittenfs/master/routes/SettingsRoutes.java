@@ -109,7 +109,7 @@ public record SettingsRoutes(
     if (!isDryRun && saved.hasWriteRules() && report.needsForce().isEmpty()) {
       confirmation.await(saved.hasQuotas());
     }
-    if (saved.sealedTokens() != null && master.http().secret().isEmpty()) {
+    if (saved.hasTokens() && master.http().secret().isEmpty()) {
       report = report.leavingOut("tokens (this cluster has no secret, and lets everybody in)");
     }
     Json.write(exchange, 200, report.with(failures, command.mayChange()));
@@ -123,6 +123,12 @@ public record SettingsRoutes(
 
   private SavedTokens usableTokens(SavedSettings saved, List<Failure> failures) throws IOException {
     SavedTokens none = new SavedTokens(null, node.now(), List.of());
+    if (saved.users() != null && master.http().secret().isPresent()) {
+      node.requireFormat6();
+      return usable(
+          new SavedTokens(null, node.now(), saved.users().tokens(), saved.users().policies()),
+          failures);
+    }
     if (saved.sealedTokens() == null || master.http().secret().isEmpty()) {
       return none;
     }
@@ -135,7 +141,10 @@ public record SettingsRoutes(
                   + " of the time of the backup."));
       return none;
     }
-    SavedTokens tokens = WireJson.read(plain.get(), SavedTokens.class);
+    return usable(WireJson.read(plain.get(), SavedTokens.class), failures);
+  }
+
+  private SavedTokens usable(SavedTokens tokens, List<Failure> failures) {
     Set<String> known =
         snapshot().view().tokens().stream().map(AccessToken::id).collect(Collectors.toSet());
     List<AccessToken> usable = new ArrayList<>();

@@ -10,6 +10,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.random.RandomGenerator;
 import javax.crypto.Cipher;
 import javax.crypto.SecretKeyFactory;
@@ -58,7 +59,7 @@ final class SealedBodies {
   byte[] seal(byte[] plain, String secret) {
     byte[] head = new byte[HEAD_BYTES];
     random.nextBytes(head);
-    head[SALT_BYTES] = (byte) Suite.PBKDF2_AES.ordinal();
+    head[SALT_BYTES] = (byte) List.of(Suite.values()).indexOf(Suite.PBKDF2_AES);
     return Bytes.concat(head, convert(Cipher.ENCRYPT_MODE, head, plain, secret));
   }
 

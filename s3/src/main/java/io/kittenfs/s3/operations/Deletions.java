@@ -270,14 +270,11 @@ public final class Deletions {
   }
 
   private Wanted admit(S3Request request, Listed object, Function<Target, Target> resolved) {
-    Optional<VersionId> version = Versions.parse(object.elements.getOrDefault("VersionId", ""));
+    String id = object.elements.getOrDefault("VersionId", "");
     Target target = resolved.apply(object.named);
     new ObjectRights(control, names.settings())
-        .require(
-            request.signer(),
-            Action.DELETE_OBJECT,
-            target,
-            version.map(VersionId::text).orElse(""));
+        .require(request.signer(), Action.DELETE_OBJECT, target, id);
+    Optional<VersionId> version = names.version(target, id);
     List<String> etags = Stream.ofNullable(object.elements.get("ETag")).toList();
     return new Wanted(
         target.key(),

@@ -30,6 +30,7 @@ import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Tags;
 import io.kittenfs.wire.KvProtocol;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -38,6 +39,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -212,7 +214,10 @@ public final class ObjectFields {
     }
     fields.computeIfPresent(
         ENCODING, (name, encodings) -> Strings.emptyToNull(withoutChunks(encodings)));
-    put(fields, RepresentationFields.METADATA, metadata(sent));
+    put(
+        fields,
+        RepresentationFields.METADATA,
+        metadata(sent.names(), name -> String.join(",", sent.headers(name))));
     put(fields, RepresentationFields.TAGS, Tags.of(request).text());
     put(fields, RepresentationFields.LOCK, LockFields.of(sent).text());
     fields.remove(RepresentationFields.PARTS_MD5);
@@ -244,13 +249,14 @@ public final class ObjectFields {
     }
   }
 
-  private static String metadata(RequestFields sent) {
-    return sent.names().stream()
+  /** The stored form of the metadata among some headers, whose names are in lower case. */
+  public static String metadata(Collection<String> names, UnaryOperator<String> header) {
+    return names.stream()
         .filter(name -> name.startsWith(META))
         .sorted()
         .map(
             name -> {
-              String value = String.join(",", sent.headers(name));
+              String value = header.apply(name);
               if (!isHeader(name, value)) {
                 throw S3Error.invalid(
                     "The metadata " + name + " has a character that no header can have.");

@@ -1,5 +1,6 @@
 package io.kittenfs.s3.operations;
 
+import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Iterables;
@@ -7,7 +8,11 @@ import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.KeyOutcome;
 import io.kittenfs.keys.ValueInfo;
+import io.kittenfs.keys.VersionListing;
+import io.kittenfs.model.GivenOrigin;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.ListScope;
+import io.kittenfs.model.VersionId;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Target;
 import java.util.List;
@@ -20,6 +25,9 @@ import java.util.function.Function;
  * them.
  */
 public record ObjectNames(ClusterKeys keys, S3Settings settings) {
+  /** It would be from 1970. */
+  private static final VersionId NO_VERSION = new VersionId(1);
+
   /** Whether {@link #resolve} has to ask the cluster. */
   public boolean isAmbiguous(Target target) {
     return settings.likeMinio() && target.object().startsWith("/");
@@ -44,7 +52,34 @@ public record ObjectNames(ClusterKeys keys, S3Settings settings) {
     if (!source.isObject()) {
       throw S3Error.invalid("The source of a copy has the form BUCKET/KEY.");
     }
-    return new CopySource(resolve(source), Versions.parse(Iterables.get(parts, 1, "")));
+    Target resolved = resolve(source);
+    return new CopySource(resolved, version(resolved, Iterables.get(parts, 1, "")));
+  }
+
+  /**
+   * Reads the id of a version of an object. One that it had in MinIO costs a list of its versions.
+   */
+  public Optional<VersionId> version(Target object, String id) {
+    if (!isOfMinio(id)) {
+      return Versions.parse(id);
+    }
+    String author = GivenOrigin.ofMinio(Ascii.toLowerCase(id));
+    return Optional.of(
+        new VersionListing(
+                keys,
+                new ListScope(object.text(), "")
+                    .as(ListScope.Kind.VERSIONS)
+                    .below(object.key(), Long.MAX_VALUE))
+            .entries()
+            .filter(entry -> author.equals(entry.storedBy()))
+            .findFirst()
+            .map(entry -> VersionId.of(entry.version()))
+            .orElse(NO_VERSION));
+  }
+
+  /** Whether an id has the form that MinIO uses. */
+  public static boolean isOfMinio(String id) {
+    return !id.isEmpty() && id.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
   }
 
   /** As {@link #resolve} for each of these, after asking the cluster once. */

@@ -47,9 +47,7 @@ public record ObjectRights(AccessControl control, S3Settings settings) {
     }
   }
 
-  /**
-   * @param id empty text for none
-   */
+  /** Whether an id, which is empty text for none, may name an old version. */
   public boolean mayBeOld(Target object, String id) {
     return !id.isEmpty()
         && (!id.equals(VersionId.NULL.text())

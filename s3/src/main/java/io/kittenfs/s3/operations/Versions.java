@@ -20,7 +20,7 @@ public final class Versions {
 
   /** The version that a request names. */
   static Optional<VersionId> named(S3Request request) {
-    return parse(request.parameters().text(PARAMETER));
+    return request.importedVersion().or(() -> parse(request.parameters().text(PARAMETER)));
   }
 
   /** Refuses the id of a version, for an operation that takes none. */

@@ -2,12 +2,15 @@ package io.kittenfs.s3.protocol;
 
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.ForwardingExchange;
+import io.kittenfs.model.VersionId;
+import java.util.Optional;
 
 /** A request of S3, parsed once. Used by one thread at a time. */
 public final class S3Request extends ForwardingExchange {
   private final Parameters parameters;
   private final RequestFields fields;
   private Signer signer = Signer.NOBODY;
+  private Optional<VersionId> importedVersion = Optional.empty();
 
   public S3Request(Exchange exchange) {
     super(exchange);
@@ -43,5 +46,14 @@ public final class S3Request extends ForwardingExchange {
   /** Whether its method may change something. */
   public boolean isChange() {
     return !method().equals("GET") && !method().equals("HEAD");
+  }
+
+  /** The version that it names by an id of MinIO, once that is looked up. */
+  public Optional<VersionId> importedVersion() {
+    return importedVersion;
+  }
+
+  public void setImportedVersion(Optional<VersionId> id) {
+    importedVersion = id;
   }
 }

@@ -33,7 +33,7 @@ public record Tags(SortedMap<String, String> values) {
     }
   }
 
-  private static Tags ofQuery(String text) {
+  public static Tags ofQuery(String text) {
     SortedMap<String, String> tags = new TreeMap<>();
     new Query(text).forEach((key, value) -> add(tags, key, value, MAX_TAGS));
     return new Tags(tags);

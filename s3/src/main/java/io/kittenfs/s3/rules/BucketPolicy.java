@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /**
  * Translates between a bucket policy and public prefixes. Refuses a policy that says anything else.
  */
-final class BucketPolicy {
+public final class BucketPolicy {
   private static final String ARN = PolicyStatement.ARN;
   private static final String READ = "s3:GetObject";
   private static final String LIST = "s3:ListBucket";
@@ -110,7 +110,7 @@ final class BucketPolicy {
   }
 
   /** The prefixes that a policy opens. */
-  static PublicPrefixes parse(String bucket, byte[] document, boolean likeMinio) {
+  public static PublicPrefixes parse(String bucket, byte[] document, boolean likeMinio) {
     if (document.length > PolicyStatement.MAX_BYTES) {
       throw new S3Error(400, "PolicyTooLarge", "A policy has at most 20 KiB.");
     }

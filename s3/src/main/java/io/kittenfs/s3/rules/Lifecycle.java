@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /**
  * The lifecycle configuration of a bucket. Reading one refuses what cannot be obeyed. Immutable.
  */
-record Lifecycle(List<Expiry> rules) {
+public record Lifecycle(List<Expiry> rules) {
   private static final String ROOT = "LifecycleConfiguration";
   private static final String MARKERS = "ExpiredObjectDeleteMarker";
   private static final String NEWER = "NewerNoncurrentVersions";
@@ -90,7 +90,7 @@ record Lifecycle(List<Expiry> rules) {
     return expiration.flag(MARKERS);
   }
 
-  Lifecycle {
+  public Lifecycle {
     rules = List.copyOf(rules);
   }
 
@@ -120,7 +120,7 @@ record Lifecycle(List<Expiry> rules) {
     return answer;
   }
 
-  static Lifecycle parse(Target bucket, byte[] document) {
+  public static Lifecycle parse(Target bucket, byte[] document) {
     Element root = XmlBody.tree(document, ROOT);
     requireOnly(root, "Rule");
     Map<String, Expiry> rules = new LinkedHashMap<>();

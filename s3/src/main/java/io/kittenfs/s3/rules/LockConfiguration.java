@@ -10,7 +10,7 @@ import io.kittenfs.s3.protocol.XmlBody.Element;
 import java.util.Optional;
 
 /** The document with the {@link LockRule} of a bucket. */
-final class LockConfiguration {
+public final class LockConfiguration {
   private static final String ROOT = "ObjectLockConfiguration";
   private static final String ENABLED = "ObjectLockEnabled";
   private static final String DEFAULT = "DefaultRetention";
@@ -32,9 +32,11 @@ final class LockConfiguration {
   }
 
   /**
+   * Reads the document.
+   *
    * @param before S3 cannot say that a rule renews, so one of days in compliance goes on doing so
    */
-  static LockRule parse(byte[] document, LockRule before) {
+  public static LockRule parse(byte[] document, LockRule before) {
     Element root = XmlBody.tree(document, ROOT);
     if (!root.text(ENABLED).orElse("").strip().equals("Enabled")) {
       throw XmlBody.malformed();

@@ -37,7 +37,8 @@ public record HttpSettings(
     Optional<ClusterSecret> secret,
     TlsFiles tls,
     S3Settings s3,
-    Optional<Path> accessLog) {
+    Optional<Path> accessLog,
+    ImportState importing) {
   /** Copies the set. */
   public HttpSettings {
     allowedHosts = Set.copyOf(allowedHosts);
@@ -58,13 +59,24 @@ public record HttpSettings(
         Optional.empty(),
         TlsFiles.NONE,
         S3Settings.DEFAULT,
-        Optional.empty());
+        Optional.empty(),
+        ImportState.NONE);
   }
 
   /** The same settings with this secret. */
   public HttpSettings withSecret(Optional<ClusterSecret> other) {
     return new HttpSettings(
-        host, port, allowedHosts, idleTimeout, stopTimeout, stopSilence, other, tls, s3, accessLog);
+        host,
+        port,
+        allowedHosts,
+        idleTimeout,
+        stopTimeout,
+        stopSilence,
+        other,
+        tls,
+        s3,
+        accessLog,
+        importing);
   }
 
   /** The same with these files for TLS. */
@@ -79,7 +91,8 @@ public record HttpSettings(
         secret,
         files,
         s3,
-        accessLog);
+        accessLog,
+        importing);
   }
 
   /** The same with these settings for S3. */
@@ -94,13 +107,24 @@ public record HttpSettings(
         secret,
         tls,
         other,
-        accessLog);
+        accessLog,
+        importing);
   }
 
   /** The same with this access log. */
   public HttpSettings withAccessLog(Optional<Path> file) {
     return new HttpSettings(
-        host, port, allowedHosts, idleTimeout, stopTimeout, stopSilence, secret, tls, s3, file);
+        host,
+        port,
+        allowedHosts,
+        idleTimeout,
+        stopTimeout,
+        stopSilence,
+        secret,
+        tls,
+        s3,
+        file,
+        importing);
   }
 
   /** The same for a service that closes connections without a request as soon as it stops. */
@@ -108,11 +132,37 @@ public record HttpSettings(
     // Jetty takes zero for no limit.
     Duration least = Duration.ofMillis(1);
     return new HttpSettings(
-        host, port, allowedHosts, idleTimeout, stopTimeout, least, secret, tls, s3, accessLog);
+        host,
+        port,
+        allowedHosts,
+        idleTimeout,
+        stopTimeout,
+        least,
+        secret,
+        tls,
+        s3,
+        accessLog,
+        importing);
   }
 
   /** The scheme in the URL of this service. */
   public NodeUrl.Scheme scheme() {
     return tls.identity().isPresent() ? NodeUrl.Scheme.HTTPS : NodeUrl.Scheme.HTTP;
+  }
+
+  /** The same for a server with an import. */
+  public HttpSettings with(ImportState state) {
+    return new HttpSettings(
+        host,
+        port,
+        allowedHosts,
+        idleTimeout,
+        stopTimeout,
+        stopSilence,
+        secret,
+        tls,
+        s3,
+        accessLog,
+        state);
   }
 }

@@ -80,7 +80,10 @@ final class JettySetup {
     Server server = new Server(threads);
     server.setRequestLog(requests);
     // Javalin puts its own handler below the last of these.
-    server.setHandler(new GracefulStop(handler, settings.stopSilence()));
+    server.setHandler(
+        new GracefulStop(
+            settings.importing().isRunning() ? new ImportGate(handler, settings) : handler,
+            settings.stopSilence()));
     server.setErrorHandler(new ServerErrors());
     server.setStopTimeout(settings.stopTimeout().toMillis());
     OpenFiles.read().connections().ifPresent(most -> server.addBean(new SocketLimit(most, server)));

@@ -54,7 +54,14 @@ final class ServerErrors extends ErrorHandler {
     if (status == HttpStatus.INTERNAL_SERVER_ERROR_500 && !(cause instanceof EofException)) {
       LOG.error("a request failed in the HTTP server (request {})", requestId, cause);
     }
-    byte[] body = body(status, message, response.getHeaders(), requestId);
+    byte[] body =
+        body(
+            status,
+            request.getAttribute(ImportGate.REASON) instanceof String reason
+                ? reason
+                : detail(status, message),
+            response.getHeaders(),
+            requestId);
     request.setAttribute(ANSWERED, true);
     response.setStatus(status);
     if (!request.getConnectionMetaData().isPersistent()) {
@@ -69,9 +76,8 @@ final class ServerErrors extends ErrorHandler {
   }
 
   private static byte[] body(
-      int status, String message, HttpFields.Mutable headers, String requestId) {
-    Problem problem =
-        status == 500 ? Failures.unexpected() : Problem.ofStatus(status, detail(status, message));
+      int status, String detail, HttpFields.Mutable headers, String requestId) {
+    Problem problem = status == 500 ? Failures.unexpected() : Problem.ofStatus(status, detail);
     byte[] body = Json.bytes(problem.document(requestId), UNREADABLE);
     headers.put(HttpHeader.CONTENT_TYPE, Problem.contentType());
     headers.put(HttpHeader.CONTENT_LENGTH, body.length);

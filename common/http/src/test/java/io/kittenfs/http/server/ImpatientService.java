@@ -28,7 +28,8 @@ final class ImpatientService {
             Optional.empty(),
             tls,
             S3Settings.DEFAULT,
-            Optional.empty()),
+            Optional.empty(),
+            ImportState.NONE),
         () -> NodeIdentity.ofMaster(Optional.empty()),
         routes);
   }

@@ -30,6 +30,7 @@ public final class LoopbackSettings {
         Optional.empty(),
         TlsFiles.NONE,
         S3Settings.DEFAULT,
-        Optional.empty());
+        Optional.empty(),
+        ImportState.NONE);
   }
 }

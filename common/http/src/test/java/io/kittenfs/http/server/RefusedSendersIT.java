@@ -42,7 +42,8 @@ class RefusedSendersIT {
             Optional.empty(),
             TlsFiles.NONE,
             S3Settings.DEFAULT,
-            Optional.empty());
+            Optional.empty(),
+            ImportState.NONE);
     List<Socket> senders = new ArrayList<>();
     try (HttpService service =
         HttpService.start(

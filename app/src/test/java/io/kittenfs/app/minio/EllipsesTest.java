@@ -1,4 +1,4 @@
-package io.kittenfs.app.serve;
+package io.kittenfs.app.minio;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package io.kittenfs.app.serve;
+package io.kittenfs.app.minio;
 
 import com.google.common.base.Strings;
 import io.kittenfs.error.KittenException;
@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Expands the ranges by which MinIO's command names its disks, such as {@code data{1...4}}. */
-final class Ellipses {
+public final class Ellipses {
   private static final Pattern RANGE =
       Pattern.compile("\\{(\\p{XDigit}{1,6})\\.\\.\\.(\\p{XDigit}{1,6})}");
   private static final Pattern ANY = Pattern.compile("\\{[^{}]*\\.\\.[^{}]*}");
@@ -71,5 +71,10 @@ final class Ellipses {
             + " needs a rising range with three dots, such as data{1...4}, of at most "
             + MAX_DISKS
             + " disks.");
+  }
+
+  /** The directories that some names stand for. */
+  public static List<Path> expandAll(List<Path> names) {
+    return names.stream().flatMap(name -> expand(name).stream()).toList();
   }
 }

@@ -1,0 +1,69 @@
+package io.kittenfs.app.minio;
+
+import com.google.common.base.Ascii;
+import com.google.common.base.Enums;
+import io.kittenfs.model.WireName;
+import java.io.IOException;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.stream.Collectors;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/** A kind of thing that cannot come along. The operator accepts each by its name. */
+public enum Loss implements WireName {
+  ENCRYPTED,
+  COMPRESSED,
+  TIERED,
+  /** An object that lacks a data shard. */
+  PARITY,
+  DAMAGED,
+  /** An object beyond a limit of KittenFS, or in a format that it does not know. */
+  UNSUPPORTED,
+  /** Files that MinIO has not written. */
+  FILES,
+  POLICIES,
+  USERS,
+  SETTINGS,
+  NOTIFICATIONS,
+  REPLICATION;
+
+  /** The flag that accepts some. */
+  public static final String FLAG = "--leave-behind";
+
+  /** Says why something cannot come along. */
+  static final class Found extends IOException {
+    private static final long serialVersionUID = 1;
+    final Loss kind;
+
+    private Found(Loss kind, String why, Throwable cause) {
+      super(why, cause);
+      this.kind = kind;
+    }
+  }
+
+  Found because(String why) {
+    return new Found(this, why, null);
+  }
+
+  Found because(String why, Throwable cause) {
+    return new Found(this, why, cause);
+  }
+
+  /** Reads a name in any case. */
+  public static final class Name implements ITypeConverter<Loss> {
+    @Override
+    public Loss convert(String text) {
+      return Enums.getIfPresent(Loss.class, Ascii.toUpperCase(text.strip()))
+          .toJavaUtil()
+          .orElseThrow(
+              () ->
+                  new TypeConversionException(
+                      "Name some of " + names(EnumSet.allOf(Loss.class)) + "."));
+    }
+  }
+
+  static String names(Set<Loss> kinds) {
+    return kinds.stream().sorted().map(Loss::wireName).collect(Collectors.joining(","));
+  }
+}

@@ -1,0 +1,298 @@
+package io.kittenfs.app.minio;
+
+import com.google.common.collect.Maps;
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.kittenfs.app.client.CommandFailure;
+import io.kittenfs.app.client.FailureLog;
+import io.kittenfs.app.client.RemoteKeys;
+import io.kittenfs.app.client.Status;
+import io.kittenfs.client.KittenClient;
+import io.kittenfs.client.internal.Call;
+import io.kittenfs.client.internal.Transport;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.master.registry.RestoreSettings;
+import io.kittenfs.model.BucketSettings;
+import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.Versioning;
+import io.kittenfs.wire.KvProtocol;
+import io.kittenfs.wire.SavedSettings;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/**
+ * One import, from its checks to its last setting. Its methods return only if all has come along,
+ * or was accepted as lost.
+ */
+public final class MinioImport {
+  /** Small objects share their syncs. */
+  private static final int PARALLELISM = 32;
+
+  /** Each large one takes a buffer for a block, so it counts for so many small ones. */
+  private static final int WEIGHT_OF_LARGE = 8;
+
+  private static final int LARGE_BYTES = 1 << 20;
+  private static final Duration REPORT_INTERVAL = Duration.ofSeconds(10);
+
+  private final MinioDrives drives;
+  private final PrintWriter messages;
+  private final InstantSource clock;
+  private final Instant begun;
+  private final Losses losses;
+  private final FailureLog failures;
+  private final Survey survey;
+  private final SavedSettings.Users users;
+  private final AtomicLong doneVersions = new AtomicLong();
+  private final AtomicLong doneBytes = new AtomicLong();
+  private Instant reported;
+  private volatile boolean isStopped;
+
+  private interface Step {
+    void apply(ImportedVersion version, boolean hasVersions) throws IOException;
+  }
+
+  /**
+   * Looks at the drives, and names what cannot come along.
+   *
+   * @param root the name of MinIO's root user
+   * @param random must be unpredictable
+   */
+  public MinioImport(
+      MinioDrives drives,
+      Set<Loss> accepted,
+      Optional<String> root,
+      PrintWriter messages,
+      InstantSource clock,
+      RandomGenerator random)
+      throws IOException {
+    this.drives = drives;
+    this.messages = messages;
+    this.clock = clock;
+    this.begun = clock.instant();
+    this.reported = begun;
+    this.losses = new Losses(accepted, messages);
+    this.failures = new FailureLog(messages);
+    this.survey = new Survey(drives, losses, begun);
+    this.users = new MinioUsers(drives, losses, begun, random).read(root);
+    messages.printf(
+        "MinIO has %,d users and service accounts, %s%n", users.tokens().size(), survey.describe());
+  }
+
+  /** Also verifies every byte, and writes nothing. */
+  public void check() throws IOException {
+    forEach((version, hasVersions) -> version.source().writeTo(OutputStream.nullOutputStream()));
+    requireWhole("Nothing was written.");
+    messages.println("Checked: " + progress());
+  }
+
+  /** Refuses an import that could not end, if the longest lock of the store is known. */
+  public void requirePossible(Optional<Duration> maxRetention) throws CommandFailure {
+    losses.requireAccepted("Nothing was written.");
+    if (maxRetention.filter(max -> survey.longestLock.compareTo(max) > 0).isPresent()) {
+      throw new CommandFailure(survey.retentionAdvice() + " Nothing was written.");
+    }
+  }
+
+  /** Stores all in a cluster, which keeps what it has. */
+  public void run(RemoteKeys keys) throws IOException {
+    requirePossible(Optional.empty());
+    requireRoom(keys);
+    send(keys, UnaryOperator.identity(), users, true);
+    for (String bucket : survey.buckets.keySet()) {
+      createIfMissing(keys, bucket);
+    }
+    send(keys, all -> BucketSettings.NONE.with(all.versioning()).with(all.lock()), null, false);
+    forEach((version, hasVersions) -> version.store(keys, hasVersions));
+    requireWhole("The import is not complete; repeat it to continue.");
+    // Last, since a quota may be exceeded, and lifecycle rules count versions.
+    send(keys, UnaryOperator.identity(), users, false);
+    messages.println(
+        "Imported: "
+            + progress()
+            + (leftBehind().isEmpty() ? "" : " Left behind: " + leftBehind() + "."));
+  }
+
+  private static void createIfMissing(RemoteKeys keys, String bucket) throws IOException {
+    try {
+      keys.read(Call.of("POST", KvProtocol.BUCKETS + "/" + bucket), Void.class);
+    } catch (CommandFailure e) {
+      if (!e.is(ErrorCode.CONFLICT)) {
+        throw e;
+      }
+    }
+  }
+
+  /** That of the drives when it began. */
+  public long fingerprint() {
+    return survey.fingerprint;
+  }
+
+  /** Such as "3 encrypted"; empty text for nothing. */
+  public String leftBehind() {
+    return losses.summary();
+  }
+
+  /** A sentence. Any thread may ask. */
+  public String progress() {
+    return "%,d of %,d versions, %s of %s."
+        .formatted(
+            doneVersions.get(),
+            survey.versions,
+            Status.size(doneBytes.get()),
+            Status.size(survey.bytes));
+  }
+
+  /** What the store has counts as imported: an earlier run may have brought it. */
+  private void requireRoom(RemoteKeys keys) throws IOException {
+    Long usable = keys.use(KittenClient::status).usableBytes();
+    long stored =
+        keys.workers().stream()
+            .mapToLong(
+                worker ->
+                    worker.space() == null
+                        ? worker.clusterBytes()
+                        : worker.space().values() + worker.space().kept())
+            .sum();
+    if (usable != null && survey.room() > usable + stored) {
+      throw new CommandFailure(
+          "The import needs %s, but the store has room for %s. Nothing was written. For another disk: kittenfs serve --minio NEW_DIR --restore OLD_DIR"
+              .formatted(Status.size(survey.room()), Status.size(usable)));
+    }
+  }
+
+  private void requireWhole(String outcome) throws IOException {
+    if (!isStopped && drives.fingerprint() != survey.fingerprint) {
+      throw new CommandFailure(
+          "MinIO has written meanwhile. Stop it, and import into an empty store.");
+    }
+    if (failures.count() > 0) {
+      throw new CommandFailure(
+          "%,d keys failed. %s".formatted(failures.count(), outcome), failures.exitCode());
+    }
+    losses.requireAccepted(outcome);
+  }
+
+  /** Sends a part of each bucket's settings, and users unless they are null. */
+  private void send(
+      RemoteKeys keys,
+      UnaryOperator<BucketSettings> part,
+      SavedSettings.Users added,
+      boolean isDryRun)
+      throws IOException {
+    PrefixRules rules =
+        PrefixRules.NONE.with(
+            new TreeMap<>(Maps.transformValues(survey.buckets, part::apply)), begun);
+    RestoreSettings.Report report =
+        keys.read(
+            Transport.post(
+                    "/settings:restore",
+                    new SavedSettings(null, rules.open(), rules.expiries(), rules.further(), added))
+                .with("force", true)
+                .with("dry_run", Boolean.toString(isDryRun)),
+            RestoreSettings.Report.class);
+    if (isDryRun) {
+      Stream.concat(
+              report.leftOut().stream(),
+              report.failed().stream().map(it -> it.name() + ": " + it.detail()))
+          .forEach(
+              text ->
+                  losses.add(
+                      "the store refuses",
+                      (text.startsWith("token") ? Loss.USERS : Loss.SETTINGS).because(text)));
+      losses.requireAccepted("Nothing was written.");
+    } else if (!report.failed().isEmpty() && !losses.accepts(Loss.USERS)) {
+      throw new CommandFailure(
+          report.failed().get(0).name() + ": " + report.failed().get(0).detail());
+    }
+  }
+
+  private void forEach(Step step) throws IOException {
+    ExecutorService threads = Executors.newFixedThreadPool(PARALLELISM);
+    Semaphore room = new Semaphore(PARALLELISM);
+    // The survey has named these.
+    BiConsumer<String, Loss.Found> known = (name, loss) -> {};
+    AtomicLong seen = new AtomicLong();
+    try {
+      for (Map.Entry<String, BucketSettings> bucket : survey.buckets.entrySet()) {
+        drives.walk(
+            bucket.getKey(),
+            (key, found) -> {
+              if (isStopped) {
+                throw new CommandFailure(
+                    "The import is not complete; repeat it to continue.", failures.exitCode());
+              }
+              List<ImportedVersion> versions = ImportedVersion.allOf(key, found, begun, known);
+              seen.addAndGet(versions.size());
+              int weight =
+                  versions.size() > 100
+                          || versions.stream().anyMatch(it -> it.source().length() > LARGE_BYTES)
+                      ? WEIGHT_OF_LARGE
+                      : 1;
+              room.acquireUninterruptibly(weight);
+              threads.execute(
+                  () -> {
+                    try {
+                      apply(step, versions, bucket.getValue().versioning() != Versioning.OFF);
+                    } finally {
+                      room.release(weight);
+                    }
+                  });
+              report();
+            },
+            known);
+      }
+    } finally {
+      threads.shutdown();
+      Uninterruptibles.awaitTerminationUninterruptibly(threads);
+    }
+    if (seen.get() != survey.versions) {
+      failures.add("MinIO's drives", "they showed other versions than at first.");
+    }
+  }
+
+  /** After a failure, older versions wait: none could be placed above them if they are locked. */
+  private void apply(Step step, List<ImportedVersion> versions, boolean hasVersions) {
+    for (ImportedVersion version : versions) {
+      try {
+        step.apply(version, hasVersions);
+        doneVersions.incrementAndGet();
+        doneBytes.addAndGet(version.source().length());
+      } catch (Loss.Found e) {
+        losses.add(version.name(), e);
+        if (!losses.accepts(e.kind)) {
+          return;
+        }
+      } catch (IOException | RuntimeException | Error e) {
+        // Errors, too: the key must not be missing unnoticed.
+        failures.add(version.name(), e);
+        if (CommandFailure.of(e).concernsAllKeys()) {
+          isStopped = true;
+        }
+        return;
+      }
+    }
+  }
+
+  private void report() {
+    if (clock.instant().isAfter(reported.plus(REPORT_INTERVAL))) {
+      reported = clock.instant();
+      messages.println(progress());
+    }
+  }
+}

@@ -1,0 +1,90 @@
+package io.kittenfs.app.minio;
+
+import com.google.common.collect.Comparators;
+import io.kittenfs.app.client.Status;
+import io.kittenfs.model.BucketName;
+import io.kittenfs.model.BucketSettings;
+import io.kittenfs.model.LockRule;
+import io.kittenfs.model.ObjectLock;
+import io.kittenfs.model.Versioning;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/** What the drives have that can come along. Reads no large object. */
+final class Survey {
+  /** About what the record of a version takes. */
+  private static final int RECORD_BYTES = 500;
+
+  final NavigableMap<String, BucketSettings> buckets = new TreeMap<>();
+  long fingerprint;
+  long versions;
+  long bytes;
+  Duration longestLock = Duration.ZERO;
+  private long objects;
+
+  Survey(MinioDrives drives, Losses losses, Instant now) throws IOException {
+    fingerprint = drives.fingerprintOfSystem();
+    for (String bucket : drives.buckets()) {
+      if (BucketName.isValid(bucket)) {
+        BucketSettings settings = MinioBucket.settings(drives, bucket, losses);
+        buckets.put(bucket, settings);
+        if (settings.lock().mode() != null) {
+          noteLock(settings.lock().length());
+        }
+        fingerprint +=
+            drives.walk(
+                bucket,
+                (key, found) ->
+                    ImportedVersion.allOf(key, found, now, losses::add)
+                        .forEach(version -> add(bucket, version, now)),
+                losses::add);
+      } else {
+        losses.add(bucket, Loss.UNSUPPORTED.because("no bucket can have this name."));
+        fingerprint += drives.walk(bucket, (key, found) -> {}, (name, loss) -> {});
+      }
+    }
+  }
+
+  private void noteLock(Duration length) {
+    longestLock = Comparators.max(longestLock, length);
+  }
+
+  private void add(String bucket, ImportedVersion version, Instant now) {
+    versions++;
+    bytes += version.source().length();
+    objects += version.place().ended().isEmpty() && !version.source().isMarker() ? 1 : 0;
+    ObjectLock lock = ObjectLock.of(version.fields());
+    lock.period().ifPresent(period -> noteLock(Duration.between(now, period.until())));
+    // Its settings may be damaged.
+    BucketSettings settings = buckets.get(bucket);
+    if (!lock.isNone() && !settings.lock().enabled()) {
+      buckets.put(bucket, settings.with(Versioning.ENABLED).with(LockRule.ON));
+    } else if (settings.versioning() == Versioning.OFF
+        && (!version.source().isNull() || version.source().isMarker())) {
+      buckets.put(bucket, settings.with(Versioning.ENABLED));
+    }
+  }
+
+  /** For one copy. */
+  long room() {
+    return bytes + versions * RECORD_BYTES;
+  }
+
+  String describe() {
+    return "%,d buckets, %,d objects, %,d old versions and deletions: %s, which need %s for each copy.%s"
+        .formatted(
+            buckets.size(),
+            objects,
+            versions - objects,
+            Status.size(bytes),
+            Status.size(room()),
+            longestLock.compareTo(LockRule.DEFAULT_MAX) > 0 ? " " + retentionAdvice() : "");
+  }
+
+  String retentionAdvice() {
+    return "Its locks need a store with --max-retention " + (longestLock.toDays() + 1) + "d.";
+  }
+}

@@ -1,0 +1,56 @@
+package io.kittenfs.http.server;
+
+import com.google.common.base.Strings;
+import io.kittenfs.model.AccessToken;
+import java.util.Set;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+
+/**
+ * During an import, admits only nodes, the cluster's secret, and checks whether the node is alive.
+ * Thread-safe.
+ */
+final class ImportGate extends Handler.Wrapper {
+  /** The attribute of a refused request that has the reason. */
+  static final String REASON = ImportGate.class.getName();
+
+  private final HttpSettings settings;
+
+  ImportGate(Handler handler, HttpSettings settings) {
+    super(handler);
+    this.settings = settings;
+  }
+
+  @Override
+  public boolean handle(Request request, Response response, Callback callback) throws Exception {
+    if (!settings.importing().isRunning() || isOwn(request)) {
+      return super.handle(request, response, callback);
+    }
+    request.setAttribute(REASON, settings.importing().progress());
+    Response.writeError(request, response, callback, 503);
+    return true;
+  }
+
+  private boolean isOwn(Request request) {
+
+    String credentials = Strings.nullToEmpty(request.getHeaders().get(HttpHeader.AUTHORIZATION));
+    boolean isProbe =
+        credentials.isEmpty()
+            && Set.of("GET", "HEAD").contains(request.getMethod())
+            && Set.of("/health", "/minio/health/live")
+                .contains(String.valueOf(request.getHttpURI().getPathQuery()));
+    return isProbe
+        || settings
+            .secret()
+            .filter(
+                secret ->
+                    secret.isOfNode(credentials)
+                        || secret.hasHash(
+                            AccessToken.hashOf(
+                                credentials.substring(credentials.indexOf(' ') + 1))))
+            .isPresent();
+  }
+}
