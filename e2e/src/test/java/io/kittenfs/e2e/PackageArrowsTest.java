@@ -186,7 +186,8 @@ class PackageArrowsTest {
             "wire",
             "model",
             "error",
-            "s3.admin")
+            "s3.admin",
+            "s3.sessions")
         .from("launch")
         .from(
             "worker.registration",
@@ -564,6 +565,16 @@ class PackageArrowsTest {
             "http.request",
             "error",
             "tasks")
+        .from(
+            "s3.sessions",
+            "http.access",
+            "http",
+            "http.server",
+            "model",
+            "error",
+            "wire",
+            "s3.signature",
+            "s3.protocol")
         .from("s3.protocol", "error", "http", "http.server", "keys", "model", "tasks")
         .from(
             "s3.rules",

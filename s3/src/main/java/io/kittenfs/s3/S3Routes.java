@@ -22,6 +22,7 @@ import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Signer;
 import io.kittenfs.s3.protocol.Target;
+import io.kittenfs.s3.sessions.SecurityTokenService;
 import io.kittenfs.s3.signature.Signatures;
 import io.kittenfs.s3.uploads.FormUploads;
 import io.kittenfs.tasks.Scheduler;
@@ -40,6 +41,7 @@ public final class S3Routes {
   private final Handlers handlers;
   private final Permissions permissions;
   private final Cors cors;
+  private final SecurityTokenService sts;
   private final Signatures signatures;
   private final FormUploads forms;
   private final Bulkheads limits;
@@ -49,13 +51,15 @@ public final class S3Routes {
       Handlers handlers,
       Bulkheads limits,
       S3Settings settings,
-      InstantSource clock) {
+      InstantSource clock,
+      RandomGenerator random) {
     AccessControl control = routes.control();
     this.names = routes.hostNames();
     this.handlers = handlers;
     this.limits = limits;
     this.permissions = new Permissions(control, settings);
     this.signatures = new Signatures(control, Operation.PARAMETERS, clock);
+    this.sts = new SecurityTokenService(control, signatures, settings, random);
     this.cors = new Cors(control, names);
     this.forms =
         new FormUploads(
@@ -86,7 +90,8 @@ public final class S3Routes {
 
     Handlers handlers =
         new Handlers(routes, directory, limits.cleanup(), settings, clock, scheduler, random);
-    S3Routes s3 = new S3Routes(routes, handlers, limits, settings, clock);
+    S3Routes s3 = new S3Routes(routes, handlers, limits, settings, clock, random);
+    s3.sts.addLoginsTo(routes);
     routes.openTo(Access.EVERYBODY).aws(s3::tryAnswer, s3::answer);
     new ConsoleUploads(handlers, routes.control(), s3.permissions, limits.forwarding())
         .addTo(routes);
@@ -211,6 +216,8 @@ public final class S3Routes {
                 () ->
                     handlers.admin.answer(
                         request, call.get(), () -> signatures.of(request, bucket)));
+      } else if (SecurityTokenService.isCall(request, target)) {
+        sts.answer(request);
       } else if (FormUploads.isForm(request, target)) {
         limits.forwarding().run(() -> forms.store(request, bucket));
       } else {

@@ -64,7 +64,14 @@ public final class S3Server implements BeforeAllCallback, AfterAllCallback {
     return new S3Server(
         Optional.empty(),
         new S3Settings(
-            List.of(), true, List.of(), Optional.empty(), true, LockRule.DEFAULT_MAX, false));
+            List.of(),
+            true,
+            List.of(),
+            Optional.empty(),
+            true,
+            LockRule.DEFAULT_MAX,
+            false,
+            Optional.empty()));
   }
 
   static S3Server guarded() {

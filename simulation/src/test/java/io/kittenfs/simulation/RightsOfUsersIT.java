@@ -3,7 +3,11 @@ package io.kittenfs.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.io.BaseEncoding;
 import io.kittenfs.http.RawClient;
+import io.kittenfs.http.access.GuardedRoutes;
+import io.kittenfs.model.AccessToken;
 import io.kittenfs.s3.Operation;
 import io.kittenfs.simulation.TokenUser.Target;
 import io.kittenfs.simulation.checks.Reply;
@@ -29,8 +33,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The promises of grants, parents, rotation and public uploads, each for every route and every
- * operation of S3.
+ * The promises of grants, parents, sessions, rotation and public uploads, each for every route and
+ * every operation of S3.
  */
 class RightsOfUsersIT {
   private static final String VALUE = "whiskers";
@@ -90,7 +94,9 @@ class RightsOfUsersIT {
     store.order("POST", "/kv:buckets/box?versioning=enabled", "");
     store.order("POST", "/kv:buckets/other", "");
     store.store("box/sibling", "");
-    TokenUser child = store.user(childOf(user(actions.split(",", -1))));
+    JsonNode stored = childOf(user(actions.split(",", -1)));
+    List<TokenUser> both = List.of(store.user(stored), store.user(sessionOf(stored)));
+    TokenUser child = both.get(0);
     Target foreign = store.store("other/a", VALUE);
     Set<String> seen = new TreeSet<>();
     int number = 0;
@@ -98,7 +104,7 @@ class RightsOfUsersIT {
       assertThat(child.send(request, foreign).text()).as(request).doesNotContain(VALUE);
       for (int round = 0; round < 3; round++) {
         Target target = store.store("box/x" + number++ + "x", VALUE);
-        String answer = child.send(request, target).text();
+        String answer = both.get(round % 2).send(request, target).text();
         Reply after = store.send(store.nodes().get(0), "GET", "/kv/" + target.key(), "");
         Map.of(
                 "list",
@@ -121,6 +127,99 @@ class RightsOfUsersIT {
     assertThat(seen).containsExactlyInAnyOrder(actions.split(",", -1));
     assertThat(store.history(foreign.key())).containsExactly(foreign.id());
     assertThat(store.order("GET", "/tokens", "").json()).hasSize(2);
+  }
+
+  private JsonNode sessionOf(JsonNode parent) {
+    String pair =
+        store
+            .send(
+                store.nodes().get(0),
+                "POST",
+                "/ui/login/session",
+                "",
+                GuardedRoutes.bearer(parent.path("token").asText()))
+            .json()
+            .path("token")
+            .asText();
+    String token = pair.substring(0, pair.indexOf(':'));
+    return parent
+        .<ObjectNode>deepCopy()
+        .put("token", pair)
+        .put("session_token", token)
+        .put("secret_key", pair.substring(token.length() + 1))
+        .put(
+            "access_key",
+            "ASIA" + BaseEncoding.base32().encode(AccessToken.hashOf(token).asBytes(), 0, 10));
+  }
+
+  @Test
+  void aSessionFollowsItsParentAndCreatesNoCredentials() throws IOException {
+    store.order("POST", "/kv:buckets/box", "");
+    JsonNode admin = store.token("", "admin");
+    JsonNode parent =
+        store
+            .order(
+                "POST",
+                "/tokens",
+                WireJson.text(
+                    Map.of(
+                        "name",
+                        "ann",
+                        "access_key",
+                        "ann",
+                        "secret_key",
+                        "a-long-password",
+                        "policies",
+                        List.of("consoleAdmin"))))
+            .json();
+    JsonNode session = sessionOf(parent);
+    S3Sample narrowing =
+        new S3Sample(
+            "PUT",
+            "/minio/admin/v3/set-user-or-group-policy?policyName=readonly&userOrGroup=ann",
+            "",
+            Map.of());
+    String password = "/tokens/" + parent.path("id").asText() + "/password";
+
+    assertThat(store.s3(session, narrowing).reply().text()).contains("A session cannot");
+    for (String path :
+        List.of(
+            "/ui/login/session",
+            "/tokens",
+            password.replace("password", "rotate"),
+            password,
+            "/settings:restore",
+            "/heartbeat",
+            "/local/accounts")) {
+      assertThat(
+              store
+                  .send(
+                      store.nodes().get(0),
+                      path.equals(password) ? "PUT" : "POST",
+                      path,
+                      "",
+                      GuardedRoutes.bearer(session.path("token").asText()))
+                  .text())
+          .as(path)
+          .contains("A session cannot");
+    }
+    assertThat(store.user(session).send("PUT_OBJECT", store.store("box/a", VALUE)).status())
+        .isEqualTo(200);
+    assertThat(store.s3(admin, narrowing).isDone()).isTrue();
+    assertThat(successes(session))
+        .contains("GET_BUCKET_LOCATION")
+        .isSubsetOf(
+            "GET_BUCKET_LOCATION",
+            "LIST_BUCKETS",
+            "GET_OBJECT",
+            "HEAD_OBJECT",
+            "GET /kv/{key}",
+            "GET /kv:buckets",
+            "POST /kv:batch",
+            "DELETE_OBJECTS");
+    assertThat(store.order("GET", "/kv/box/a", "").text()).isEqualTo(VALUE);
+    store.order("PUT", password, "{\"password\": \"another-password\"}");
+    assertThat(successes(session)).isEmpty();
   }
 
   private Set<String> successes(JsonNode token) throws IOException {

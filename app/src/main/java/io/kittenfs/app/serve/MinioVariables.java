@@ -46,6 +46,22 @@ final class MinioVariables {
           BUCKETS,
           List.of("MINIO_DEFAULT_BUCKETS"));
 
+  private static final String OPENID = "MINIO_IDENTITY_OPENID_";
+
+  /** The ends of those variables, with the ends of ours. */
+  private static final ImmutableMap<String, String> OF_OPENID =
+      ImmutableMap.of(
+          "CONFIG_URL",
+          "ISSUER",
+          "CLIENT_ID",
+          "CLIENT_ID",
+          "CLIENT_SECRET",
+          "CLIENT_SECRET",
+          "CLAIM_NAME",
+          "CLAIM",
+          "SCOPES",
+          "SCOPES");
+
   private static final String FILE = "_FILE";
 
   /** MinIO looks here for a file that is named without a directory. */
@@ -67,6 +83,13 @@ final class MinioVariables {
                 .flatMap(name -> read(environment, name).stream())
                 .findFirst()
                 .ifPresent(value -> added.put(ours, value)));
+    if (hasProvider(environment)) {
+      added.put("KITTEN_OIDC_CLAIM", "policy");
+      OF_OPENID.forEach(
+          (theirs, ours) ->
+              read(environment, OPENID + theirs)
+                  .ifPresent(value -> added.put("KITTEN_OIDC_" + ours, value)));
+    }
     added.keySet().removeIf(name -> EnvironmentDefaults.read(environment, name).isPresent());
     if (Stream.of(S3Options.ROOT_USER, S3Options.ROOT_PASSWORD)
         .anyMatch(
@@ -86,7 +109,12 @@ final class MinioVariables {
             .collect(Collectors.joining(",")));
     List<String> ignored =
         environment.keySet().stream()
-            .filter(name -> name.startsWith("MINIO_") && !isKnown(name))
+            .filter(
+                name ->
+                    name.startsWith("MINIO_")
+                        && !isKnown(name)
+                        && !(hasProvider(environment)
+                            && OF_OPENID.containsKey(name.replace(OPENID, ""))))
             .sorted()
             .toList();
     if (!ignored.isEmpty()) {
@@ -94,6 +122,15 @@ final class MinioVariables {
           "Warning: these variables have no effect: " + String.join(", ", ignored) + ".");
     }
     return added;
+  }
+
+  /** With a role or a prefix, MinIO takes the policies from elsewhere than that claim. */
+  private static boolean hasProvider(Map<String, String> environment) {
+    return Stream.of("CONFIG_URL", "CLIENT_ID")
+            .allMatch(name -> read(environment, OPENID + name).isPresent())
+        && Stream.of("ROLE_POLICY", "CLAIM_PREFIX")
+            .allMatch(name -> read(environment, OPENID + name).isEmpty())
+        && !read(environment, OPENID + "ENABLE").orElse("").matches("(?i)off|false|0");
   }
 
   /** Reads the list of Bitnami's image, in which a policy may follow each name. */

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.google.common.base.Ascii;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;
@@ -30,6 +32,7 @@ import java.util.stream.Stream;
  * @param expiresAt when it expires; null, and not written, for never
  * @param keys for S3; null, and not written, if those are the id and the SHA-256
  * @param grants not stored. Those of its rights and prefixes, until a node has resolved its account
+ * @param session not stored; null unless a request has a session in place of this token
  */
 public record AccessToken(
     String id,
@@ -41,7 +44,8 @@ public record AccessToken(
     @JsonInclude(JsonInclude.Include.NON_NULL) Instant expiresAt,
     @JsonInclude(JsonInclude.Include.NON_NULL) ChosenKeys keys,
     @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = NoAccount.class) Account account,
-    @JsonIgnore Grants grants) {
+    @JsonIgnore Grants grants,
+    @JsonIgnore Session.Keys session) {
   private static final int ID_DIGITS = 12;
 
   /** The id of the root user. */
@@ -70,7 +74,7 @@ public record AccessToken(
       Instant createdAt,
       Instant expiresAt,
       ChosenKeys keys) {
-    this(id, name, sha256, rights, prefixes, createdAt, expiresAt, keys, null, null);
+    this(id, name, sha256, rights, prefixes, createdAt, expiresAt, keys, null, null, null);
   }
 
   /** A permission of a token. */
@@ -123,8 +127,13 @@ public record AccessToken(
 
   /** One without any rights, of which only these keys are ever shown. */
   public static AccessToken ofKeys(ChosenKeys keys, Instant createdAt, RandomGenerator random) {
-    String name = Ascii.truncate(keys.accessKey().replaceAll("[^\\w.@-]", "_"), 64, "");
-    return of(hashOf(newText(random)), name, List.of(), List.of(), createdAt, Optional.empty())
+    return of(
+            hashOf(newText(random)),
+            asName(keys.accessKey()),
+            List.of(),
+            List.of(),
+            createdAt,
+            Optional.empty())
         .with(keys);
   }
 
@@ -166,24 +175,55 @@ public record AccessToken(
   /** The same with keys that its owner has chosen. */
   public AccessToken with(ChosenKeys chosen) {
     return new AccessToken(
-        id, name, sha256, rights, prefixes, createdAt, expiresAt, chosen, account, null);
+        id, name, sha256, rights, prefixes, createdAt, expiresAt, chosen, account, null, session);
   }
 
   /** The same with another account. */
   public AccessToken with(Account other) {
     return new AccessToken(
-        id, name, sha256, rights, prefixes, createdAt, expiresAt, keys, other, null);
+        id, name, sha256, rights, prefixes, createdAt, expiresAt, keys, other, null, session);
   }
 
   /** The same with another end; null for none. */
   public AccessToken until(Instant end) {
-    return new AccessToken(id, name, sha256, rights, prefixes, createdAt, end, keys, account, null);
+    return new AccessToken(
+        id, name, sha256, rights, prefixes, createdAt, end, keys, account, null, session);
   }
 
   /** The same as a node sees it, with all that its account adds and its parent takes away. */
   public AccessToken resolved(Grants effective, Instant end) {
     return new AccessToken(
-        id, name, sha256, rights, prefixes, createdAt, end, keys, account, effective);
+        id, name, sha256, rights, prefixes, createdAt, end, keys, account, effective, session);
+  }
+
+  /** The same for the holder of a session, who signs with its secret key. */
+  public AccessToken as(Session.Keys held) {
+    return new AccessToken(
+        id,
+        name,
+        held.secretKey(),
+        rights,
+        prefixes,
+        createdAt,
+        expiresAt,
+        keys,
+        account,
+        grants,
+        held);
+  }
+
+  /** Refuses a session what could give credentials that outlast it. */
+  public void requireNoSession() {
+    if (session != null) {
+      throw new KittenException(
+          ErrorCode.FORBIDDEN,
+          "A session cannot do this. Send a password, a token or the cluster's secret. Nothing was changed.");
+    }
+  }
+
+  /** Any text as the name of a token. */
+  public static String asName(String text) {
+    return Ascii.truncate(text.replaceAll("[^\\w.@-]", "_"), 64, "");
   }
 
   /**
@@ -204,7 +244,8 @@ public record AccessToken(
             expiresAt,
             next,
             account,
-            null);
+            null,
+            session);
   }
 
   /** The secret text of a new token, from an unpredictable source. */
@@ -257,7 +298,12 @@ public record AccessToken(
 
   /** The secret with which S3 clients sign. */
   public String secretKey() {
-    return keys == null ? sha256 : keys.secretKey();
+    return hasPassword() ? keys.secretKey() : sha256;
+  }
+
+  /** Whether somebody has chosen that secret. */
+  public boolean hasPassword() {
+    return keys != null && session == null;
   }
 
   /** Whether its owner may do something with all keys that have a prefix. */

@@ -3,6 +3,7 @@ package io.kittenfs.model;
 import static io.kittenfs.error.KittenException.invalid;
 
 import com.google.common.hash.HashCode;
+import com.google.common.hash.HashFunction;
 import com.google.common.hash.Hashing;
 import com.google.common.primitives.Bytes;
 import io.kittenfs.error.KittenException;
@@ -31,12 +32,16 @@ public final class ClusterSecret {
   private final HashCode sha256;
   private final String nodeCredentials;
   private final SecretKey sealKey;
+  private final HashFunction signer;
 
   private ClusterSecret(String text) {
     this.sha256 = AccessToken.hashOf(text);
     byte[] key = text.getBytes(StandardCharsets.UTF_8);
     this.nodeCredentials =
         "Kitten-Node " + Hashing.hmacSha256(key).hashString("node", StandardCharsets.UTF_8);
+    this.signer =
+        Hashing.hmacSha256(
+            Hashing.hmacSha256(key).hashString("sign", StandardCharsets.UTF_8).asBytes());
     this.sealKey =
         new SecretKeySpec(
             Hashing.hmacSha256(key).hashString("backup", StandardCharsets.UTF_8).asBytes(), "AES");
@@ -73,6 +78,16 @@ public final class ClusterSecret {
     return MessageDigest.isEqual(
         nodeCredentials.getBytes(StandardCharsets.US_ASCII),
         authorization.getBytes(StandardCharsets.ISO_8859_1));
+  }
+
+  /** Another secret, which tells nothing of this one. */
+  public ClusterSecret forPurpose(String name) {
+    return new ClusterSecret(sign(name));
+  }
+
+  /** An HMAC in hex. */
+  public String sign(String text) {
+    return signer.hashString(text, StandardCharsets.UTF_8).toString();
   }
 
   /** Whether this is the SHA-256 of the secret itself. */

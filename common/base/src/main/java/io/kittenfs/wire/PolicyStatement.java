@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * One statement of a policy of AWS, for a user or a bucket. Reading refuses a malformed one with
@@ -34,6 +35,9 @@ public record PolicyStatement(String name, JsonNode json) {
 
   /** The longest document. */
   public static final int MAX_BYTES = 20 << 10;
+
+  /** Stands for the character in it. */
+  private static final Pattern ESCAPE = Pattern.compile("\\$\\{([*?$])}");
 
   /** The statements of a document. */
   public static List<PolicyStatement> allOf(byte[] document) {
@@ -128,19 +132,24 @@ public record PolicyStatement(String name, JsonNode json) {
     return texts(compared.path(PREFIX)).stream()
         .map(
             text ->
-                condition.has("StringLike") || text.contains("${")
-                    ? grant(bucket + "/" + text, actions)
-                    : new Grant(bucket + "/" + text, true, actions))
+                grant(
+                    bucket
+                        + "/"
+                        + (condition.has("StringLike")
+                            ? text
+                            : text.replaceAll("(?<!\\$\\{)[*?]", "\\${$0}")),
+                    actions))
         .toList();
   }
 
   /** The grant for a key, or for a prefix with a star after it. */
   public Grant grant(String pattern, Set<Action> actions) {
     String prefix = CharMatcher.is('*').trimTrailingFrom(pattern);
-    if (CharMatcher.anyOf("*?").matchesAnyOf(prefix) || prefix.contains("${")) {
+    String rest = ESCAPE.matcher(prefix).replaceAll("_");
+    if (CharMatcher.anyOf("*?").matchesAnyOf(rest) || rest.contains("${")) {
       throw unsupported(pattern + ", which is not a prefix with one * at its end");
     }
-    return new Grant(prefix, prefix.equals(pattern), actions);
+    return new Grant(ESCAPE.matcher(prefix).replaceAll("$1"), prefix.equals(pattern), actions);
   }
 
   private void requireOnly(JsonNode object, String... names) {

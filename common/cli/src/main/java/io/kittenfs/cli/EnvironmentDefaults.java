@@ -51,6 +51,7 @@ public final class EnvironmentDefaults implements IDefaultValueProvider {
           "KITTEN_REPLACE_AFTER",
           "KITTEN_REPLICAS",
           S3Options.ROOT_PASSWORD,
+          OpenIdOptions.CLIENT_SECRET,
           S3Options.ROOT_USER,
           "KITTEN_RUNTIME_IMAGE",
           "KITTEN_START_WITHOUT_MASTER",

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The flags and variables for S3 that every node has. A picocli mixin. */
@@ -65,6 +66,8 @@ public final class S3Options {
           "States that the data directory is on an encrypted file system. If all workers say so, S3 accepts and returns AES256. [KITTEN_ENCRYPTED_DISK]")
   private Boolean encryptedDisk;
 
+  @Mixin private OpenIdOptions openId = new OpenIdOptions();
+
   private static List<String> stripped(List<String> names) {
     return names == null ? List.of() : names.stream().map(String::strip).toList();
   }
@@ -92,7 +95,8 @@ public final class S3Options {
         root(environment),
         EnvironmentDefaults.read(environment, MINIO).filter(Boolean::parseBoolean).isPresent(),
         Objects.requireNonNullElse(maxRetention, LockRule.DEFAULT_MAX),
-        Boolean.TRUE.equals(encryptedDisk));
+        Boolean.TRUE.equals(encryptedDisk),
+        openId.settings(environment));
   }
 
   /**

@@ -120,7 +120,7 @@ public final class Bulkhead {
 
   /** For forms whose sender is not known yet, because their signature is in the body. */
   public static Bulkhead forUnknownSenders() {
-    return new Bulkhead(ThreadBudget.UNKNOWN_SENDERS, "Too many forms at once. Retry.");
+    return new Bulkhead(ThreadBudget.UNKNOWN_SENDERS, "Too many forms or logins at once. Retry.");
   }
 
   /** For list pages that other nodes request. A node that is refused asks again. */

@@ -95,7 +95,8 @@ class AccessibleConsoleIT {
     check("table", width);
     page.press("New token");
     check("dialog form", width);
-    page.find("dialog input").sendKeys(scheme, Keys.ENTER);
+    page.find("dialog input").sendKeys(scheme);
+    page.confirmWith(GuardedRoutes.SECRET);
     check("dialog .switch", width);
     page.press("Close");
     page.press("Log out");

@@ -106,4 +106,9 @@ record ConsolePage(Chromium browser, String origin) {
         .untilAsserted(
             () -> assertThat(texts(".item > span:first-of-type")).containsExactly(names));
   }
+
+  /** Sends a form that needs more than the session. */
+  void confirmWith(String password) {
+    fill("Your password or token", password + Keys.ENTER);
+  }
 }

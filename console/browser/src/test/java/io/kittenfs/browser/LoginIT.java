@@ -29,7 +29,8 @@ class LoginIT {
     page.logIn(GuardedRoutes.SECRET);
     page.press("Access");
     page.press("New token");
-    page.type("laptop", Keys.TAB, "laptops", Keys.ENTER);
+    page.type("laptop", Keys.TAB, "laptops");
+    page.confirmWith(GuardedRoutes.SECRET);
     page.awaitText("RESTIC_REPOSITORY=s3:" + page.origin() + "/laptops/");
     List<String> shown = page.texts("dialog pre");
     assertThat(shown.get(3)).contains("KEY_ID=" + shown.get(1), shown.get(2));
@@ -60,6 +61,8 @@ class LoginIT {
     page.open("keys/press/");
     page.press("logo");
     page.press("Share");
+    page.find("dialog select").sendKeys("Seven");
+    page.confirmWith(GuardedRoutes.SECRET);
     String link = page.find(".copyable pre").getDomProperty("textContent");
     assertThat(cluster.master().send("GET", link.substring(page.origin().length())).text())
         .isEqualTo("meow");
@@ -97,7 +100,8 @@ class LoginIT {
     page.open("access");
     page.awaitText(accessKey);
     page.press("New token");
-    page.type("twin", Keys.ENTER);
+    page.type("twin");
+    page.confirmWith(token.path("secret_key").asText());
     page.awaitText("A token has this name already.");
     page.press("Cancel");
     page.press("Delete twin");
@@ -123,5 +127,25 @@ class LoginIT {
                 .send("GET", "/kv/sent/scan", GuardedRoutes.bearer(GuardedRoutes.SECRET))
                 .body())
         .hasSize(100_000);
+  }
+
+  @Test
+  void aUserChangesAPasswordThatTheConsoleDoesNotKeep() {
+    page.logIn(GuardedRoutes.SECRET);
+    page.press("Access");
+    page.press("New user");
+    page.type("relative", Keys.TAB, "first-password");
+    page.confirmWith(GuardedRoutes.SECRET);
+    page.find("[aria-label='Password of relative']");
+
+    page.logIn("first-password" + Keys.TAB + "relative");
+    assertThat(page.browser().executeScript("return Object.values(sessionStorage).join()"))
+        .asString()
+        .matches("Bearer kfss_[\\w-]+:[0-9a-f]{64}");
+    page.press("Change password");
+    page.type("second-password");
+    page.confirmWith("first-password");
+    page.find(".login");
+    page.logIn("second-password" + Keys.TAB + "relative");
   }
 }

@@ -5,7 +5,7 @@ import {badge, button, card, confirm, copyable, dialog, empty, field, heading, s
 import {time, visible} from './format.js';
 import {icon} from './icons.js';
 import {ask, url} from './api.js';
-import {logOut} from './login.js';
+import {logOut, ownPassword} from './login.js';
 import {ROOT} from './root.js';
 
 const CA_FILE = '~/Downloads/ca.pem';
@@ -39,12 +39,13 @@ const newPassword = () => h('input', {type: 'password', required: true, minLengt
 /** @type {(id: string, caller: Caller) => void} */
 export const changePassword = (id, caller) => {
   const password = newPassword();
+  const own = ownPassword(caller);
   confirm({
     title: 'Change password',
-    content: [field('New password', password, 'At least 8 characters. Shared links stop working, and the user logs in again.')],
+    content: [field('New password', password, 'At least 8 characters. Shared links stop working, and the user logs in again.'), own.field],
     label: 'Change',
     action: async () => {
-      await ask('PUT', `/tokens/${id}/password`, {password: password.value});
+      await own.ask('PUT', `/tokens/${id}/password`, {password: password.value});
       if (id === caller.id) logOut();
     },
   });
@@ -53,6 +54,7 @@ export const changePassword = (id, caller) => {
 /** @type {(tokens: Token[], caller: Caller, draw: () => Promise<void>, isUser: boolean) => void} */
 const create = (tokens, caller, draw, isUser) => {
   const password = newPassword();
+  const own = ownPassword(caller);
   const name = h('input', {required: true, pattern: '[A-Za-z0-9._@\\-]{1,64}', title: 'Letters, digits and . _ @ -', placeholder: 'laptop'});
   const folder = h('input', {placeholder: 'backups'});
   const rights = select({
@@ -62,7 +64,7 @@ const create = (tokens, caller, draw, isUser) => {
   let warned = '';
   confirm({
     title: isUser ? 'New user' : 'New token',
-    content: [field('Name', name), isUser && field('Password', password), field('Bucket or folder', folder, 'Leave it empty for all files.'), field('It may', rights), field('Expires', ttl)],
+    content: [field('Name', name), isUser && field('Password', password), field('Bucket or folder', folder, 'Leave it empty for all files.'), field('It may', rights), field('Expires', ttl), own.field],
     label: 'Create',
     action: async () => {
       if (tokens.some(token => token.name === name.value)) throw new Error('A token has this name already. Choose another one.');
@@ -72,7 +74,7 @@ const create = (tokens, caller, draw, isUser) => {
         warned = bucket;
         throw new Error(`There is no bucket ${bucket}, so no quota limits this token. Check the name, or press Create again.`);
       }
-      const made = await ask('POST', url('/tokens', {endpoint: location.origin + ROOT, ca_file: caller.has_ca ? CA_FILE : null}), {
+      const made = await own.ask('POST', url('/tokens', {endpoint: location.origin + ROOT, ca_file: caller.has_ca ? CA_FILE : null}), {
         name: name.value,
         rights: rights.value.split(','),
         prefixes: prefix ? [prefix.endsWith('/') ? prefix : `${prefix}/`] : undefined,

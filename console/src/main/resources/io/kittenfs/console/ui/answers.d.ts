@@ -6,7 +6,7 @@ interface Version { key: string; version: string; kind: 'version' | 'marker' | '
 interface VersionLock { mode?: string; until?: string; legal_hold: boolean; days_after: number }
 interface LockRule { mode?: string; days?: number; years?: number; renews?: boolean }
 interface VersionPage { versions: Version[]; next_version: string | null }
-interface Caller { kind: 'anybody' | 'secret' | 'token'; id?: string; name?: string; rights: string[]; prefixes: string[]; has_ca: boolean; user?: string; buckets: string[]; version: string }
+interface Caller { kind: 'anybody' | 'secret' | 'token'; id?: string; name?: string; rights: string[]; prefixes: string[]; has_ca: boolean; user?: string; session?: {kind: 'token' | 'secret' | 'person'; access_key: string; expires_at: string}; buckets: string[]; version: string }
 interface Token { id: string; access_key?: string; name: string; rights: string[]; prefixes?: string[]; created_at: string; expires_at?: string; last_used_on?: string; account?: {parent?: string; policies?: string[]; flags?: string[]; grants?: {prefix: string; actions: string[]}[]} }
 interface NewToken extends Token { token: string; access_key: string; secret_key: string; configurations: Record<string, string> }
 interface Problem { type: string; text: string; remedy: string; planned?: boolean }

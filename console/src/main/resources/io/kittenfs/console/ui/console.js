@@ -56,7 +56,7 @@ const drawFrame = (caller, current) => show(byId('frame'),
     h('a', {href: `#/${page.name}`, 'aria-current': page.name === current && 'page'}, icon(page.icon), page.label))),
   h('div.account', {}, may(caller, 'read') && health,
     h('div.row', {}, h('a', {href: `${ROOT}/ui/manual`, target: '_blank'}, 'Manual'), h('small', {}, `Version ${caller.version}`)), session.get('authorization')
-    && h('div.row.apart.top', {}, h('small', {}, caller.name ?? 'Cluster secret'), caller.user && iconButton('key', 'Change password', () => changePassword(caller.id ?? '', caller)), iconButton('logout', 'Log out', logOut))));
+    && h('div.row.apart.top', {}, h('small', {}, caller.session?.kind === 'secret' ? 'Cluster secret' : caller.name), caller.user && iconButton('key', 'Change password', () => changePassword(caller.id ?? '', caller)), iconButton('logout', 'Log out', logOut))));
 
 async function open() {
   leaving.abort();

@@ -1,10 +1,11 @@
 // Links that need no token: for downloads, for previews, and to share.
 
 import {h, show} from './dom.js';
-import {attempt, copyable, dialog, field, select} from './controls.js';
+import {attempt, copyable, dialog, field, form, select} from './controls.js';
 import {time} from './format.js';
 import {ask, url, valueOf} from './api.js';
-import {ROOT, session} from './root.js';
+import {ROOT} from './root.js';
+import {ownPassword} from './login.js';
 import {nameOf} from './folder.js';
 
 /** @import {Item} from './folder.js' */
@@ -19,25 +20,22 @@ const MAX_URL_LENGTH = 8000;
  */
 const pathOf = key => (/(^|\/)\.\.?(\/|$)|\0|\/$/.test(key) ? valueOf(key) : `/kv/${key.split('/').map(encodeURIComponent).join('/')}`);
 
+/** @type {(method: 'GET' | 'ZIP', key: string, ttl: string) => Promise<Link>} */
+const sign = (method, key, ttl) => ask('POST', '/kv:sign', {key, method, ttl});
+
 /**
- * The secret cannot sign, so a tab that has it creates a token for that.
- * @type {(caller: Caller, method: 'GET' | 'ZIP', key: string, ttl: string) => Promise<Link>}
+ * A link that outlasts the session. The secret cannot sign, so it creates a token that ends with the link.
+ * @type {(own: typeof ask, key: string, ttl: string) => Promise<Link>}
  */
-const sign = async (caller, method, key, ttl) => {
-  if (caller.kind === 'secret' && !session.get('signer')) {
-    session.set('signer', (await ask('POST', '/tokens', {name: 'console-links', rights: ['read'], ttl: '30d'})).token);
-  }
-  const signer = session.get('signer');
-  try {
-    return await ask('POST', '/kv:sign', {key, method, ttl}, signer ? {headers: {Authorization: `Bearer ${signer}`}} : {});
-  } catch (failure) {
-    session.remove('signer');
-    throw failure;
-  }
+const signForLonger = async (own, key, ttl) => {
+  const wanted = {key, method: 'GET', ttl};
+  if ((await own('GET', '/whoami')).kind !== 'secret') return own('POST', '/kv:sign', wanted);
+  const {token} = await own('POST', '/tokens', {name: 'console-links', rights: ['read'], ttl});
+  return ask('POST', '/kv:sign', wanted, {headers: {Authorization: `Bearer ${token}`}});
 };
 
 /** @type {(caller: Caller, key: string, ttl: string) => Promise<string>} */
-export const linkToFile = async (caller, key, ttl) => ROOT + (caller.kind === 'anybody' ? pathOf(key) : (await sign(caller, 'GET', key, ttl)).url);
+export const linkToFile = async (caller, key, ttl) => ROOT + (caller.kind === 'anybody' ? pathOf(key) : (await sign('GET', key, ttl)).url);
 
 /**
  * Saves one file as it is, and anything else as a ZIP file.
@@ -48,7 +46,7 @@ export const download = async (caller, folder, items) => {
   if (items.length === 1 && value) return h('a', {href: await linkToFile(caller, key, '1h'), download: nameOf(key)}).click();
   const prefix = items.length === 1 ? key : folder;
   const names = items.length === 1 ? [] : items.map(item => `&name=${encodeURIComponent(item.key.slice(folder.length))}`);
-  const href = ROOT + (caller.kind === 'anybody' ? url('/kv:zip', {prefix}) : (await sign(caller, 'ZIP', prefix, '1m')).url) + names.join('');
+  const href = ROOT + (caller.kind === 'anybody' ? url('/kv:zip', {prefix}) : (await sign('ZIP', prefix, '1m')).url) + names.join('');
   if (href.length > MAX_URL_LENGTH) throw new Error('That is too many names for one download. Select fewer, or download the whole folder.');
   // The browser would report a refusal without its reason.
   const {ok, status} = await fetch(href, {method: 'HEAD', headers: {'Kitten-Console': 'true'}});
@@ -67,18 +65,22 @@ async function qrCode(link) {
 /** @type {(caller: Caller, key: string, isPublic: boolean) => Promise<void>} */
 export const share = async (caller, key, isPublic) => {
   const isSigned = caller.kind !== 'anybody' && !isPublic;
-  const lifetime = select({'1h': 'An hour', '1d': 'A day', '7d': 'Seven days', '30d': '30 days'}, '7d');
+  const lifetime = select({'1h': 'An hour', '12h': 'Up to twelve hours', '1d': 'A day', '7d': 'Seven days', '30d': '30 days'}, '12h');
   const place = h('div.stack');
-  const draw = async () => {
-    const ttl = lifetime.value;
-    show(place);
-    /** @type {Link} */
-    const {url: path, expires_at: end} = isSigned ? await sign(caller, 'GET', key, ttl) : {url: pathOf(key)};
+  /** @type {(link: Link, ttl: string) => Promise<void>} */
+  const present = async ({url: path, expires_at: end}, ttl) => {
     const link = location.origin + ROOT + path;
     const code = await qrCode(link);
     if (ttl !== lifetime.value) return draw();
-    show(place, h('p', {}, end ? ['Anyone with this link can open the file until ', time(end), ', unless you delete the token that signed it.']
+    show(place, h('p', {}, end ? ['Anyone with this link can open the file until ', time(end), ', unless your access ends sooner.']
       : 'Anyone who reaches this store can open this link.'), copyable(link, 'the link'), code);
+  };
+  const draw = async () => {
+    const ttl = lifetime.value;
+    show(place);
+    if (ttl.endsWith('h')) return present(isSigned ? await sign('GET', key, ttl) : {url: pathOf(key)}, ttl);
+    const own = ownPassword(caller);
+    show(place, form([own.field], h('button.primary', {}, 'Create the link'), async () => present(await signForLonger(own.ask, key, ttl), ttl)));
   };
   lifetime.addEventListener('change', () => attempt(lifetime, draw));
   await draw();

@@ -1,8 +1,10 @@
 // The login page, and what the user who logged in may do.
 
-import {h} from './dom.js';
-import {field, form} from './controls.js';
+import {h, show} from './dom.js';
+import {button, field, form} from './controls.js';
 import {ask, hasStatus} from './api.js';
+import {reason} from './format.js';
+import {finishLogin, isOffered, leaveForProvider} from './provider.js';
 import {ROOT, session} from './root.js';
 
 /** @type {(caller: Caller, right: string) => boolean} */
@@ -37,28 +39,53 @@ export function logOut() {
   forget();
 }
 
+/** @type {(user: string, password: string) => string} */
+const basic = (user, password) => `Basic ${btoa(String.fromCharCode(...new TextEncoder().encode(`${user.trim()}:${password.trim()}`)))}`;
+
+/** @type {(authorization: string) => typeof ask} */
+const askWith = authorization => (method, path, document) => ask(method, path, document, {headers: {Authorization: authorization}}).catch(failure => {
+  throw hasStatus(failure, 401) ? new Error('That is not valid here. It may be mistyped, expired or deleted.') : failure;
+});
+
+/**
+ * A session creates nothing that outlasts it. So such a form has this field, and sends its request with what is typed there.
+ * @type {(caller: Caller) => {field: HTMLElement, ask: typeof ask}}
+ */
+export const ownPassword = caller => {
+  const input = h('input', {type: 'password', autocomplete: 'current-password', required: true});
+  return {
+    field: field(caller.session?.kind === 'person' ? 'A token that may do this' : 'Your password or token', input, 'The console does not keep it.'),
+    ask: (method, path, document) => askWith(basic(caller.session?.access_key ?? '', input.value))(method, path, document),
+  };
+};
+
 /** @param {() => unknown} then runs after the login */
 export function login(then) {
   const password = h('input', {type: 'password', autocomplete: 'current-password', required: true, autofocus: true});
   const user = h('input', {autocomplete: 'username', autocapitalize: 'none'});
   /** @param {string} authorization */
   const enter = async authorization => {
-    await ask('GET', '/whoami', undefined, {headers: {Authorization: authorization}}).catch(failure => {
-      throw hasStatus(failure, 401) ? new Error('That is not valid here. It may be mistyped, expired or deleted.') : failure;
-    });
+    await askWith(authorization)('GET', '/whoami');
     if (!tabs.onmessage) return;
     tabs.onmessage = null;
     session.clear();
     session.set('authorization', authorization);
     await then();
   };
-  const submit = () => enter(`Basic ${btoa(String.fromCharCode(...new TextEncoder().encode(`${user.value.trim()}:${password.value.trim()}`)))}`);
+  const submit = async () => enter(`Bearer ${(await askWith(basic(user.value, password.value))('POST', '/ui/login/session')).token}`);
+  const provider = h('div.stack');
+  const refusal = h('p.bad', {role: 'alert'});
+  /** @param {unknown} failure */
+  const refuse = failure => show(refusal, reason(failure));
+  isOffered().then(offered => offered && show(provider, button('Log in with single sign-on', () => leaveForProvider().catch(refuse), {className: 'primary'}), refusal));
+  finishLogin().then(token => (token ? enter(`Bearer ${token}`) : undefined)).catch(refuse);
   // If the other tab's login is no longer valid, the form stays.
   tabs.onmessage = ({data}) => data.authorization && enter(data.authorization).catch(() => {});
   tabs.postMessage('wanted');
   return h('div.login.stack', {},
     h('img', {src: `${ROOT}/ui/kitten.svg`, alt: '', width: 56, height: 56}),
     h('h1', {}, 'Log in to KittenFS'),
+    provider,
     h('div.card', {}, form([
       field('Token, password or secret key', password, [h('code', {}, 'kittenfs serve'), ' printed a token at its first start. The cluster’s secret works, too.']),
       field('User name or access key', user, 'Not needed with a token.'),

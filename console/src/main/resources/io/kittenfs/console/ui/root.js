@@ -3,7 +3,7 @@
 /** That path, without a final slash; usually empty. */
 export const ROOT = new URL('..', import.meta.url).pathname.slice(0, -1);
 
-/** @typedef {'authorization' | 'signer'} Credential */
+/** @typedef {'authorization'} Credential */
 
 /** The credentials of this tab for this store. */
 export const session = {
@@ -11,10 +11,5 @@ export const session = {
   get: name => sessionStorage.getItem(ROOT + name),
   /** @type {(name: Credential, text: string) => void} */
   set: (name, text) => sessionStorage.setItem(ROOT + name, text),
-  /** @param {Credential} name */
-  remove: name => sessionStorage.removeItem(ROOT + name),
-  clear() {
-    session.remove('authorization');
-    session.remove('signer');
-  },
+  clear: () => sessionStorage.removeItem(`${ROOT}authorization`),
 };

@@ -79,6 +79,8 @@ class GeneratedPoliciesIT {
       ImmutableMap.of(
           "DeleteBucketWebsite",
           "DELETE_BUCKET_WEBSITE .*",
+          "does not include `s3:GetObject`",
+          "(GET_OBJECT|HEAD_OBJECT|\\w*COPY\\w*) .*s3:GetObjectVersion\".*",
           "need an admin",
           "(PUT|DELETE)_(BUCKET_(POLICY|LIFECYCLE|VERSIONING)|OBJECT_LOCK_CONFIGURATION|PUBLIC_ACCESS_BLOCK) .*",
           "needs the action for versions",
@@ -152,7 +154,7 @@ class GeneratedPoliciesIT {
           } else if (own.isDenied
               && theirs.status < 300
               && !theirs.isDenied
-              && REASONS.values().stream().noneMatch(own.request::matches)) {
+              && REASONS.values().stream().noneMatch((own.request + policy)::matches)) {
             unexplained.merge(operation.name(), report, GeneratedPoliciesIT::shorter);
           }
           allowedByBoth += own.isAllowed() && theirs.isAllowed() ? 1 : 0;

@@ -11,11 +11,13 @@ import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.Action;
+import io.kittenfs.model.Session;
 import io.kittenfs.tls.NodeTls;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
@@ -56,7 +58,15 @@ public final class CredentialRoutes {
       boolean hasCa,
       List<String> buckets,
       String version,
-      String user) {}
+      String user,
+      Login session) {}
+
+  /**
+   * What a sender with a session also learns.
+   *
+   * @param accessKey that of its parent
+   */
+  record Login(Session.Kind kind, String accessKey, Instant expiresAt) {}
 
   public void addTo(Routes routes) {
     routes
@@ -81,7 +91,10 @@ public final class CredentialRoutes {
                         .filter(it -> token.mayForAll(Action.LIST_BUCKET, it + "/"))
                         .toList(),
                     NodeVersion.text(),
-                    token.belongsToUser() ? token.accessKey() : null))
+                    token.belongsToUser() ? token.accessKey() : null,
+                    token.session() == null
+                        ? null
+                        : new Login(token.session().kind(), token.accessKey(), token.expiresAt())))
         .orElseGet(
             () ->
                 new Sender(
@@ -93,6 +106,7 @@ public final class CredentialRoutes {
                     hasCa(),
                     buckets,
                     NodeVersion.text(),
+                    null,
                     null));
   }
 

@@ -200,6 +200,7 @@ public final class TokenRoutes {
 
   private void setPassword(Exchange exchange, AccessControl control) throws IOException {
     Optional<AccessToken> sender = control.tokenOf(exchange);
+    sender.ifPresent(AccessToken::requireNoSession);
     sender
         .filter(it -> !it.id().equals(exchange.pathParameter("id")))
         .ifPresent(it -> control.require(it, AccessToken.Right.ADMIN));

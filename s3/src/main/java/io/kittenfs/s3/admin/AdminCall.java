@@ -99,6 +99,7 @@ final class AdminCall {
   }
 
   void apply(AccountChange change) {
+    sender().requireNoSession();
     changes.accept(change.by(sender()));
   }
 

@@ -46,14 +46,14 @@ public record BucketList(BucketDirectory buckets) {
 
   /** The prefixes whose buckets a token sees. As in MinIO, a policy for a folder shows none. */
   public static List<String> shownTo(AccessToken token) {
-    return token.grants().prefixes(BucketList::showsBucket).stream()
-        .filter(prefix -> !token.followsPolicies() || !prefix.matches("(?s).*/.+"))
-        .toList();
+    return token.mayForAll(Action.LIST_ALL_MY_BUCKETS, "")
+        ? List.of("")
+        : token.grants().prefixes(BucketList::showsBucket).stream()
+            .filter(prefix -> !token.followsPolicies() || !prefix.matches("(?s).*/.+"))
+            .toList();
   }
 
   private static boolean showsBucket(Action action) {
-    return action == Action.LIST_BUCKET
-        || action == Action.GET_BUCKET_LOCATION
-        || action == Action.LIST_ALL_MY_BUCKETS;
+    return action == Action.LIST_BUCKET || action == Action.GET_BUCKET_LOCATION;
   }
 }

@@ -53,7 +53,12 @@ public final class Xml {
 
   /** A document of S3. */
   public static Xml of(String root) {
-    return new Xml(root, " xmlns=\"" + NAMESPACE + "\"");
+    return of(root, NAMESPACE);
+  }
+
+  /** A document of another service. */
+  public static Xml of(String root, String namespace) {
+    return new Xml(root, " xmlns=\"" + namespace + "\"");
   }
 
   /** A refusal, which is in no namespace. */

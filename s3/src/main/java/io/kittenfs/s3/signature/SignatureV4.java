@@ -55,7 +55,7 @@ public record SignatureV4(
   public static final String NAME = "X-Amz-Signature";
 
   private static final String ALGORITHM = "AWS4-HMAC-SHA256";
-  private static final String SERVICE = "/s3/aws4_request";
+  private static final String S3 = "s3";
   private static final Duration MAX_TTL = Duration.ofDays(7);
   private static final CharMatcher SPACE = CharMatcher.is(' ');
 
@@ -93,9 +93,31 @@ public record SignatureV4(
     if (!isUrl || now.isBefore(signed)) {
       Signature.requireRecent(signed, now);
     }
+    return checked(request, parts, S3, keys);
+  }
+
+  /** That in the header of a call of STS, which always covers the body. */
+  static SignatureV4 ofSts(
+      S3Request request, byte[] body, Instant now, Cache<List<String>, HashFunction> keys) {
+    Parts sent = ofHeader(request);
+    Signature.requireRecent(instant(sent.time()), now);
+    return checked(
+        request,
+        new Parts(
+            sent.credential(),
+            sent.headers(),
+            sent.signature(),
+            sent.time(),
+            List.of(Hashing.sha256().hashBytes(body).toString())),
+        "sts",
+        keys);
+  }
+
+  private static SignatureV4 checked(
+      S3Request request, Parts parts, String service, Cache<List<String>, HashFunction> keys) {
     List<String> names = Splitter.on(';').splitToList(parts.headers());
     requireSigned(request, names);
-    String scope = scope(parts.credential(), parts.time());
+    String scope = scope(parts.credential(), parts.time(), service);
     String canonical = canonical(request, names, parts);
     String start = ALGORITHM + "\n" + parts.time() + "\n" + scope + "\n";
     return new SignatureV4(
@@ -116,7 +138,7 @@ public record SignatureV4(
     String time = form.required("X-Amz-Date");
     return new SignatureV4(
         accessKey(credential),
-        scope(credential, time),
+        scope(credential, time, S3),
         time,
         List.of(form.required(Form.POLICY)),
         signature,
@@ -141,19 +163,15 @@ public record SignatureV4(
     return credential.substring(0, Math.max(0, credential.indexOf('/')));
   }
 
-  private static String scope(String credential, String time) {
+  private static String scope(String credential, String time, String service) {
     String scope = credential.substring(credential.indexOf('/') + 1);
-    if (scope.endsWith("/sts/aws4_request")) {
-      throw S3Error.notImplemented(
-          "STS. For keys that expire, run kittenfs token create with --ttl");
-    }
-    int service = scope.length() - SERVICE.length();
+    String end = "/" + service + "/aws4_request";
     if (!scope.regionMatches(0, time, 0, 8)
         || !scope.startsWith("/", 8)
-        || !scope.endsWith(SERVICE)
-        || scope.indexOf('/', 9) != service
+        || !scope.endsWith(end)
+        || scope.indexOf('/', 9) != scope.length() - end.length()
         || scope.contains("\n")) {
-      throw S3Error.denied("The scope of the signature must be DATE/REGION/s3.");
+      throw S3Error.denied("The scope of the signature must be DATE/REGION/" + service + ".");
     }
     return scope;
   }

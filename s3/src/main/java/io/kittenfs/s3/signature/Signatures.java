@@ -13,12 +13,16 @@ import io.kittenfs.s3.protocol.Signer;
 import io.kittenfs.s3.protocol.Target;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Finds out who signed a request. Safe for use by many threads. */
 public final class Signatures {
   /** One for each token that a cluster can have. */
   private static final int KEPT_KEYS = 1_000;
+
+  private static final String SESSION = "x-amz-security-token";
 
   /** The keys of valid signatures, by secret and scope: deriving one takes four HMACs. */
   private final Cache<List<String>, HashFunction> keys =
@@ -53,6 +57,7 @@ public final class Signatures {
     }
     return signer(
         request,
+        request.fields()::header,
         parameters.isSignedWithV2(request)
             ? SignatureV2.of(request, ofOperations, target, clock.instant())
             : SignatureV4.of(request, parameters, clock.instant(), keys));
@@ -71,13 +76,46 @@ public final class Signatures {
       return Signer.NOBODY;
     }
     return signer(
-        request, SignatureV2.isIn(form) ? SignatureV2.of(form) : SignatureV4.of(form, keys));
+        request,
+        form::field,
+        SignatureV2.isIn(form) ? SignatureV2.of(form) : SignatureV4.of(form, keys));
   }
 
-  private Signer signer(S3Request request, Signature signature) {
+  /** The signer of a call of STS with this body. */
+  public Signer ofSts(S3Request request, byte[] body) {
+    return signer(
+        request, request::header, SignatureV4.ofSts(request, body, clock.instant(), keys));
+  }
+
+  private AccessToken session(S3Request request, String token, String accessKey) {
+    AccessToken found =
+        control
+            .session(token)
+            .filter(it -> it.session().accessKey().equals(accessKey))
+            .orElseThrow(
+                () ->
+                    counted(
+                        request,
+                        "InvalidToken",
+                        "This session was changed, or has ended with its parent."));
+    if (found.isExpired(clock.instant())) {
+      throw new S3Error(400, "ExpiredToken", "This session ended at " + found.expiresAt() + ".");
+    }
+    return found;
+  }
+
+  /** Beside stored keys, the token of a session is ignored: environments often have one left. */
+  private Signer signer(
+      S3Request request, Function<String, Optional<String>> field, Signature signature) {
     AccessToken token =
         control
             .signer(signature.accessKey())
+            .or(
+                () ->
+                    field
+                        .apply(SESSION)
+                        .filter(text -> !text.isEmpty())
+                        .map(text -> session(request, text, signature.accessKey())))
             .orElseThrow(
                 () ->
                     counted(

@@ -93,6 +93,9 @@ public record S3Requests(TestedCluster cluster, JsonNode token, Duration clockEr
             .method(SdkHttpMethod.fromValue(method))
             .uri(URI.create(node + target));
     headers.forEach(request::putHeader);
+    if (token.has("session_token")) {
+      request.putHeader("x-amz-security-token", token.get("session_token").asText());
+    }
     String[] signed =
         sign(request.build(), body).headers().entrySet().stream()
             .map(field -> field.getKey() + ": " + field.getValue().get(0))

@@ -16,6 +16,7 @@ import io.kittenfs.model.Action;
 import io.kittenfs.model.ChosenKeys;
 import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.Session;
 import io.kittenfs.wire.KvProtocol;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -25,6 +26,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +41,14 @@ public final class AccessControl {
   private static final Set<String> READING = Set.of("GET", "HEAD");
   private static final String DRY_RUN = "dry_run";
   private static final int MAX_TARGET_LENGTH = 200;
+
+  /**
+   * The routes for admins that a session may use. The others create or reveal credentials, or are
+   * for nodes.
+   */
+  private static final Pattern FOR_SESSIONS =
+      Pattern.compile(
+          "\\w+ /(kv:\\w+|workers/\\d+|groups|rebalance)(/\\w[\\w.-]*){0,3}|GET /(settings:backup|tokens)|DELETE /tokens/\\w+");
 
   /** Null without a secret. */
   private final Callers callers;
@@ -186,7 +197,12 @@ public final class AccessControl {
    * token, so what could give up data needs the secret, which only the machines have.
    */
   public void requireSecretBesideLocks(Exchange exchange) {
-    if (callers != null && identified(exchange).token().isPresent() && rules().haveLocks()) {
+    if (callers != null
+        && identified(exchange)
+            .token()
+            .filter(it -> it.session() == null || it.session().kind() != Session.Kind.SECRET)
+            .isPresent()
+        && rules().haveLocks()) {
       throw new KittenException(
           ErrorCode.FORBIDDEN,
           "This could give up locked versions, so no token may do it. Send the cluster's secret, from the file cluster-secret, as the token. Nothing was changed.");
@@ -212,7 +228,18 @@ public final class AccessControl {
           require(caller, KeyActions.GET, KeyPath.ofCopy(source).text());
         }
       }
-      default -> require(caller, Right.ADMIN);
+      default -> {
+        require(caller, Right.ADMIN);
+        caller
+            .token()
+            .filter(
+                token ->
+                    token.session() != null
+                        && !FOR_SESSIONS
+                            .matcher(exchange.method() + " " + exchange.rawPath())
+                            .matches())
+            .ifPresent(AccessToken::requireNoSession);
+      }
     }
   }
 
@@ -288,6 +315,41 @@ public final class AccessControl {
     if (!token.grants().allow(action, start, action.isOfObject())) {
       throw refusal(Caller.of(token), action, start);
     }
+  }
+
+  /**
+   * The session with this token, which may have expired. Its holder has yet to prove its secret
+   * key.
+   */
+  public Optional<AccessToken> session(String token) {
+    return callers.sessions().open(token);
+  }
+
+  /**
+   * Begins a session for the sender of a request, whom the caller has identified.
+   *
+   * @param policy narrows it; null for none
+   */
+  public AccessToken beginSession(
+      Exchange exchange,
+      Session.Owner owner,
+      String policy,
+      Duration length,
+      RandomGenerator random) {
+    if (callers == null) {
+      throw new KittenException(
+          ErrorCode.CONFLICT,
+          "This store has no secret, and needs no login. Start it with --plain-http.");
+    }
+    long now = clock.instant().getEpochSecond();
+    AccessToken made =
+        callers
+            .sessions()
+            .begin(new Session(owner, policy, now, now + length.toSeconds()), random)
+            .orElseThrow(
+                () -> new KittenException(ErrorCode.FORBIDDEN, "This token has just ended."));
+    noteUse(exchange, made);
+    return made;
   }
 
   /** Compares a signature with the keys of a token, unless somebody seems to guess them. */
@@ -395,7 +457,9 @@ public final class AccessControl {
   /** Notes that a request has a token, or a valid signature by it. */
   public void noteUse(Exchange exchange, AccessToken token) {
     exchange.notes().sentBy(new RequestNotes.Sender(token.id(), token.name()));
-    uses.accept(token);
+    if (token.session() == null || token.session().kind() == Session.Kind.TOKEN) {
+      uses.accept(token);
+    }
   }
 
   private Caller callerOf(Exchange exchange) {
@@ -432,7 +496,7 @@ public final class AccessControl {
 
   private static KittenException refusal(Caller caller, Action action, String start) {
     AccessToken token = caller.token().orElseThrow();
-    if (!token.account().equals(Account.NONE)) {
+    if (!token.account().equals(Account.NONE) || token.session() != null) {
       return new KittenException(
           ErrorCode.FORBIDDEN,
           "The %s has no grant to %s (%s) for \"%s\". Nothing was changed."

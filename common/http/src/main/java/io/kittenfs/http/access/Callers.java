@@ -9,6 +9,7 @@ import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.wire.TokenResolver;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.HashMap;
@@ -46,7 +47,7 @@ final class Callers {
     this.tokens = tokens;
     this.clock = clock;
     this.root = root;
-    this.known = Known.of(List.of(), PrefixRules.NONE, root);
+    this.known = Known.of(List.of(), PrefixRules.NONE, root, secret);
   }
 
   /** The tokens of a list, and that of the root user, by everything that names them. */
@@ -55,14 +56,22 @@ final class Callers {
       Map<HashCode, AccessToken> byHash,
       long rulesVersion,
       TokenResolver resolver,
+      Sessions sessions,
       Map<String, AccessToken> byAccessKey) {
-    static Known of(List<AccessToken> list, PrefixRules rules, Optional<AccessToken> root) {
+    static Known of(
+        List<AccessToken> list,
+        PrefixRules rules,
+        Optional<AccessToken> root,
+        ClusterSecret secret) {
+      TokenResolver resolver =
+          new TokenResolver(Stream.concat(root.stream(), list.stream()), rules);
       Known known =
           new Known(
               list,
               new HashMap<>(),
               rules.version(),
-              new TokenResolver(Stream.concat(root.stream(), list.stream()), rules),
+              resolver,
+              new Sessions(secret, resolver, rules),
               new HashMap<>());
       Stream.concat(root.stream(), list.stream())
           .filter(token -> !token.wasDeleted())
@@ -97,6 +106,11 @@ final class Callers {
       return Caller.NODE;
     }
     for (String password : passwords(credentials.get(0))) {
+      Optional<AccessToken> session =
+          password.startsWith(Sessions.PREFIX) ? ofSession(password) : Optional.empty();
+      if (session.isPresent()) {
+        return Caller.of(unexpired(session.get()));
+      }
       HashCode sha256 = AccessToken.hashOf(password);
       if (secret.hasHash(sha256)) {
         return Caller.OPERATOR;
@@ -115,6 +129,22 @@ final class Callers {
       }
     }
     throw unknown();
+  }
+
+  /** Its token and its secret key, joined by a colon. */
+  private Optional<AccessToken> ofSession(String pair) {
+    int colon = Math.max(0, pair.indexOf(':'));
+    return sessions()
+        .open(pair.substring(0, colon))
+        .filter(
+            it ->
+                MessageDigest.isEqual(
+                    it.secretKey().getBytes(StandardCharsets.UTF_8),
+                    pair.substring(colon + 1).getBytes(StandardCharsets.UTF_8)));
+  }
+
+  Sessions sessions() {
+    return known().sessions();
   }
 
   boolean areOfNode(String credentials) {
@@ -164,7 +194,7 @@ final class Callers {
     if (before.list() == now && before.rulesVersion() == policies.version()) {
       return before;
     }
-    Known changed = Known.of(now, policies, root);
+    Known changed = Known.of(now, policies, root, secret);
     known = changed;
     return changed;
   }

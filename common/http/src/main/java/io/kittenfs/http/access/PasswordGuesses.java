@@ -60,11 +60,11 @@ final class PasswordGuesses {
    * @throws KittenException UNAVAILABLE, whether or not it is right
    */
   <T> Optional<T> check(Exchange exchange, AccessToken user, Supplier<Optional<T>> comparison) {
-    if (user.keys() != null && paidOff.size() > 0) {
+    if (user.hasPassword() && paidOff.size() > 0) {
       sources(exchange, user).forEach(this::requireTurn);
     }
     Optional<T> result = comparison.get();
-    if (user.keys() != null && result.isEmpty()) {
+    if (user.hasPassword() && result.isEmpty()) {
       long now = clock.millis();
       sources(exchange, user)
           .forEach(

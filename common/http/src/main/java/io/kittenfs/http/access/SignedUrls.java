@@ -63,6 +63,7 @@ final class SignedUrls {
     AccessToken signer =
         callers
             .tokenOf(signature.token())
+            .or(() -> callers.sessions().open(signature.token()))
             .orElseThrow(
                 () ->
                     refused(

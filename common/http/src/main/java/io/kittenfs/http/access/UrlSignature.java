@@ -15,7 +15,7 @@ import java.util.Optional;
  * The signature in the query of a URL that opens one key to anyone with the URL. The owner of a
  * token can make it without a request to a node; see docs/security.md. Immutable.
  *
- * @param token the id of the token that signed
+ * @param token the id of the token that signed, or the token of a session
  * @param until when it expires, in whole seconds since 1970
  * @param signature HMAC-SHA-256 of method, until and key, in lower-case hex
  */
@@ -64,7 +64,10 @@ public record UrlSignature(String token, String until, String signature) {
    */
   static UrlSignature make(AccessToken token, String method, String key, Instant until) {
     String seconds = Long.toString(until.plusNanos(999_999_999).getEpochSecond());
-    return new UrlSignature(token.id(), seconds, hmac(token, method, seconds, key));
+    return new UrlSignature(
+        token.session() == null ? token.id() : token.session().token(),
+        seconds,
+        hmac(token, method, seconds, key));
   }
 
   /** Whether this token signed this method and key. */

@@ -74,7 +74,7 @@ final class AwsRequests extends Handler.Wrapper {
   }
 
   private boolean isForS3(Request request) {
-    if (isSigned(request)) {
+    if (isSigned(request) || isForSts(request)) {
       return true;
     }
     String path = request.getHttpURI().getPath();
@@ -135,6 +135,18 @@ final class AwsRequests extends Handler.Wrapper {
       // This node does not know; S3 tells the client so.
       return true;
     }
+  }
+
+  /** Its credentials are a parameter. {@code POST /} of a master needs them in the header. */
+  private boolean isForSts(Request request) {
+    return request.getMethod().equals("POST")
+        && "/".equals(request.getHttpURI().getPath())
+        && !control.isOpen()
+        && !request.getHeaders().contains(HttpHeader.AUTHORIZATION)
+        && (hasParameter(Strings.nullToEmpty(request.getHttpURI().getQuery()), "&Action=")
+            || (request.getLength() != 0
+                && MimeTypes.getBaseType(request.getHeaders().get(HttpHeader.CONTENT_TYPE))
+                    == MimeTypes.Type.FORM_ENCODED));
   }
 
   /** A form has its signature in the body, so it is known by its type and its path. */

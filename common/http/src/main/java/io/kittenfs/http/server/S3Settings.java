@@ -24,11 +24,19 @@ public record S3Settings(
     Optional<ChosenKeys> root,
     boolean likeMinio,
     Duration maxRetention,
-    boolean encryptedDisk) {
+    boolean encryptedDisk,
+    Optional<OpenIdSettings> openId) {
   /** Those without any flag. */
   public static final S3Settings DEFAULT =
       new S3Settings(
-          List.of(), false, List.of(), Optional.empty(), false, LockRule.DEFAULT_MAX, false);
+          List.of(),
+          false,
+          List.of(),
+          Optional.empty(),
+          false,
+          LockRule.DEFAULT_MAX,
+          false,
+          Optional.empty());
 
   /** Copies the lists. */
   public S3Settings {

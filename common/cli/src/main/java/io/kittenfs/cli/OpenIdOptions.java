@@ -1,0 +1,70 @@
+package io.kittenfs.cli;
+
+import com.google.common.base.Splitter;
+import com.google.common.base.Strings;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.server.OpenIdSettings;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** The flags for single sign-on. A picocli mixin. */
+public final class OpenIdOptions {
+  /** It has no flag, which other users could see. */
+  static final String CLIENT_SECRET = "KITTEN_OIDC_CLIENT_SECRET";
+
+  @Option(
+      names = "--oidc-issuer",
+      paramLabel = "URL",
+      description = "Let people log in through this OpenID provider. [KITTEN_OIDC_ISSUER]")
+  private String issuer;
+
+  @Option(
+      names = "--oidc-client-id",
+      paramLabel = "ID",
+      description =
+          "The store's name there; its secret is in " + CLIENT_SECRET + ". [KITTEN_OIDC_CLIENT_ID]")
+  private String clientId;
+
+  @Option(
+      names = "--oidc-claim",
+      paramLabel = "NAME",
+      description = "The claim that names policies; groups by default. [KITTEN_OIDC_CLAIM]")
+  private String claim;
+
+  @Option(
+      names = "--oidc-scopes",
+      paramLabel = "NAMES",
+      description = "By default profile, email and that claim. [KITTEN_OIDC_SCOPES]")
+  private String scopes;
+
+  Optional<OpenIdSettings> settings(Map<String, String> environment) {
+    if (issuer == null && clientId == null) {
+      return Optional.empty();
+    }
+    if (issuer == null || clientId == null || clientId.isBlank() || !isUrl(issuer)) {
+      throw KittenException.invalid(
+          "Single sign-on needs --oidc-issuer with a URL such as https://auth.example.org, and --oidc-client-id.");
+    }
+    return Optional.of(
+        new OpenIdSettings(
+            issuer,
+            clientId,
+            EnvironmentDefaults.read(environment, CLIENT_SECRET),
+            Objects.requireNonNullElse(claim, "groups"),
+            Splitter.onPattern("[, ]")
+                .omitEmptyStrings()
+                .splitToList(Strings.nullToEmpty(scopes))));
+  }
+
+  private static boolean isUrl(String text) {
+    try {
+      return text.matches("https?://.+") && new URI(text).getAuthority() != null;
+    } catch (URISyntaxException e) {
+      return false;
+    }
+  }
+}
