@@ -64,13 +64,13 @@ class CommandsPageTest {
             .setUsageHelpWidth(1000)
             .getHelp()
             .synopsis(0)
-            .strip();
+            .strip()
+            .replace(" [-hV]", "");
     text.append(
         "\n### "
             + spec.qualifiedName()
-            + "\n\n`"
-            + synopsis
-            + "`\n\n"
+            + "\n\n"
+            + (synopsis.equals(spec.qualifiedName()) ? "" : "`" + synopsis + "`\n\n")
             + prose(spec.usageMessage().description())
             + "\n");
     String flags =

@@ -477,6 +477,9 @@ paths:
     delete:
       tags: [node-local keys]
       summary: "Delete a key: on a worker its own, on the master on every worker that has it"
+      description: >-
+        If a worker that may have the key does not answer, the `DELETE` fails with 502 with `deleted_from` and
+        `unreachable`. 64 hex digits are also taken as the `hash` of a key.
       responses:
         "200": {$ref: "#/components/responses/Document"}
         "204": {description: it is gone}
@@ -485,6 +488,8 @@ paths:
     get:
       tags: [node-local keys]
       summary: List the node-local keys of all workers
+      description: >-
+        A worker that is down appears with its last known figures.
       parameters:
         - {name: limit, in: query, description: keys of each worker, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
       responses:
@@ -518,6 +523,10 @@ paths:
       tags: [node-local keys]
       x-node: worker
       summary: Move this worker's node-local keys into the cluster
+      description: >-
+        A key that the cluster already has with another value stays on the worker (`conflicting_keys`), and so does
+        one that the cluster refuses (`refused`, with status and reason). The response names up to 1,000 of each.
+        Repeating the request is safe.
       responses:
         "200": {$ref: "#/components/responses/Document"}
         default: {$ref: "#/components/responses/Problem"}
@@ -918,6 +927,10 @@ paths:
       tags: [node]
       x-node: worker
       summary: Open the store of this worker, and register it
+      description: >-
+        `/close` lets running requests finish. `/worker/{index}` opens the store and registers with the master; a
+        worker without an index takes the one in the URL (0 to 32,767), and one that has an index accepts only that.
+        `/clear` deletes all node-local keys of the worker.
       responses:
         "200": {$ref: "#/components/responses/Document"}
         default: {$ref: "#/components/responses/Problem"}

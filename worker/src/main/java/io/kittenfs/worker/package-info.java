@@ -15,5 +15,11 @@
  * <p>The engine in C++ cannot be kept from a SIGBUS, and the one in Java maps nothing. Choosing
  * between them by the risk is simpler than guarding each access, and keeps the speed of a single
  * disk.
+ *
+ * <h2>A heartbeat</h2>
+ *
+ * <p>Each second a worker sends which slots its groups own, how its copies stand, and how full its
+ * disk is. The reply has what changed in the map, and orders: slots to move, copies to open or give
+ * up, groups to hand over. Every order can arrive late or twice without harm.
  */
 package io.kittenfs.worker;

@@ -177,7 +177,7 @@ class IncompleteDisksIT {
         assertThat(listing(disk().resolve("worker"))).isEqualTo(before);
       } else if (!isRepaired) {
         // Nothing is left of these keys, and the rest of the disk serves.
-        assertThat(file.toString()).matches("worker/cluster(/0(/blobs.*)?)?");
+        assertThat(file.toString()).matches("worker/cluster(/[0-9](/blobs.*)?)?");
         await()
             .until(
                 this::problems,
