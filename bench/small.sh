@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Compares what this clone and another one need: memory, processor time at rest, and time for commands and small requests.
-# usage: bench/small.sh OTHER_KITTENFS [rest] [load] [network] [requests]     (all by default; nothing else should run)
+# usage: bench/small.sh OTHER_KITTENFS [rest] [load] [network] [requests] [tokens]   (all by default; nothing else should run)
 # OTHER_KITTENFS is the file kittenfs of the other clone. ROUNDS (5) and WARM (10) apply to requests, THOUSANDS (1000) to load.
 set -euo pipefail
 bench=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
@@ -126,8 +126,32 @@ requests() {
   scheme=http
 }
 
+# Small reads with a plain token, with one whose last grant of 100 fits, and with a session.
+tokens() {
+  local name round
+  local -A sent
+  use_tls
+  start this tokens
+  fill "$kittenfs" 1
+  seq -f /kv/many/1-%g 100 999 >"$scratch/stored"
+  token_in() { sed 's/.*"token": *"\([^"]*\)".*/\1/'; }
+  sent[plain]=$(ask "$kittenfs/tokens" -d '{"name": "plain", "rights": ["read"]}' | token_in)
+  sent[grants]=$(ask "$kittenfs/tokens" -d "{\"name\": \"grants\", \"grants\": [$(
+    seq -s , -f '{"prefix": "many/%g-", "actions": ["get"]}' 100 -1 1
+  )]}" | token_in)
+  sent[session]=$(secret=${sent[plain]} ask "$kittenfs/ui/login/session" -X POST | token_in)
+  for round in warming warming warming $(seq "${ROUNDS:-5}" | sed 's/.*/warm/'); do
+    for name in plain grants session; do
+      NODES=$kittenfs measured $name -t1 -d2s -c32 "https://127.0.0.1:$kittenfs" -H "Authorization: Bearer ${sent[$name]}" \
+        -s kv-get.lua -- "$scratch/stored" >>"$scratch/result.$round-$name"
+    done
+  done
+  for name in grants session; do echo "$name, to a plain token: $(ratio "warm-$name" warm-plain)"; done
+  scheme=http
+}
+
 shift
-[ $# -gt 0 ] || set -- rest load network requests
+[ $# -gt 0 ] || set -- rest load network requests tokens
 for part in "$@"; do
   "$part"
   end_nodes

@@ -215,8 +215,11 @@ class RightsOfUsersIT {
             "HEAD_OBJECT",
             "GET /kv/{key}",
             "GET /kv:buckets",
+
+            // These refuse in their bodies, or change nothing.
             "POST /kv:batch",
-            "DELETE_OBJECTS");
+            "DELETE_OBJECTS",
+            "CREATE_BUCKET");
     assertThat(store.order("GET", "/kv/box/a", "").text()).isEqualTo(VALUE);
     store.order("PUT", password, "{\"password\": \"another-password\"}");
     assertThat(successes(session)).isEmpty();
