@@ -246,7 +246,7 @@ final class TokenUser {
     }
     return switch (parameter.path("name").asText()) {
       case "prefix" -> target.bucket() + "/";
-        // A new entry goes beside a real one.
+      // A new entry goes beside a real one.
       case "version" ->
           new VersionId(
                   VersionId.of(target.id()).value()

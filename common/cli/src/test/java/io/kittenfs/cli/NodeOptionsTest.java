@@ -138,6 +138,10 @@ class NodeOptionsTest {
             "KITTEN_STRICT_BUCKETS",
             "KITTEN_BUCKETS",
             "KITTEN_MAX_RETENTION",
+            "KITTEN_OIDC_ISSUER",
+            "KITTEN_OIDC_CLIENT_ID",
+            "KITTEN_OIDC_CLAIM",
+            "KITTEN_OIDC_SCOPES",
             "KITTEN_ENCRYPTED_DISK");
   }
 
