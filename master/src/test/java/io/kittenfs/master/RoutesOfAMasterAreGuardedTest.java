@@ -30,6 +30,7 @@ class RoutesOfAMasterAreGuardedTest {
     "GET /ready/here",
     "GET /ui",
     "GET /ui/",
+    "GET /ui/login/provider",
     "GET /ui/manual",
     "GET /ui/{file}",
     "HEAD /ca.pem",
@@ -43,6 +44,7 @@ class RoutesOfAMasterAreGuardedTest {
     "HEAD /ready/here",
     "HEAD /ui",
     "HEAD /ui/",
+    "HEAD /ui/login/provider",
     "HEAD /ui/manual",
     "HEAD /ui/{file}"
   };
@@ -99,7 +101,7 @@ class RoutesOfAMasterAreGuardedTest {
         .containsExactlyInAnyOrder(
             ObjectArrays.concat(
                 FOR_EVERYBODY,
-                new String[] {BATCH, SIGN, "GET /whoami", "HEAD /whoami"},
+                new String[] {BATCH, SIGN, "GET /whoami", "POST /ui/login/session", "HEAD /whoami"},
                 String.class));
 
     assertThat(state()).isEqualTo(before);
@@ -136,16 +138,18 @@ class RoutesOfAMasterAreGuardedTest {
             "GET /stats",
             "GET /ui",
             "GET /ui/",
+            "GET /ui/login/provider",
             "GET /ui/manual",
             "GET /ui/{file}",
             "GET /whoami",
+            "POST /ui/login/session",
             "GET /workers",
             "GET /workers/{index}",
             "GET /workers/{index}/stats",
             "POST /ui/qr");
     String writer = token("{\"name\": \"writer\", \"rights\": [\"write\"]}");
     assertThat(others.openTo(bearer(writer)))
-        .filteredOn(route -> !route.endsWith(" /whoami"))
+        .filteredOn(route -> !route.matches(".* /(whoami|ui/login/session)"))
         .containsExactlyInAnyOrder(FOR_EVERYBODY);
   }
 
@@ -190,9 +194,11 @@ class RoutesOfAMasterAreGuardedTest {
             "GET /stats",
             "GET /ui",
             "GET /ui/",
+            "GET /ui/login/provider",
             "GET /ui/manual",
             "GET /ui/{file}",
             "GET /whoami",
+            "POST /ui/login/session",
             "GET /workers",
             "GET /workers/{index}",
             "GET /workers/{index}/stats",
@@ -224,6 +230,7 @@ class RoutesOfAMasterAreGuardedTest {
             "GET /ready/here",
             "GET /ui",
             "GET /ui/",
+            "GET /ui/login/provider",
             "GET /ui/manual",
             "GET /ui/{file}",
             "HEAD /ca.pem",
@@ -237,9 +244,11 @@ class RoutesOfAMasterAreGuardedTest {
             "HEAD /ready/here",
             "HEAD /ui",
             "HEAD /ui/",
+            "HEAD /ui/login/provider",
             "HEAD /ui/manual",
             "HEAD /ui/{file}",
             "GET /whoami",
+            "POST /ui/login/session",
             "HEAD /whoami",
             "LOCK /kv/{key}",
             "PATCH /kv/{key}",

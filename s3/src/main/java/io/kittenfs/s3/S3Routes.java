@@ -91,7 +91,9 @@ public final class S3Routes {
     Handlers handlers =
         new Handlers(routes, directory, limits.cleanup(), settings, clock, scheduler, random);
     S3Routes s3 = new S3Routes(routes, handlers, limits, settings, clock, random);
-    s3.sts.addLoginsTo(routes);
+
+    // Only masters, which change accounts, have a console.
+    directory.changes().accounts().ifPresent(any -> s3.sts.addLoginsTo(routes));
     routes.openTo(Access.EVERYBODY).aws(s3::tryAnswer, s3::answer);
     new ConsoleUploads(handlers, routes.control(), s3.permissions, limits.forwarding())
         .addTo(routes);

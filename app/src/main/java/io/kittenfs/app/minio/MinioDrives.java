@@ -22,9 +22,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -132,8 +132,8 @@ public final class MinioDrives {
         .toString();
   }
 
-  SortedSet<String> buckets() throws IOException {
-    SortedSet<String> names = new TreeSet<>();
+  NavigableSet<String> buckets() throws IOException {
+    NavigableSet<String> names = new TreeSet<>();
     for (Path drive : drives) {
       try (Stream<Path> entries = Files.list(drive)) {
         entries

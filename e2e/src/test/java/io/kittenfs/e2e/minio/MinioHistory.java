@@ -184,6 +184,8 @@ final class MinioHistory {
       if (reply.status() == 200 && !target.contains("?")) {
         shown.put("anybody " + target, server.client().send("HEAD", target).status());
         Stream.of("ann", "bob", "off", "narrow", "wide")
+            // MinIO refuses a user what anybody may read.
+            .filter(user -> !target.startsWith("/plain/in/"))
             .forEach(
                 user ->
                     shown.put(
