@@ -59,9 +59,11 @@ class DownloadsIT extends WithAndWithoutSecret {
     page.press("Share");
     page.find(".qr");
     if (hasSecret) {
-      long week = until();
+      long endOfSession = until();
       page.find("dialog select").sendKeys(Keys.HOME);
-      await().ignoreExceptions().until(() -> Duration.ofSeconds(week - until()).toDays() == 6);
+      await()
+          .ignoreExceptions()
+          .until(() -> Duration.ofSeconds(endOfSession - until() + 1800).toHours() == 11);
     }
     browser.get(link());
     assertThat(saved("export.zip")).hasContent("bytes");

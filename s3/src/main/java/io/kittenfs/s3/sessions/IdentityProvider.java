@@ -233,6 +233,7 @@ final class IdentityProvider {
     request.setConnectTimeout(TIMEOUT_MILLIS);
     request.setReadTimeout(TIMEOUT_MILLIS);
     request.setFollowRedirects(false);
+    request.setAccept("application/json");
     return request.send();
   }
 
