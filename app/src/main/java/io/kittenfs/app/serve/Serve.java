@@ -24,7 +24,6 @@ import io.kittenfs.worker.WorkerMachine;
 import io.kittenfs.worker.groups.storage.ClassArchiveWarmUp;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -246,7 +245,8 @@ public final class Serve implements Callable<Integer> {
               accepted,
               messages);
       return true;
-    } catch (IOException | UncheckedIOException e) {
+    } catch (IOException | RuntimeException | Error e) {
+      // Errors, too: the nodes would stay alive and closed for ever.
       messages.println(ClientCommand.printable(CommandFailure.of(e).getMessage()));
       return false;
     }
