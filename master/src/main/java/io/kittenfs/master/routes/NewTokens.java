@@ -23,7 +23,7 @@ import java.util.random.RandomGenerator;
 public final class NewTokens {
 
   /** Small, because every worker stores the description of each token. */
-  private static final int BODY_LIMIT = 4 << 10;
+  private static final int BODY_LIMIT = 8 << 10;
 
   private static final Set<String> FIELDS =
       Set.of(
