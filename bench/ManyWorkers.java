@@ -1,3 +1,4 @@
+import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.transport.NodeClient;
 import io.kittenfs.cluster.Jitter;
 import io.kittenfs.machine.SystemMachine;
@@ -139,7 +140,7 @@ public final class ManyWorkers {
     new Registration(
             worker.identity,
             client,
-            new MasterChoice(List.of(master), worker.identity, client),
+            new MasterChoice(List.of(master), worker.identity, client, new LocalWorkers()),
             new RegistrationHooks(
                 () -> url,
                 () -> new UsageStats(0, 0, 1_000_000, 1_000_000, 100_000_000),

@@ -25,7 +25,7 @@ final class ForeignData {
             it ->
                 it
                     + """
- \sholds data of MinIO, which this store does not show. To import them, run one of:
+                    \sholds data of MinIO, which this store does not show. To import them, run one of:
                       kittenfs serve --minio OLD_DIR...
                       kittenfs serve --minio NEW_DIR --restore OLD_DIR""");
   }

@@ -25,10 +25,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
 import okhttp3.Credentials;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -56,19 +54,6 @@ class SafeWriteCannotDestroyTest {
 
   private static final int KEYS = 4;
   private static final int STEPS = 40;
-
-  private static final Set<String> ONLY_READING =
-      Set.of(
-          "LIST_BUCKETS",
-          "HEAD_BUCKET",
-          "GET_LOCATION",
-          "FIXED_SETTING",
-          "LIST_OBJECTS",
-          "LIST_VERSIONS",
-          "LIST_UPLOADS",
-          "GET_ATTRIBUTES",
-          "GET_OBJECT",
-          "LIST_PARTS");
 
   private final AtomicReference<Duration> ahead = new AtomicReference<>(Duration.ZERO);
   private final InstantSource clock = () -> Instant.now().plus(ahead.get());
@@ -135,21 +120,20 @@ class SafeWriteCannotDestroyTest {
   }
 
   @Test
-  void theSequencesHaveAllThatTheTokenCanChange() throws IOException, ClassNotFoundException {
+  void theSequencesHaveAllThatTheTokenCanChange() throws IOException {
     String token = "Authorization: " + Credentials.basic("job", "of-the-job");
     List<String> callable = new ArrayList<>();
     callable.addAll(new GuardedRoutes(DescribedRoutes.of("worker"), admin.port()).openTo(token));
     callable.addAll(
         new GuardedRoutes(DescribedRoutes.of("master"), cluster.master().port()).openTo(token));
-    Stream.of(Class.forName("io.kittenfs.s3.operations.Operation").getEnumConstants())
-        .forEach(operation -> callable.add(operation.toString()));
-    callable.removeIf(name -> name.startsWith("GET /") || ONLY_READING.contains(name));
+
+    callable.removeIf(name -> name.startsWith("GET /"));
     Seeds.each(
         1,
         choices ->
             assertThat(new SafeWriteRequests(choices, null, "vault/0", "", "").names())
                 .containsAll(callable));
-    assertThat(callable).contains("PUT /kv/{key}", "PUT_PART");
+    assertThat(callable).contains("PUT /kv/{key}");
   }
 
   private static Instant time(JsonNode entry, String name) {

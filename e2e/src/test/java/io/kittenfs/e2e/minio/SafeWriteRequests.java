@@ -2,6 +2,8 @@ package io.kittenfs.e2e.minio;
 
 import io.kittenfs.fixture.Choices;
 import io.kittenfs.http.Reply;
+import io.kittenfs.s3.Operation;
+import io.kittenfs.simulation.checks.S3Sample;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -42,7 +44,7 @@ final class SafeWriteRequests {
     addOperations();
   }
 
-  /** The routes, such as {@code PUT /kv/{key}}, and the operations, such as {@code PUT_PART}. */
+  /** The routes, such as {@code PUT /kv/{key}}, and the operations, such as {@code UPLOAD_PART}. */
   Set<String> names() {
     return all.keySet();
   }
@@ -111,49 +113,36 @@ final class SafeWriteRequests {
                 "POST",
                 "/vault?delete",
                 "<Delete><Object><Key>" + object + "</Key></Object></Delete>"));
-    all.put("BEGIN_UPLOAD", () -> ChangingRequests.inParts(client, path, value));
+    all.put("CREATE_MULTIPART_UPLOAD", () -> ChangingRequests.inParts(client, path, value));
     all.put(
-        "PUT_PART",
+        "UPLOAD_PART",
         () ->
             choices.nextBoolean()
                 ? client.s3("PUT", ofAnother + "&partNumber=1", value)
                 : client.s3("PUT", ofAnother + "&partNumber=1", "", source));
     all.put(
-        "COMPLETE_UPLOAD",
+        "COMPLETE_MULTIPART_UPLOAD",
         () ->
             client.s3(
                 "POST",
                 ofAnother,
                 SigningClient.completion(client.s3("PUT", ofAnother + "&partNumber=1", value))));
-    all.put("ABORT_UPLOAD", () -> client.s3("DELETE", ofAnother, ""));
-    all.put("TAGS", () -> client.s3("DELETE", path + "?tagging", ""));
-    all.put("ACL", () -> client.s3("PUT", path + "?acl", "", "x-amz-acl: private"));
+    all.put("ABORT_MULTIPART_UPLOAD", () -> client.s3("DELETE", ofAnother, ""));
+
     all.put("CREATE_BUCKET", () -> client.s3("PUT", "/" + choices.of("vault", "empty"), ""));
     all.put("DELETE_BUCKET", () -> client.s3("DELETE", "/" + choices.of("vault", "empty"), ""));
-    all.put("CORS", () -> client.s3("DELETE", "/vault?cors", ""));
-    all.put("BUCKET_TAGS", () -> client.s3("DELETE", "/vault?tagging", ""));
-    all.put("POLICY", () -> client.s3("DELETE", "/vault?policy", ""));
-    all.put(
-        "VERSIONING",
-        () ->
-            client.s3(
-                "PUT",
-                "/vault?versioning",
-                "<VersioningConfiguration><Status>Suspended</Status></VersioningConfiguration>"));
-    all.put(
-        "LIFECYCLE",
-        () ->
-            client.s3(
-                "PUT",
-                "/vault?lifecycle",
-                "<LifecycleConfiguration><Rule><Status>Enabled</Status><Prefix/><Expiration>"
-                    + "<Days>1</Days></Expiration></Rule></LifecycleConfiguration>"));
-    all.put(
-        "BUCKET_LOCK", () -> client.s3("PUT", "/vault?object-lock", "<ObjectLockConfiguration/>"));
-    all.put("ENCRYPTION", () -> client.s3("PUT", "/vault?encryption", ""));
-    all.put("RETENTION", () -> client.s3("PUT", path + "?retention", "<Retention/>"));
-    all.put("LEGAL_HOLD", () -> client.s3("PUT", path + "?legal-hold", "<LegalHold/>"));
-    all.put("UNSUPPORTED", () -> client.s3("POST", path + "?restore", ""));
+    for (Operation operation : Operation.values()) {
+      if (!Set.of("GET", "HEAD").contains(operation.method())) {
+        all.putIfAbsent(
+            operation.name(),
+            () -> {
+              S3Sample sample =
+                  S3Sample.of(operation, new S3Sample.Subject(key, client.clock().instant()));
+              return client.s3(
+                  sample.method(), sample.target(), sample.body(), sample.headerLines());
+            });
+      }
+    }
   }
 
   private Reply send(String method, String target) {
