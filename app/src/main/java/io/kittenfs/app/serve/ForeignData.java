@@ -24,8 +24,9 @@ final class ForeignData {
         .map(
             it ->
                 it
+                    + " "
                     + """
-                    \sholds data of MinIO, which this store does not show. To import them, run one of:
+                    holds data of MinIO, which this store does not show. To import them, run one of:
                       kittenfs serve --minio OLD_DIR...
                       kittenfs serve --minio NEW_DIR --restore OLD_DIR""");
   }
