@@ -9,7 +9,6 @@ import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -98,20 +97,12 @@ public final class BucketCommands {
 
     @Override
     protected int run(RemoteKeys keys) throws IOException {
-      Optional<String> after = Optional.of("");
-      while (after.isPresent()) {
-        BucketInfo.Page page =
-            keys.read(
-                Call.of("GET", KvProtocol.BUCKETS).with("after", after.get()),
-                BucketInfo.Page.class);
-        if (after.get().isEmpty() && !isJson) {
-          out().println(BucketText.HEADING);
-        }
-        page.buckets()
-            .forEach(
-                bucket -> out().println(isJson ? WireJson.text(bucket) : BucketText.row(bucket)));
-        after = Optional.ofNullable(page.next());
+      Sequence<BucketInfo> buckets = keys.buckets();
+      if (!isJson) {
+        out().println(BucketText.HEADING);
       }
+      buckets.forEach(
+          bucket -> out().println(isJson ? WireJson.text(bucket) : BucketText.row(bucket)));
       return ExitCode.OK;
     }
   }

@@ -17,6 +17,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.files.TextFile;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.wire.BucketInfo;
 import io.kittenfs.wire.FolderTotals;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.WorkerStatus;
@@ -423,5 +424,23 @@ public final class RemoteKeys {
   /** Sends a request that changes many keys, and returns its totals. */
   FolderTotals changeMany(Call call) throws IOException {
     return ProgressLines.totals(checked(() -> node.stream(call)));
+  }
+
+  /** The buckets that the token may see, by name. Its first page is read at once. */
+  public Sequence<BucketInfo> buckets() throws IOException {
+    BucketInfo.Page first = bucketsAfter("");
+    return visitor -> {
+      for (BucketInfo.Page page = first;
+          page != null;
+          page = page.next() == null ? null : bucketsAfter(page.next())) {
+        for (BucketInfo bucket : page.buckets()) {
+          visitor.visit(bucket);
+        }
+      }
+    };
+  }
+
+  private BucketInfo.Page bucketsAfter(String name) throws IOException {
+    return read(Call.of("GET", KvProtocol.BUCKETS).with("after", name), BucketInfo.Page.class);
   }
 }

@@ -22,6 +22,7 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +32,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
@@ -60,6 +62,7 @@ public final class MinioImport {
   private final SavedSettings.Users users;
   private final AtomicLong doneVersions = new AtomicLong();
   private final AtomicLong doneBytes = new AtomicLong();
+  private final Set<String> refusedSettings = new HashSet<>();
   private Instant reported;
   private volatile boolean isStopped;
 
@@ -158,22 +161,28 @@ public final class MinioImport {
             Status.size(survey.bytes));
   }
 
-  /** What the store has counts as imported: an earlier run may have brought it. */
+  /**
+   * What the store has in MinIO's buckets counts as imported: an earlier run may have brought it.
+   */
   private void requireRoom(RemoteKeys keys) throws IOException {
     Long usable = keys.use(KittenClient::status).usableBytes();
-    long stored =
-        keys.workers().stream()
-            .mapToLong(
-                worker ->
-                    worker.space() == null
-                        ? worker.clusterBytes()
-                        : worker.space().values() + worker.space().kept())
-            .sum();
-    if (usable != null && survey.room() > usable + stored) {
+    if (usable != null && survey.room() > usable && survey.room() > usable + imported(keys)) {
       throw new CommandFailure(
           "The import needs %s, but the store has room for %s. Nothing was written. For another disk: kittenfs serve --minio NEW_DIR --restore OLD_DIR"
               .formatted(Status.size(survey.room()), Status.size(usable)));
     }
+  }
+
+  private long imported(RemoteKeys keys) throws IOException {
+    LongAdder room = new LongAdder();
+    keys.buckets()
+        .forEach(
+            bucket -> {
+              if (survey.buckets.containsKey(bucket.name()) && bucket.usage() != null) {
+                room.add(Survey.room(bucket.usage().bytes(), bucket.usage().objects()));
+              }
+            });
+    return room.sum();
   }
 
   private void requireWhole(String outcome) throws IOException {
@@ -206,20 +215,17 @@ public final class MinioImport {
                 .with("force", true)
                 .with("dry_run", Boolean.toString(isDryRun)),
             RestoreSettings.Report.class);
-    if (isDryRun) {
-      Stream.concat(
-              report.leftOut().stream(),
-              report.failed().stream().map(it -> it.name() + ": " + it.detail()))
-          .forEach(
-              text ->
-                  losses.add(
-                      "the store refuses",
-                      (text.startsWith("token") ? Loss.USERS : Loss.SETTINGS).because(text)));
-      losses.requireAccepted("Nothing was written.");
-    } else if (!report.failed().isEmpty() && !losses.accepts(Loss.USERS)) {
-      throw new CommandFailure(
-          report.failed().get(0).name() + ": " + report.failed().get(0).detail());
-    }
+    Stream.concat(
+            report.leftOut().stream(),
+            report.failed().stream().map(it -> it.name() + ": " + it.detail()))
+        .filter(refusedSettings::add)
+        .forEach(
+            text ->
+                losses.add(
+                    "the store refuses",
+                    (text.startsWith("token") ? Loss.USERS : Loss.SETTINGS).because(text)));
+    losses.requireAccepted(
+        isDryRun ? "Nothing was written." : "The import is not complete; repeat it to continue.");
   }
 
   private void forEach(Step step) throws IOException {

@@ -70,6 +70,10 @@ final class Survey {
 
   /** For one copy. */
   long room() {
+    return room(bytes, versions);
+  }
+
+  static long room(long bytes, long versions) {
     return bytes + versions * RECORD_BYTES;
   }
 

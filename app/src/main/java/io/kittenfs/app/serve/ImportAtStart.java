@@ -74,10 +74,25 @@ final class ImportAtStart implements ImportState {
   static Optional<ImportAtStart> of(Collection<Path> disks, List<Path> named) throws IOException {
     List<Path> files = disks.stream().map(disk -> disk.resolve(FILE)).toList();
     Optional<Saved> saved = Optional.empty();
+    Optional<IOException> unreadable = Optional.empty();
     for (Path file : files) {
       if (Files.exists(file) && saved.filter(Saved::complete).isEmpty()) {
-        saved = Optional.of(WireJson.read(Files.readAllBytes(file), Saved.class));
+        try {
+          saved = Optional.of(WireJson.read(Files.readAllBytes(file), Saved.class));
+        } catch (IOException e) {
+          unreadable =
+              Optional.of(
+                  new IOException(
+                      file
+                          + " cannot be read, so it is unknown whether the import from MinIO has ended. If it has, move that file and MinIO's "
+                          + MinioDrives.SYSTEM
+                          + " away.",
+                      e));
+        }
       }
+    }
+    if (saved.isEmpty() && unreadable.isPresent()) {
+      throw unreadable.get();
     }
     List<Path> drives =
         named.isEmpty()
