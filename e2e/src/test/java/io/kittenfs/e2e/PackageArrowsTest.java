@@ -155,7 +155,7 @@ class PackageArrowsTest {
             "tasks",
             "wire",
             "model",
-            "error")
+            "error", "feed")
         .from(
             "kv",
             "kv.zip",
@@ -169,7 +169,7 @@ class PackageArrowsTest {
             "tasks",
             "wire",
             "model",
-            "error")
+            "error", "feed")
         .from(
             "s3",
             "s3.operations",
@@ -575,7 +575,7 @@ class PackageArrowsTest {
             "wire",
             "s3.signature",
             "s3.protocol")
-        .from("s3.protocol", "error", "http", "http.server", "keys", "model", "tasks")
+        .from("feed", "keys", "http", "tasks", "error", "wire", "model").from("s3.protocol", "error", "http", "http.server", "keys", "model", "tasks")
         .from(
             "s3.rules",
             "http.request",

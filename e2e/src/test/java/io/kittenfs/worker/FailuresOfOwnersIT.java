@@ -8,6 +8,7 @@ import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.cluster.RoutedKeys;
 import io.kittenfs.e2e.dev.OneProcess;
 import io.kittenfs.error.ErrorCode;
+import io.kittenfs.feed.Subscriptions;
 import io.kittenfs.http.Bulkheads;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
@@ -74,13 +75,15 @@ class FailuresOfOwnersIT {
     ClusterClient client = cluster.client(owner.map(), local);
     Bulkheads limits = Bulkheads.forHeap(1 << 30, new SystemScheduler());
     InstantSource clock = InstantSource.system();
+    Subscriptions subscriptions =
+        new Subscriptions(client.feeds(), limits.waiters(), client.scheduler());
     return HttpService.start(
         LoopbackSettings.anyPort(),
         () -> NodeIdentity.ofMaster(Optional.empty()),
         routes -> {
           new KvRoutes(
                   new RoutedKeys(client),
-                  client.feeds(),
+                  subscriptions,
                   new Explanation(client)::document,
                   limits,
                   clock,

@@ -3,6 +3,7 @@ package io.kittenfs.kv;
 import io.kittenfs.cluster.ClusterClient;
 import io.kittenfs.cluster.Explanation;
 import io.kittenfs.cluster.RoutedKeys;
+import io.kittenfs.feed.Subscriptions;
 import io.kittenfs.http.Bulkheads;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.http.server.S3Settings;
@@ -49,7 +50,8 @@ public record KeyProtocols(
     Scheduler scheduler = client.scheduler();
     Bulkheads limits = Bulkheads.forHeap(Runtime.getRuntime().maxMemory(), scheduler);
     ClusterKeys keys = new RoutedKeys(client);
-    new KvRoutes(keys, client.feeds(), new Explanation(client)::document, limits, clock, scheduler)
+    Subscriptions subscriptions = new Subscriptions(client.feeds(), limits.waiters(), scheduler);
+    new KvRoutes(keys, subscriptions, new Explanation(client)::document, limits, clock, scheduler)
         .addTo(routes);
     PublicRoutes.addTo(routes, rules, limits.forwarding());
     BucketDirectory buckets =

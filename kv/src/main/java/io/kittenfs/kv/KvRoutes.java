@@ -1,5 +1,6 @@
 package io.kittenfs.kv;
 
+import io.kittenfs.feed.Subscriptions;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Bulkheads;
 import io.kittenfs.http.Exchange;
@@ -9,7 +10,6 @@ import io.kittenfs.http.access.Access;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.ClusterKeys;
-import io.kittenfs.keys.GroupFeeds;
 import io.kittenfs.keys.ReadSource;
 import io.kittenfs.kv.watch.WatchRoutes;
 import io.kittenfs.model.Key;
@@ -28,7 +28,7 @@ public final class KvRoutes {
 
   private final ClusterKeys keys;
 
-  private final GroupFeeds feeds;
+  private final Subscriptions subscriptions;
 
   private final KeyCopy copy;
   private final KeyLocks locks;
@@ -45,7 +45,7 @@ public final class KvRoutes {
    */
   public KvRoutes(
       ClusterKeys keys,
-      GroupFeeds feeds,
+      Subscriptions subscriptions,
       Function<Key, ?> explanation,
       Bulkheads limits,
       InstantSource clock,
@@ -54,7 +54,7 @@ public final class KvRoutes {
     this.scheduler = scheduler;
     this.clock = clock;
     this.keys = keys;
-    this.feeds = feeds;
+    this.subscriptions = subscriptions;
     this.limits = limits;
     Bulkhead forwarding = limits.forwarding();
     Bulkhead lists = limits.lists();
@@ -71,7 +71,7 @@ public final class KvRoutes {
   /** Adds the routes. */
   public void addTo(Routes routes) {
     KvBatch batch = new KvBatch(keys, routes.control(), limits.batches(), limits.lists());
-    WatchRoutes watch = new WatchRoutes(keys, feeds, routes.control(), limits.waiters(), scheduler);
+    WatchRoutes watch = new WatchRoutes(keys, subscriptions, routes.control(), scheduler);
     watch.addTo(routes);
     new VersionRoutes(keys, routes.control(), limits, clock).addTo(routes);
     Sites sites = new Sites(keys, pages, routes.control(), limits.forwarding());

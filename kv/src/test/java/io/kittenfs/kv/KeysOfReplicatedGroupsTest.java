@@ -16,6 +16,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.NotLeaderException;
 import io.kittenfs.error.NotOwnerException;
+import io.kittenfs.feed.Subscriptions;
 import io.kittenfs.fixture.LeasedPorts;
 import io.kittenfs.fixture.Samples;
 import io.kittenfs.http.Bulkheads;
@@ -102,6 +103,7 @@ class KeysOfReplicatedGroupsTest {
             ClusterClient.TIMEOUT);
     ClusterClient client =
         new ClusterClient(nodes, maps, List::of, local, down, new Jitter(new Random(1)));
+    Bulkheads limits = Bulkheads.forHeap(1 << 30, new SystemScheduler());
     HttpService service =
         HttpService.start(
             LoopbackSettings.anyPort(),
@@ -109,9 +111,9 @@ class KeysOfReplicatedGroupsTest {
             routes ->
                 new KvRoutes(
                         new RoutedKeys(client),
-                        client.feeds(),
+                        new Subscriptions(client.feeds(), limits.waiters(), client.scheduler()),
                         new Explanation(client)::document,
-                        Bulkheads.forHeap(1 << 30, new SystemScheduler()),
+                        limits,
                         InstantSource.system(),
                         new SystemScheduler())
                     .addTo(routes));

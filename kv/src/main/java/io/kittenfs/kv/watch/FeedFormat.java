@@ -2,6 +2,7 @@ package io.kittenfs.kv.watch;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.feed.FeedReader;
 import io.kittenfs.http.AsyncExchange;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Failures;

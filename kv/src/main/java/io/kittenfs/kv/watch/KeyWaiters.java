@@ -1,6 +1,7 @@
 package io.kittenfs.kv.watch;
 
 import io.kittenfs.error.KittenException;
+import io.kittenfs.feed.HintPolls;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.GroupFeeds;
 import io.kittenfs.keys.ReadOptions;

@@ -1,7 +1,8 @@
 package io.kittenfs.kv.watch;
 
-import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.feed.FeedReader;
+import io.kittenfs.feed.Subscriptions;
 import io.kittenfs.http.AsyncExchange;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.NonBlockingRoute;
@@ -12,31 +13,20 @@ import io.kittenfs.http.access.Access;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.ClusterKeys;
-import io.kittenfs.keys.GroupFeeds;
 import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.model.DurationText;
 import io.kittenfs.model.Key;
 import io.kittenfs.tasks.Scheduler;
-import io.kittenfs.tasks.ThreadShare;
-import io.kittenfs.wire.ChangeHints;
 import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 
 /** Answers {@code GET /kv:changes}, and holds back {@code GET /kv/KEY?wait=}. Thread-safe. */
 public final class WatchRoutes {
   private static final Duration MAX_WAIT = Duration.ofMinutes(5);
-  private static final int PAGE_THREADS = 16;
-
-  /** A subscription may hold a page, which takes as much memory as so many waiters. */
-  private static final int WAITERS_PER_SUBSCRIPTION = 32;
 
   /**
    * So that thousands of waiters do not ask the owner at once, while a slow client delays no other
@@ -44,48 +34,18 @@ public final class WatchRoutes {
    */
   private static final Duration MAX_TURN = Duration.ofMillis(50);
 
-  private final GroupFeeds feeds;
-  private final WaitLimit places;
-  private final HintPolls polls;
+  private final Subscriptions subscriptions;
   private final KeyWaiters waiters;
-  private final Subscription.Node node;
-  private final Set<Subscription> subscriptions =
-      Collections.synchronizedSet(new LinkedHashSet<>());
+  private final AccessControl control;
+  private final Scheduler scheduler;
 
-  /** Routes that let as many requests wait as there are places. */
   public WatchRoutes(
-      ClusterKeys keys,
-      GroupFeeds feeds,
-      AccessControl control,
-      WaitLimit places,
-      Scheduler scheduler) {
-    this.feeds = feeds;
-    this.places = places;
-    this.polls = new HintPolls(feeds, scheduler);
-    this.waiters = new KeyWaiters(keys, feeds, polls, scheduler);
-    this.node =
-        new Subscription.Node(
-            control,
-            scheduler,
-            new ThreadShare(scheduler.threads("changes"), PAGE_THREADS),
-            polls::isStopped);
-    polls.add(waiters);
-    polls.add(
-        new HintPolls.Listener() {
-          @Override
-          public boolean isWaiting() {
-            return !subscriptions.isEmpty();
-          }
-
-          @Override
-          public void changed(int group, ChangeHints hints) {
-            List.copyOf(subscriptions).forEach(each -> each.changed(group, hints));
-          }
-
-          /** They find out with their next heartbeat, and a gap follows when the group is back. */
-          @Override
-          public void unknown(int group) {}
-        });
+      ClusterKeys keys, Subscriptions subscriptions, AccessControl control, Scheduler scheduler) {
+    this.subscriptions = subscriptions;
+    this.control = control;
+    this.scheduler = scheduler;
+    this.waiters = new KeyWaiters(keys, subscriptions.feeds(), subscriptions.polls(), scheduler);
+    subscriptions.polls().add(waiters);
   }
 
   /** Adds the feed. It shows the names of deleted keys, so no folder opens it to the public. */
@@ -98,9 +58,8 @@ public final class WatchRoutes {
             (exchange, refusal) -> FeedFormat.of(exchange).fail(exchange, refusal));
     routes.onStop(
         () -> {
-          polls.stop();
+          subscriptions.stop();
           waiters.stop();
-          List.copyOf(subscriptions).forEach(Subscription::readAll);
         });
   }
 
@@ -123,54 +82,24 @@ public final class WatchRoutes {
                                 "The parameter ?wait= must be a time such as 30s, and at most 5m.")));
   }
 
-  /**
-   * @throws KittenException UNAVAILABLE when no place is free
-   */
-  private WaitLimit.Place enter(Exchange exchange, int memory) {
-    boolean isAnonymous = node.control().isAnonymous(exchange);
-    return places
-        .tryEnter(memory, isAnonymous)
-        .orElseThrow(
-            () ->
-                new KittenException(
-                    ErrorCode.UNAVAILABLE,
-                    isAnonymous
-                        ? "Too many requests wait for changes. Retry, or send a token."
-                        : "Too many requests wait for changes. Retry, or use another node."));
-  }
-
   private CompletableFuture<?> subscribe(AsyncExchange exchange) {
     Query query = exchange.query();
+    String prefix = query.get("prefix").orElse("");
     FeedReader reader =
         new FeedReader(
-            feeds,
-            query.get("prefix").orElse(""),
+            subscriptions.feeds(),
+            prefix,
             exchange.header("Last-Event-ID").or(() -> query.get("since")).orElse("now"),
             query.get("durable").isEmpty() || query.flag("durable"));
-    Duration wait = waitOf(exchange).orElse(Duration.ZERO);
-    Subscription subscription = new Subscription(node, exchange, reader, wait);
-    WaitLimit.Place place = enter(exchange, WAITERS_PER_SUBSCRIPTION);
-    CompletableFuture<Void> interrupted = beginWait(exchange);
-    subscriptions.add(subscription);
-    if (!wait.isZero() || FeedFormat.of(exchange) != FeedFormat.PAGE) {
-      polls.start();
-    }
-    subscription.readAll();
-    Future<?> unused = interrupted.thenRun(subscription::interrupt);
-    return subscription
-        .ended()
-        .whenComplete(
-            (nothing, failure) -> {
-              subscriptions.remove(subscription);
-              place.leave();
-            });
-  }
-
-  /** Completes if the client interrupts the wait. */
-  private static CompletableFuture<Void> beginWait(AsyncExchange exchange) {
-    CompletableFuture<Void> interrupted = new CompletableFuture<>();
-    exchange.beginWait(() -> interrupted.complete(null));
-    return interrupted;
+    return subscriptions.serve(
+        exchange,
+        reader,
+        new FeedClient(
+            exchange,
+            control,
+            prefix,
+            FeedFormat.of(exchange),
+            waitOf(exchange).orElse(Duration.ZERO)));
   }
 
   /** A read that first waits, if the request asks for that. */
@@ -188,13 +117,14 @@ public final class WatchRoutes {
     ReadOptions options = ReadOptions.of(exchange);
     WaitLimit.Place place;
     try {
-      place = enter(exchange, 1);
+      place = subscriptions.enter(1, control.isAnonymous(exchange));
     } catch (KittenException e) {
       // Otherwise the refused clients would hold the connections that the limit keeps free.
       Problem.of(e).withHeader("Connection", "close").write(exchange);
       return NonBlockingRoute.ANSWERED;
     }
-    CompletableFuture<Void> interrupted = beginWait(exchange);
+    CompletableFuture<Void> interrupted = new CompletableFuture<>();
+    exchange.beginWait(() -> interrupted.complete(null));
     exchange.header(KvProtocol.WAITED, Long.toString(wait.toMillis()));
     CompletableFuture<Void> over = new CompletableFuture<>();
     CompletableFuture<Boolean> answered =
@@ -207,7 +137,7 @@ public final class WatchRoutes {
             wait,
             () -> {
               over.complete(null);
-              boolean unusedResult = node.scheduler().awaitUninterruptibly(answered, MAX_TURN);
+              boolean unusedResult = scheduler.awaitUninterruptibly(answered, MAX_TURN);
             });
     Future<?> unused = interrupted.thenRun(endEarly);
     return answered;
@@ -217,7 +147,7 @@ public final class WatchRoutes {
       AsyncExchange exchange, Key key, NonBlockingRoute read) {
     try {
       // The token may have been deleted meanwhile.
-      return node.control().require(exchange, Access.PER_KEY_OR_SIGNED, key.text()).equals(exchange)
+      return control.require(exchange, Access.PER_KEY_OR_SIGNED, key.text()).equals(exchange)
           ? read.answer(exchange, key, new byte[0])
           : NonBlockingRoute.NEEDS_THREAD;
     } catch (IOException e) {

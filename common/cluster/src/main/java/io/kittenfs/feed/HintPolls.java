@@ -1,4 +1,4 @@
-package io.kittenfs.kv.watch;
+package io.kittenfs.feed;
 
 import io.kittenfs.error.KittenException;
 import io.kittenfs.keys.GroupFeeds;
@@ -16,7 +16,7 @@ import java.util.concurrent.Executor;
  * Holds one long poll for each group while requests of this node wait, and tells them what may have
  * changed. Thread-safe.
  */
-final class HintPolls {
+public final class HintPolls {
   private static final Duration PAUSE = Duration.ofMillis(500);
 
   /** Lets the changes of a busy group gather. */
@@ -26,7 +26,7 @@ final class HintPolls {
   private static final Duration LINGERING = Duration.ofSeconds(10);
 
   /** Its methods must not block. */
-  interface Listener {
+  public interface Listener {
     boolean isWaiting();
 
     void changed(int group, ChangeHints hints);
@@ -47,18 +47,18 @@ final class HintPolls {
   private boolean isRunning;
   private long neededAt;
 
-  HintPolls(GroupFeeds feeds, Scheduler scheduler) {
+  public HintPolls(GroupFeeds feeds, Scheduler scheduler) {
     this.feeds = feeds;
     this.scheduler = scheduler;
     this.threads = scheduler.threads("change-hints");
   }
 
-  void add(Listener listener) {
+  public void add(Listener listener) {
     listeners.add(listener);
   }
 
   /** Call this after a request has begun to wait. A new poll begins with a gap. */
-  synchronized void start() {
+  public synchronized void start() {
     neededAt = scheduler.nanoTime();
     if (!isRunning) {
       isRunning = true;
@@ -66,11 +66,11 @@ final class HintPolls {
     }
   }
 
-  void stop() {
+  public void stop() {
     isStopped = true;
   }
 
-  boolean isStopped() {
+  public boolean isStopped() {
     return isStopped;
   }
 

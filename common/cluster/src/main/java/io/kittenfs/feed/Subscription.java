@@ -1,15 +1,10 @@
-package io.kittenfs.kv.watch;
+package io.kittenfs.feed;
 
 import com.google.common.collect.Comparators;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.http.AsyncExchange;
-import io.kittenfs.http.Json;
-import io.kittenfs.http.access.Access;
-import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.ChangeHints;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
@@ -17,14 +12,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
-import org.eclipse.jetty.io.Content;
 
 /**
  * One request for changes. It reads a page only when the last one is sent, and holds no thread in
  * between. Thread-safe.
  */
 final class Subscription {
-  private static final Duration HEARTBEAT = Duration.ofSeconds(15);
+
   private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
 
   /** How long a new consumer waits until all slots can be read. */
@@ -37,14 +31,11 @@ final class Subscription {
   private static final int MAX_UNREAD = 2_000;
 
   /** What all subscriptions of a node share. */
-  record Node(
-      AccessControl control, Scheduler scheduler, Executor threads, BooleanSupplier isStopping) {}
+  record Node(Scheduler scheduler, Executor threads, BooleanSupplier isStopping) {}
 
   private final Node node;
-  private final AsyncExchange exchange;
   private final FeedReader reader;
-  private final FeedFormat format;
-  private final Duration wait;
+  private final Subscriber client;
   private final long begunAt;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
@@ -64,15 +55,10 @@ final class Subscription {
   private int unread;
   private Scheduler.Timer timer = () -> {};
 
-  /**
-   * @param wait how long a page waits for a change
-   */
-  Subscription(Node node, AsyncExchange exchange, FeedReader reader, Duration wait) {
+  Subscription(Node node, FeedReader reader, Subscriber client) {
     this.node = node;
-    this.exchange = exchange;
     this.reader = reader;
-    this.format = FeedFormat.of(exchange);
-    this.wait = wait;
+    this.client = client;
     this.begunAt = node.scheduler().nanoTime();
   }
 
@@ -125,10 +111,9 @@ final class Subscription {
 
   private void step(Set<Integer> only) {
     try {
-      // The token may have been deleted meanwhile.
-      node.control().require(exchange, Access.PER_KEY, reader.prefix());
+      client.requireAccess();
       boolean isDue = elapsed().compareTo(heartbeatAt) >= 0;
-      heartbeatAt = isDue ? elapsed().plus(HEARTBEAT) : heartbeatAt;
+      heartbeatAt = isDue ? elapsed().plus(client.heartbeat()) : heartbeatAt;
       FeedReader.Page page = reader.next(isDue ? Set.of() : only);
       if (!reader.hasBegun()) {
         if (elapsed().compareTo(START_TIMEOUT) > 0) {
@@ -138,8 +123,8 @@ final class Subscription {
         }
         heartbeatAt = Duration.ZERO;
         rest(page);
-      } else if (format == FeedFormat.PAGE) {
-        answerOrRest(page);
+      } else if (client.pageWait().isPresent()) {
+        answerOrRest(page, client.pageWait().get());
       } else {
         stream(page, isDue);
       }
@@ -148,14 +133,11 @@ final class Subscription {
     }
   }
 
-  private void answerOrRest(FeedReader.Page page) {
+  private void answerOrRest(FeedReader.Page page, Duration wait) {
     if (page.changes().isEmpty() && !page.more() && elapsed().compareTo(wait) < 0 && !mustEnd()) {
       rest(page);
     } else {
-      format.begin(exchange);
-      after(
-          exchange.send(Content.Source.from(ByteBuffer.wrap(Json.bytes(page, exchange.query())))),
-          () -> ended.complete(null));
+      after(client.send(page), () -> ended.complete(null));
     }
   }
 
@@ -168,10 +150,7 @@ final class Subscription {
       return;
     }
     wasBehind = isBehind;
-    format.begin(exchange);
-    after(
-        exchange.sendPiece(format.piece(page)),
-        isLast ? () -> ended.complete(null) : () -> rest(rest));
+    after(client.send(page), isLast ? () -> ended.complete(null) : () -> rest(rest));
   }
 
   private void after(CompletableFuture<?> sent, Runnable next) {
@@ -191,7 +170,7 @@ final class Subscription {
     isBusy = false;
     wasDelayed = last.delayed() != null;
     areAllDue |= last.more();
-    Duration next = format == FeedFormat.PAGE ? Comparators.min(wait, heartbeatAt) : heartbeatAt;
+    Duration next = Comparators.min(client.pageWait().orElse(heartbeatAt), heartbeatAt);
     timer =
         node.scheduler()
             .after(
@@ -201,6 +180,6 @@ final class Subscription {
   }
 
   private void fail(Throwable failure) {
-    after(format.fail(exchange, failure), () -> ended.complete(null));
+    after(client.fail(failure), () -> ended.complete(null));
   }
 }

@@ -1,4 +1,4 @@
-package io.kittenfs.kv.watch;
+package io.kittenfs.feed;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.google.common.hash.Hashing;
@@ -22,7 +22,7 @@ import java.util.UUID;
 /**
  * Reads the changes below a prefix from all groups, a page at a time. Used by one thread at a time.
  */
-final class FeedReader {
+public final class FeedReader {
   private static final int PAGE_KEYS = 500;
   private static final int MIN_KEYS_PER_GROUP = 10;
 
@@ -33,8 +33,9 @@ final class FeedReader {
    * @param delayed why changes of some keys cannot be read now; omitted if all can
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  record Page(List<ListedKey> changes, String cursor, UUID cluster, boolean more, String delayed) {
-    Page withoutChanges() {
+  public record Page(
+      List<ListedKey> changes, String cursor, UUID cluster, boolean more, String delayed) {
+    public Page withoutChanges() {
       return new Page(null, cursor, cluster, more, delayed);
     }
   }
@@ -53,7 +54,7 @@ final class FeedReader {
    * @throws KittenException GONE for a cursor of another cluster, INVALID_REQUEST for any other
    *     wrong one
    */
-  FeedReader(GroupFeeds feeds, String prefix, String since, boolean isDurable) {
+  public FeedReader(GroupFeeds feeds, String prefix, String since, boolean isDurable) {
     this.feeds = feeds;
     this.prefix = prefix;
     this.isDurable = isDurable;
@@ -103,7 +104,7 @@ final class FeedReader {
   }
 
   /** Whether all slots have a position. An earlier cursor would mean another "now" each time. */
-  boolean hasBegun() {
+  public boolean hasBegun() {
     return cursor.slots().stream().noneMatch(FeedPosition::isNew);
   }
 
@@ -113,7 +114,7 @@ final class FeedReader {
    * @param only the groups that may have news; empty for all
    * @throws KittenException GONE when changes are no longer known
    */
-  Page next(Set<Integer> only) {
+  public Page next(Set<Integer> only) {
     FeedCursor before = cursor;
     Set<Integer> groups = only.isEmpty() ? feeds.groups() : only;
     List<ListedKey> changes = new ArrayList<>();

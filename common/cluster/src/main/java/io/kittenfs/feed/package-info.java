@@ -1,0 +1,2 @@
+/** Follows the changes of all groups, for every protocol. */
+package io.kittenfs.feed;

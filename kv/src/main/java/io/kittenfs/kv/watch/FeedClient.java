@@ -1,0 +1,50 @@
+package io.kittenfs.kv.watch;
+
+import io.kittenfs.feed.FeedReader;
+import io.kittenfs.feed.Subscriber;
+import io.kittenfs.http.AsyncExchange;
+import io.kittenfs.http.Json;
+import io.kittenfs.http.access.Access;
+import io.kittenfs.http.access.AccessControl;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.eclipse.jetty.io.Content;
+
+/** A request for {@code /kv:changes}. */
+record FeedClient(
+    AsyncExchange exchange,
+    AccessControl control,
+    String prefix,
+    FeedFormat format,
+    Duration maxWait)
+    implements Subscriber {
+  @Override
+  public Optional<Duration> pageWait() {
+    return format == FeedFormat.PAGE ? Optional.of(maxWait) : Optional.empty();
+  }
+
+  @Override
+  public Duration heartbeat() {
+    return Duration.ofSeconds(15);
+  }
+
+  @Override
+  public void requireAccess() {
+    control.require(exchange, Access.PER_KEY, prefix);
+  }
+
+  @Override
+  public CompletableFuture<?> send(FeedReader.Page page) {
+    format.begin(exchange);
+    return format == FeedFormat.PAGE
+        ? exchange.send(Content.Source.from(ByteBuffer.wrap(Json.bytes(page, exchange.query()))))
+        : exchange.sendPiece(format.piece(page));
+  }
+
+  @Override
+  public CompletableFuture<?> fail(Throwable failure) {
+    return format.fail(exchange, failure);
+  }
+}
