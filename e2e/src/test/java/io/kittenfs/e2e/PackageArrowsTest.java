@@ -155,7 +155,8 @@ class PackageArrowsTest {
             "tasks",
             "wire",
             "model",
-            "error", "feed")
+            "error",
+            "feed")
         .from(
             "kv",
             "kv.zip",
@@ -169,7 +170,8 @@ class PackageArrowsTest {
             "tasks",
             "wire",
             "model",
-            "error", "feed")
+            "error",
+            "feed")
         .from(
             "s3",
             "s3.operations",
@@ -187,7 +189,7 @@ class PackageArrowsTest {
             "model",
             "error",
             "s3.admin",
-            "s3.sessions")
+            "s3.sessions", "s3.events", "feed")
         .from("launch")
         .from(
             "worker.registration",
@@ -409,7 +411,7 @@ class PackageArrowsTest {
             "tasks",
             "wire",
             "model",
-            "error")
+            "error", "master.notify")
         .from("app.home", "worker.registration", "cli", "files", "tasks", "model")
         .from(
             "app.disks",
@@ -483,7 +485,7 @@ class PackageArrowsTest {
             "files",
             "wire",
             "model",
-            "error")
+            "error", "transport")
         .from(
             "app.serve",
             "leveldb",
@@ -552,7 +554,7 @@ class PackageArrowsTest {
             "s3.rules",
             "s3.operations",
             "http.request",
-            "master.registry")
+            "master.registry", "s3.events")
         .from(
             "s3.admin",
             "keys",
@@ -575,7 +577,8 @@ class PackageArrowsTest {
             "wire",
             "s3.signature",
             "s3.protocol")
-        .from("feed", "keys", "http", "tasks", "error", "wire", "model").from("s3.protocol", "error", "http", "http.server", "keys", "model", "tasks")
+        .from("feed", "keys", "http", "tasks", "error", "wire", "model")
+        .from("master.notify", "keys", "model", "feed", "error", "http.request", "http", "tasks", "s3.events", "wire", "transport", "master.node", "master.events", "master.registry").from("s3.events", "http", "http.access", "s3.protocol", "model", "feed", "keys", "error", "wire", "s3.operations").from("s3.protocol", "error", "http", "http.server", "keys", "model", "tasks")
         .from(
             "s3.rules",
             "http.request",
@@ -586,7 +589,7 @@ class PackageArrowsTest {
             "model",
             "s3.body",
             "s3.protocol",
-            "wire")
+            "wire", "s3.events")
         .from("s3.signature", "error", "http", "http.access", "model", "s3.body", "s3.protocol")
         .from(
             "s3.uploads",
@@ -670,7 +673,7 @@ class PackageArrowsTest {
             "tasks",
             "tls",
             "transport",
-            "wire")
+            "wire", "master.notify")
         .from(
             "worker.cache",
             "files",

@@ -153,7 +153,15 @@ final class FailingOwner implements AutoCloseable {
         .patchKey(KvProtocol.VALUES, this::answer, KvProtocol.UNDO)
         .deleteKey(KvProtocol.VALUES, this::answer, KvProtocol.FOREVER)
         .post(KvProtocol.MANY_VALUES, this::runAll, "key")
-        .getList(KvProtocol.VALUES, this::list)
+        .getList(KvProtocol.VALUES, exchange -> list(exchange, ListQuery.of(exchange).scope()))
+        .get(
+            KvProtocol.HISTORIES,
+            exchange ->
+                list(
+                    exchange,
+                    ListQuery.of(exchange)
+                        .scope()
+                        .as(ListScope.Kind.valueOf(exchange.query().get("kind").orElseThrow()))))
         .get(
             KvProtocol.UPLOADS,
             exchange -> {
@@ -169,9 +177,9 @@ final class FailingOwner implements AutoCloseable {
     Json.writeBytes(exchange, 200, KeyCallsJson.writeOutcomes(keys.runAll(calls)));
   }
 
-  private void list(Exchange exchange) throws IOException {
+  private void list(Exchange exchange, ListScope scope) throws IOException {
     ListQuery query = ListQuery.of(exchange);
-    Json.write(exchange, 200, worker.page(0, query.scope(), query.after(), 1000, 1 << 20));
+    Json.write(exchange, 200, worker.page(0, scope, query.after(), 1000, 1 << 20));
   }
 
   private void answer(Exchange exchange, Key key) throws IOException {

@@ -98,6 +98,7 @@ class FailuresOfOwnersIT {
                   change -> {
                     throw new AssertionError("No request here changes rules");
                   }),
+              subscriptions,
               limits,
               S3Settings.DEFAULT,
               clock,

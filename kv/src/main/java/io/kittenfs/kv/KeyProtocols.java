@@ -38,6 +38,7 @@ public record KeyProtocols(
     void addTo(
         Routes routes,
         BucketDirectory buckets,
+        Subscriptions subscriptions,
         Bulkheads limits,
         S3Settings settings,
         InstantSource clock,
@@ -58,6 +59,6 @@ public record KeyProtocols(
         new BucketDirectory(keys, s3.buckets(), routes.control()::rules, rules);
     new BucketRoutes(buckets, routes.control(), limits.lists()).addTo(routes);
     new ZipRoute(keys, routes.control(), limits, data).addTo(routes);
-    s3Routes.addTo(routes, buckets, limits, s3, clock, scheduler, random);
+    s3Routes.addTo(routes, buckets, subscriptions, limits, s3, clock, scheduler, random);
   }
 }

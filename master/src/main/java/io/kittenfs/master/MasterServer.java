@@ -1,5 +1,6 @@
 package io.kittenfs.master;
 
+import com.google.common.collect.Maps;
 import com.google.common.io.Closer;
 import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.cluster.ClusterClient;
@@ -36,6 +37,7 @@ import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.master.node.MasterStore;
 import io.kittenfs.master.node.StoreReopener;
 import io.kittenfs.master.node.ViewPropagation;
+import io.kittenfs.master.notify.Notifier;
 import io.kittenfs.master.registry.Registry;
 import io.kittenfs.master.routes.AdminRoutes;
 import io.kittenfs.master.routes.Console;
@@ -231,8 +233,19 @@ public final class MasterServer implements Closeable {
             new ExpirySweep(
                 node, new RoutedKeys(keys), history, settings.keepDeleted(), scheduler));
     RuleConfirmation confirmation = new RuleConfirmation(node, new RoutedKeys(keys), scheduler);
+    Notifier notifier =
+        parts.register(
+            new Notifier(
+                node,
+                new RoutedKeys(keys),
+                keys.feeds(),
+                Maps.transformValues(
+                    settings.http().s3().webhooks(),
+                    target -> () -> machine.webhook(target, clock)),
+                history,
+                scheduler));
     RuleRoutes rules =
-        new RuleRoutes(node, proxy, propagation, confirmation, settings, expiry::wake);
+        new RuleRoutes(node, proxy, propagation, confirmation, settings, notifier, expiry::wake);
     BucketWatch buckets =
         parts.register(
             new BucketWatch(() -> node.view().prefixRules(), new RoutedKeys(keys), scheduler));
@@ -266,6 +279,7 @@ public final class MasterServer implements Closeable {
                           routes.control(),
                           figures,
                           buckets,
+                          notifier,
                           settings.http().importing(),
                           clock,
                           engine.name(),
@@ -296,6 +310,7 @@ public final class MasterServer implements Closeable {
                           new RoutedKeys(keys),
                           propagation,
                           confirmation,
+                          notifier,
                           expiry::wake,
                           machine.random())
                       .addTo(forwarded);

@@ -9,6 +9,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Multimaps;
 import com.google.errorprone.annotations.Immutable;
 import io.kittenfs.model.Action;
+import io.kittenfs.s3.events.BucketListener;
 import io.kittenfs.s3.operations.FixedSettings;
 import io.kittenfs.s3.operations.ObjectRoutes;
 import io.kittenfs.s3.operations.Unsupported;
@@ -70,6 +71,16 @@ public enum Operation {
   PUT_PUBLIC_ACCESS_BLOCK("PUT", BUCKET, "publicAccessBlock", Need.ADMIN, on -> on.rules::block),
   DELETE_PUBLIC_ACCESS_BLOCK(
       "DELETE", BUCKET, "publicAccessBlock", Action.DELETE_BUCKET, on -> on.rules::block),
+  GET_BUCKET_NOTIFICATION(
+      "GET", BUCKET, "notification", Action.GET_BUCKET_NOTIFICATION, on -> on.rules::events),
+  PUT_BUCKET_NOTIFICATION(
+      "PUT", BUCKET, "notification", Action.PUT_BUCKET_NOTIFICATION, on -> on.rules::events),
+  LISTEN_BUCKET_NOTIFICATION(
+      "GET",
+      BUCKET,
+      BucketListener.EVENTS,
+      Action.LISTEN_BUCKET_NOTIFICATION,
+      on -> BucketListener::refuse),
   GET_BUCKET_ENCRYPTION(
       "GET",
       BUCKET,
@@ -88,8 +99,7 @@ public enum Operation {
   PUT_BUCKET_ACCELERATE_CONFIGURATION("PUT", "accelerate", Action.PUT_BUCKET_POLICY),
   GET_BUCKET_LOGGING("GET", "logging", Action.GET_BUCKET_POLICY),
   PUT_BUCKET_LOGGING("PUT", "logging", Action.PUT_BUCKET_POLICY),
-  GET_BUCKET_NOTIFICATION("GET", "notification", Action.GET_BUCKET_NOTIFICATION),
-  PUT_BUCKET_NOTIFICATION("PUT", "notification", Action.PUT_BUCKET_NOTIFICATION),
+
   GET_BUCKET_REQUEST_PAYMENT("GET", "requestPayment", Action.GET_BUCKET_POLICY),
   PUT_BUCKET_REQUEST_PAYMENT("PUT", "requestPayment", Action.PUT_BUCKET_POLICY),
   GET_BUCKET_OWNERSHIP_CONTROLS("GET", "ownershipControls", Action.GET_BUCKET_POLICY),
@@ -223,7 +233,7 @@ public enum Operation {
   }
 
   boolean listsKeys() {
-    return action != null && action.isList();
+    return (action != null && action.isList()) || this == LISTEN_BUCKET_NOTIFICATION;
   }
 
   boolean isOnObject() {

@@ -2,6 +2,7 @@ package io.kittenfs.s3;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.feed.Subscriptions;
 import io.kittenfs.http.AsyncExchange;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Bulkheads;
@@ -14,6 +15,7 @@ import io.kittenfs.http.server.Routes;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.BucketDirectory;
 import io.kittenfs.model.Key;
+import io.kittenfs.s3.events.BucketListener;
 import io.kittenfs.s3.operations.ObjectNames;
 import io.kittenfs.s3.operations.ObjectRoutes;
 import io.kittenfs.s3.operations.Unsupported;
@@ -82,6 +84,7 @@ public final class S3Routes {
   public static void addTo(
       Routes routes,
       BucketDirectory directory,
+      Subscriptions subscriptions,
       Bulkheads limits,
       S3Settings settings,
       InstantSource clock,
@@ -95,6 +98,9 @@ public final class S3Routes {
     // Only masters, which change accounts, have a console.
     directory.changes().accounts().ifPresent(any -> s3.sts.addLoginsTo(routes));
     routes.openTo(Access.EVERYBODY).aws(s3::tryAnswer, s3::answer);
+    routes.awsLater(
+        BucketListener::isAskedFor,
+        exchange -> s3.listen(exchange, subscriptions, routes.control()));
     new ConsoleUploads(handlers, routes.control(), s3.permissions, limits.forwarding())
         .addTo(routes);
   }
@@ -152,6 +158,28 @@ public final class S3Routes {
     return cause instanceof KittenException refusal && refusal.code() != ErrorCode.UNAVAILABLE
         ? S3Error.of(refusal).about(target).answerNow(exchange)
         : CompletableFuture.failedFuture(cause);
+  }
+
+  private CompletableFuture<?> listen(
+      AsyncExchange exchange, Subscriptions subscriptions, AccessControl control)
+      throws IOException {
+    Target target = UNKNOWN;
+    try {
+      begin(exchange);
+      target = Target.of(exchange, names);
+      S3Request request = new S3Request(exchange);
+      Admitted admitted = admit(request, target);
+      if (admitted.operation() != Operation.LISTEN_BUCKET_NOTIFICATION
+          || exchange.contentLength() > 0
+          || exchange.header("Transfer-Encoding").isPresent()) {
+        throw S3Error.notImplemented("?events, except alone and for one bucket");
+      }
+      limits.forwarding().run(() -> handlers.buckets.require(request, admitted.target()));
+      requireSupported(request, admitted);
+      return new BucketListener(exchange, request, target, control).serve(subscriptions);
+    } catch (S3Error | KittenException e) {
+      return S3Error.ofEither(e).about(target).answerNow(exchange);
+    }
   }
 
   /** A request that its sender may send. */

@@ -3,7 +3,10 @@ package io.kittenfs.s3;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.collect.ObjectArrays;
+import com.google.common.reflect.Reflection;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.feed.Subscriptions;
 import io.kittenfs.http.Bulkheads;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
@@ -15,6 +18,7 @@ import io.kittenfs.http.server.ListeningPort;
 import io.kittenfs.http.server.LoopbackSettings;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.BucketDirectory;
+import io.kittenfs.keys.GroupFeeds;
 import io.kittenfs.keys.InMemoryKeys;
 import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.model.AccessToken;
@@ -59,6 +63,13 @@ public final class S3Server implements BeforeAllCallback, AfterAllCallback {
     return new S3Server(Optional.empty(), S3Settings.DEFAULT);
   }
 
+  private static final GroupFeeds NO_FEEDS =
+      Reflection.newProxy(
+          GroupFeeds.class,
+          (proxy, method, arguments) -> {
+            throw KittenException.invalid("Keys in memory have no feed.");
+          });
+
   /** An open one, whose buckets must be created. */
   static S3Server likeMinio() {
     return new S3Server(
@@ -71,7 +82,8 @@ public final class S3Server implements BeforeAllCallback, AfterAllCallback {
             true,
             LockRule.DEFAULT_MAX,
             false,
-            Optional.empty()));
+            Optional.empty(),
+            Map.of()));
   }
 
   static S3Server guarded() {
@@ -81,6 +93,7 @@ public final class S3Server implements BeforeAllCallback, AfterAllCallback {
   @Override
   public void beforeAll(ExtensionContext context) {
     HttpSettings settings = LoopbackSettings.anyPort();
+    Bulkheads limits = Bulkheads.forHeap(1 << 30, new SystemScheduler());
     service =
         HttpService.start(
             settings,
@@ -99,7 +112,8 @@ public final class S3Server implements BeforeAllCallback, AfterAllCallback {
                       change ->
                           rules.updateAndGet(
                               before -> before.with(change, clock.instant(), Duration.ZERO))),
-                  Bulkheads.forHeap(1 << 30, new SystemScheduler()),
+                  new Subscriptions(NO_FEEDS, limits.waiters(), new SystemScheduler()),
+                  limits,
                   s3,
                   clock,
                   new SystemScheduler(),

@@ -55,7 +55,9 @@ class FeedOfAStoreIT {
   }
 
   private FeedPage page(FeedCursor since) {
-    return store.feed().page(new FeedRequest("a/", FeedCursor.parse(since.text()), true, 100));
+    return store
+        .feed()
+        .page(new FeedRequest("a/", FeedCursor.parse(since.text()), true, 100, false));
   }
 
   private Map<String, String> readAll() {

@@ -12,6 +12,7 @@ import io.kittenfs.client.Value;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.GivenTimes;
+import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Key;
 import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
@@ -133,8 +134,9 @@ final class BackupRun {
         });
   }
 
+  /** An old cursor would repeat events. */
   private boolean isWanted(String key) {
-    return !selection.excludes(key, folder);
+    return !key.startsWith(InternalKeys.EVENT_CURSORS) && !selection.excludes(key, folder);
   }
 
   private KeyList.Reader before() throws IOException {

@@ -127,10 +127,10 @@ public final class Restore extends ClientCommand {
       } else {
         Settings settings = new Settings(keys, failures, omissions);
         requirePlaceForVersions(keys, chain, named, settings);
-        Optional<SavedSettings> quotas = restoreSettings(settings, chain.last());
+        Optional<SavedSettings> rest = restoreSettings(settings, chain.last());
         boolean isWhole = restore(keys, chain, failures);
-        if (quotas.isPresent()) {
-          settings.restoreQuotas(quotas.get(), selection.isDryRun(), messages());
+        if (rest.isPresent()) {
+          settings.restoreRest(rest.get(), selection.isDryRun(), messages());
         }
         if (isWhole && !selection.isDryRun() && !selection.excludesAny()) {
           settings.restoreGaps(

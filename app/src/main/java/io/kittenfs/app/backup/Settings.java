@@ -61,10 +61,11 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
   }
 
   /**
-   * Restores all but the quotas: a bucket may have been above its own, and must get all its keys.
+   * Restores all but quotas and rules for events: a bucket may have been above its quota, and
+   * restored keys are no news.
    *
    * @param isForced whether the cluster may be in use
-   * @return the quotas that are due after the keys
+   * @return the settings that are due after the keys
    * @throws CommandFailure if a repetition may succeed; with keys, the cluster would be in use then
    */
   Optional<SavedSettings> restore(
@@ -73,17 +74,17 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
     if (saved.isEmpty()) {
       return Optional.empty();
     }
-    Optional<SavedSettings> quotas = saved.quotas();
+    Optional<SavedSettings> rest = saved.afterKeys();
     try {
-      if (quotas.isPresent()) {
-        RestoreSettings.Report planned = send(quotas.get(), isForced, true);
+      if (rest.isPresent()) {
+        RestoreSettings.Report planned = send(rest.get(), isForced, true);
         if (!planned.needsForce().isEmpty()) {
           tell(planned, true, messages);
-          quotas = Optional.empty();
+          rest = Optional.empty();
         }
       }
-      tell(send(saved.withoutQuotas(), isForced, isDryRun), isDryRun, messages);
-      return quotas;
+      tell(send(saved.beforeKeys(), isForced, isDryRun), isDryRun, messages);
+      return rest;
     } catch (CommandFailure e) {
       if (e.concernsAllKeys()) {
         throw e;
@@ -99,20 +100,19 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
   }
 
   /** Restores what {@link #restore} has left for now. */
-  void restoreQuotas(SavedSettings quotas, boolean isDryRun, PrintWriter messages)
-      throws IOException {
+  void restoreRest(SavedSettings rest, boolean isDryRun, PrintWriter messages) throws IOException {
     try {
-      tell(send(quotas, true, isDryRun), isDryRun, messages);
+      tell(send(rest, true, isDryRun), isDryRun, messages);
     } catch (CommandFailure e) {
-      failures.add("Quotas", e.getMessage() + " Then repeat this with --settings.");
-      omissions.add("quotas");
+      failures.add("Quotas and event rules", e.getMessage() + " Then repeat this with --settings.");
+      omissions.add("quotas and event rules");
     }
   }
 
   /** Whether {@link #restore} would bring the settings of buckets. Changes nothing. */
   boolean wouldRestore(SettingsDocument saved, boolean isForced) throws IOException {
     try {
-      return send(saved.withoutQuotas(), isForced, true).needsForce().isEmpty();
+      return send(saved.beforeKeys(), isForced, true).needsForce().isEmpty();
     } catch (CommandFailure e) {
       if (e.concernsAllKeys() || !isNotOffered(e)) {
         throw e;

@@ -43,10 +43,14 @@ record SettingsDocument(@JsonValue Map<String, Object> members) {
     return known().map(SavedSettings::sealedTokens).isPresent();
   }
 
-  /** Only the quotas in this, if it has any. */
-  Optional<SavedSettings> quotas() {
+  /** Only the quotas and the rules for events, if it has any. */
+  Optional<SavedSettings> afterKeys() {
     return known()
-        .filter(SavedSettings::hasQuotas)
+        .filter(
+            it ->
+                it.hasQuotas()
+                    || it.buckets().values().stream()
+                        .anyMatch(bucket -> !bucket.events().isEmpty()))
         .map(
             it ->
                 new SavedSettings(
@@ -54,16 +58,20 @@ record SettingsDocument(@JsonValue Map<String, Object> members) {
                     PublicPrefixes.NONE,
                     List.of(),
                     Maps.transformValues(
-                        it.buckets(), bucket -> BucketSettings.NONE.with(bucket.quota()))));
+                        it.buckets(),
+                        bucket ->
+                            BucketSettings.NONE.with(bucket.quota()).withEvents(bucket.events()))));
   }
 
   /** All the rest. */
-  SettingsDocument withoutQuotas() {
+  SettingsDocument beforeKeys() {
     Map<String, Object> rest = new LinkedHashMap<>(members);
-    if (quotas().isPresent()) {
+    if (afterKeys().isPresent()) {
       rest.put(
           "buckets",
-          Maps.transformValues(known().orElseThrow().buckets(), bucket -> bucket.with(Quota.NONE)));
+          Maps.transformValues(
+              known().orElseThrow().buckets(),
+              bucket -> bucket.with(Quota.NONE).withEvents(List.of())));
     }
     return new SettingsDocument(rest);
   }

@@ -87,6 +87,18 @@ final class BucketText {
                     String.join(",", rule.methods())
                         + " from "
                         + String.join(", ", rule.origins())));
+    settings
+        .events()
+        .forEach(
+            rule ->
+                lines.put(
+                    "events",
+                    "%s of %s*%s to %s"
+                        .formatted(
+                            String.join(", ", rule.events()),
+                            rule.prefix(),
+                            rule.suffix(),
+                            rule.target())));
     settings.tags().forEach((key, value) -> lines.put("tag", key + "=" + value));
     return lines.entries().stream()
         .map(line -> "%-9s  %s".formatted(line.getKey(), ClientCommand.printable(line.getValue())))
@@ -139,7 +151,7 @@ final class BucketText {
   private static String lifecycle(PrefixRules.Expiry rule) {
     List<String> actions = new ArrayList<>();
     ImmutableMap.of(
-            "files",
+            "objects",
             rule.days(),
             "old versions",
             rule.noncurrentDays(),
@@ -152,7 +164,7 @@ final class BucketText {
               }
             });
     if (rule.expiredMarkers()) {
-      actions.add("delete markers without a version");
+      actions.add("leftover delete markers");
     }
     return "in kv:"
         + rule.prefix()

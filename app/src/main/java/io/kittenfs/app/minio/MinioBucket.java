@@ -8,6 +8,7 @@ import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.model.Quota;
 import io.kittenfs.model.Versioning;
+import io.kittenfs.s3.events.NotificationConfiguration;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Tags;
 import io.kittenfs.s3.protocol.Target;
@@ -36,7 +37,7 @@ record MinioBucket(String name, JsonNode stored, Losses losses) {
   }
 
   private BucketSettings settings() {
-    reportIf("NotificationConfigXML", "<Event>", Loss.NOTIFICATIONS, "it sends events.");
+
     reportIf(
         "ReplicationConfigXML",
         "<Rule>",
@@ -57,6 +58,9 @@ record MinioBucket(String name, JsonNode stored, Losses losses) {
                 ? Versioning.ENABLED
                 : versioning.isEmpty() ? Versioning.OFF : Versioning.SUSPENDED)
         .with(lock)
+        .withEvents(
+            read("NotificationConfigXML", Loss.NOTIFICATIONS, NotificationConfiguration::parse)
+                .orElse(List.of()))
         .with(
             read(
                     "PolicyConfigJSON",

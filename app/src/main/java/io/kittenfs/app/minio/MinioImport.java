@@ -123,7 +123,8 @@ public final class MinioImport {
     send(keys, all -> BucketSettings.NONE.with(all.versioning()).with(all.lock()), null, false);
     forEach((version, hasVersions) -> version.store(keys, hasVersions));
     requireWhole("The import is not complete; repeat it to continue.");
-    // Last, since a quota may be exceeded, and lifecycle rules count versions.
+    // Last, since a quota may be exceeded, lifecycle rules count versions, and these objects are no
+    // events.
     send(keys, UnaryOperator.identity(), users, false);
     messages.println(
         "Imported: "
@@ -223,7 +224,12 @@ public final class MinioImport {
             text ->
                 losses.add(
                     "the store refuses",
-                    (text.startsWith("token") ? Loss.USERS : Loss.SETTINGS).because(text)));
+                    (text.startsWith("token")
+                            ? Loss.USERS
+                            : text.startsWith(RestoreSettings.EVENTS)
+                                ? Loss.NOTIFICATIONS
+                                : Loss.SETTINGS)
+                        .because(text)));
     losses.requireAccepted(
         isDryRun ? "Nothing was written." : "The import is not complete; repeat it to continue.");
   }

@@ -18,7 +18,7 @@ record Feed(RemoteKeys keys, String prefix) {
   static final String START = "start";
 
   private static final Pattern UPLOAD =
-      Pattern.compile(Pattern.quote(PartKey.PREFIX) + "(done/)?[0-9a-f]{32}(/.*)?");
+      Pattern.compile(Pattern.quote(PartKey.PREFIX) + "((done/)?[0-9a-f]{32}|events)(/.*)?");
 
   /** Whether a key belongs to an S3 upload, whose object comes when it is complete. */
   static boolean isOfUpload(String key) {

@@ -11,6 +11,9 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.files.SyncedFile;
 import io.kittenfs.files.TextFile;
 import io.kittenfs.model.PartKey;
+import io.kittenfs.model.WebhookTarget;
+import io.kittenfs.transport.HttpWebhook;
+import io.kittenfs.transport.Webhook;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -68,7 +71,8 @@ public final class Watch extends ClientCommand {
     Retries retries = new Retries(messages(), context().pause());
     Optional<Webhook> receiver =
         Optional.ofNullable(webhook)
-            .map(url -> new Webhook(HttpUrl.get(url), retries, messages(), context().clock()));
+            .map(
+                url -> new HttpWebhook(new WebhookTarget(HttpUrl.get(url), ""), context().clock()));
     Feed feed = new Feed(keys, key(place));
     String since =
         file != null && Files.exists(file)
@@ -84,7 +88,7 @@ public final class Watch extends ClientCommand {
         if (Feed.isOfUpload(change.key()) && !feed.prefix().startsWith(PartKey.PREFIX)) {
           continue;
         }
-        receiver.ifPresent(it -> it.deliver(change));
+        receiver.ifPresent(it -> deliver(it, change, retries));
         out().println(isJson ? WireJson.text(change) : describe(change));
       }
       out().flush();
@@ -122,5 +126,26 @@ public final class Watch extends ClientCommand {
   private static String describe(Change change) {
     String what = change.expired() ? "expired" : change.value().isEmpty() ? "deleted" : "stored ";
     return what + "  kv:" + printable(change.key());
+  }
+
+  /** Returns once the receiver has taken a change, or refused it for good. */
+  private void deliver(Webhook receiver, Change change, Retries retries) {
+    while (true) {
+      Optional<Webhook.Rejection> rejection = receiver.post(WireJson.text(change));
+      Optional<String> message =
+          rejection.map(
+              it ->
+                  HttpUrl.get(webhook).redact()
+                      + " did not take kv:"
+                      + change.key()
+                      + ": "
+                      + it.why());
+      if (rejection.isEmpty() || rejection.get().isFinal()) {
+        message.ifPresent(text -> messages().println(printable(text)));
+        retries.succeeded();
+        return;
+      }
+      retries.failed(message.orElseThrow(), rejection.get().retryAfter());
+    }
   }
 }

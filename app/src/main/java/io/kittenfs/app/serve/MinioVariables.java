@@ -4,6 +4,7 @@ import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableMap;
 import io.kittenfs.cli.EnvironmentDefaults;
 import io.kittenfs.cli.S3Options;
+import io.kittenfs.cli.WebhookOptions;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.TextFile;
 import java.io.IOException;
@@ -13,7 +14,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -62,6 +65,12 @@ final class MinioVariables {
           "SCOPES",
           "SCOPES");
 
+  private static final String WEBHOOK = "MINIO_NOTIFY_WEBHOOK_";
+
+  /** The feed takes the place of a queue. */
+  private static final Pattern OF_WEBHOOK =
+      Pattern.compile(WEBHOOK + "(ENABLE|ENDPOINT|AUTH_TOKEN|QUEUE_DIR|QUEUE_LIMIT|COMMENT)(_.+)?");
+
   private static final String FILE = "_FILE";
 
   /** MinIO looks here for a file that is named without a directory. */
@@ -90,6 +99,7 @@ final class MinioVariables {
               read(environment, OPENID + theirs)
                   .ifPresent(value -> added.put("KITTEN_OIDC_" + ours, value)));
     }
+    added.putAll(webhooks(environment));
     added.keySet().removeIf(name -> EnvironmentDefaults.read(environment, name).isPresent());
     if (Stream.of(S3Options.ROOT_USER, S3Options.ROOT_PASSWORD)
         .anyMatch(
@@ -120,6 +130,30 @@ final class MinioVariables {
     if (!ignored.isEmpty()) {
       warnings.accept(
           "Warning: these variables have no effect: " + String.join(", ", ignored) + ".");
+    }
+    return added;
+  }
+
+  /** A target without a name at the end of its variables is called {@code _}. */
+  private static Map<String, String> webhooks(Map<String, String> environment) {
+    Map<String, String> added = new HashMap<>();
+    String enable = WEBHOOK + "ENABLE";
+    for (String variable : new TreeSet<>(environment.keySet())) {
+      if (variable.matches(enable + "(_.+)?")
+          && environment.get(variable).strip().matches("(?i)on|true|t|1|enabled")) {
+        String end = variable.substring(enable.length());
+        String name = end.isEmpty() ? "_" : end.substring(1);
+        String url =
+            EnvironmentDefaults.read(environment, WEBHOOK + "ENDPOINT" + end)
+                .filter(it -> it.matches("https?://.+"))
+                .orElseThrow(
+                    () ->
+                        KittenException.invalid(
+                            variable + " needs a URL in " + WEBHOOK + "ENDPOINT" + end + "."));
+        added.merge("KITTEN_WEBHOOK", name + "=" + url, (others, one) -> others + "," + one);
+        EnvironmentDefaults.read(environment, WEBHOOK + "AUTH_TOKEN" + end)
+            .ifPresent(token -> added.put(WebhookOptions.TOKEN + name, token));
+      }
     }
     return added;
   }
@@ -160,9 +194,10 @@ final class MinioVariables {
   }
 
   private static boolean isKnown(String variable) {
-    return NAMES.values().stream()
-        .flatMap(List::stream)
-        .anyMatch(name -> variable.equals(name) || variable.equals(name + FILE));
+    return OF_WEBHOOK.matcher(variable).matches()
+        || NAMES.values().stream()
+            .flatMap(List::stream)
+            .anyMatch(name -> variable.equals(name) || variable.equals(name + FILE));
   }
 
   private static Optional<String> read(Map<String, String> environment, String name) {

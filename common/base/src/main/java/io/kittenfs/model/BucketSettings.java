@@ -3,6 +3,7 @@ package io.kittenfs.model;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonValue;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,10 +32,11 @@ public record BucketSettings(
     Versioning versioning,
     LockRule lock,
     List<Gap> restoredGaps,
-    PublicAccessBlock block) {
+    PublicAccessBlock block,
+    List<EventRule> events) {
   /** Those of a new bucket. */
   public static final BucketSettings NONE =
-      new BucketSettings(null, null, null, null, null, null, null, null, null);
+      new BucketSettings(null, null, null, null, null, null, null, null, null, null);
 
   private static final int DEFAULT_UPLOAD_DAYS = 7;
   private static final String VERSIONS_RULE = "kittenfs-keep-versions";
@@ -49,6 +51,7 @@ public record BucketSettings(
     versioning = Objects.requireNonNullElse(versioning, Versioning.OFF);
     block = Objects.requireNonNullElse(block, PublicAccessBlock.NONE);
     lock = Objects.requireNonNullElse(lock, LockRule.OFF);
+    events = events == null ? List.of() : List.copyOf(events);
     restoredGaps =
         restoredGaps == null || versioning == Versioning.OFF
             ? List.of()
@@ -66,7 +69,8 @@ public record BucketSettings(
       Versioning versioning,
       LockRule objectLock,
       List<Gap> restoredGaps,
-      PublicAccessBlock publicAccessBlock) {}
+      PublicAccessBlock publicAccessBlock,
+      List<EventRule> eventRules) {}
 
   @JsonValue
   Json json() {
@@ -79,7 +83,8 @@ public record BucketSettings(
         versioning == Versioning.OFF ? null : versioning,
         lock.enabled() ? lock : null,
         restoredGaps,
-        block.equals(PublicAccessBlock.NONE) ? null : block);
+        block.equals(PublicAccessBlock.NONE) ? null : block,
+        events);
   }
 
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
@@ -93,7 +98,8 @@ public record BucketSettings(
         json.versioning(),
         json.objectLock(),
         json.restoredGaps(),
-        json.publicAccessBlock());
+        json.publicAccessBlock(),
+        json.eventRules());
   }
 
   /** The days after which an unfinished upload ends: the fewest of the rules for its key. */
@@ -108,47 +114,60 @@ public record BucketSettings(
 
   /** Whether any of them is one that only an admin may change. */
   public boolean needAdmin() {
-    return !with(List.of(), Map.of()).equals(NONE);
+    return !with(List.of(), Map.of()).withEvents(List.of()).equals(NONE);
   }
 
   /** These with other public folders and lifecycle rules. */
   public BucketSettings with(PublicPrefixes folders, List<PrefixRules.Expiry> rules) {
     return new BucketSettings(
-        folders, rules, quota, cors, tags, versioning, lock, restoredGaps, block);
+        folders, rules, quota, cors, tags, versioning, lock, restoredGaps, block, events);
   }
 
   /** These with another quota. */
   public BucketSettings with(Quota other) {
     return new BucketSettings(
-        open, expiries, other, cors, tags, versioning, lock, restoredGaps, block);
+        open, expiries, other, cors, tags, versioning, lock, restoredGaps, block, events);
   }
 
   /** These with other rules for CORS and other tags. */
   public BucketSettings with(List<CorsRule> rules, Map<String, String> others) {
     return new BucketSettings(
-        open, expiries, quota, rules, others, versioning, lock, restoredGaps, block);
+        open, expiries, quota, rules, others, versioning, lock, restoredGaps, block, events);
   }
 
   /** These with another state of versioning. */
   public BucketSettings with(Versioning other) {
-    return new BucketSettings(open, expiries, quota, cors, tags, other, lock, restoredGaps, block);
+    return new BucketSettings(
+        open, expiries, quota, cors, tags, other, lock, restoredGaps, block, events);
   }
 
   /** These with another rule for locks. */
   public BucketSettings with(LockRule other) {
     return new BucketSettings(
-        open, expiries, quota, cors, tags, versioning, other, restoredGaps, block);
+        open, expiries, quota, cors, tags, versioning, other, restoredGaps, block, events);
   }
 
   /** These with another public access block. */
   public BucketSettings with(PublicAccessBlock other) {
     return new BucketSettings(
-        open, expiries, quota, cors, tags, versioning, lock, restoredGaps, other);
+        open, expiries, quota, cors, tags, versioning, lock, restoredGaps, other, events);
+  }
+
+  /** These with other rules for events. */
+  public BucketSettings withEvents(List<EventRule> rules) {
+    return new BucketSettings(
+        open, expiries, quota, cors, tags, versioning, lock, restoredGaps, block, rules);
+  }
+
+  /** The names of the webhooks in those rules. */
+  public Set<String> eventTargets() {
+    return events.stream().map(EventRule::target).collect(ImmutableSet.toImmutableSet());
   }
 
   /** These with the gaps of a restored history. */
   public BucketSettings withRestoredGaps(List<Gap> gaps) {
-    return new BucketSettings(open, expiries, quota, cors, tags, versioning, lock, gaps, block);
+    return new BucketSettings(
+        open, expiries, quota, cors, tags, versioning, lock, gaps, block, events);
   }
 
   /** The names, as in JSON, of the settings in which others differ. */
@@ -173,7 +192,9 @@ public record BucketSettings(
         "object_lock",
         lock,
         "public_access_block",
-        block);
+        block,
+        "event_rules",
+        events);
   }
 
   /**

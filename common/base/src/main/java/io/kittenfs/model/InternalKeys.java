@@ -5,12 +5,18 @@ public final class InternalKeys {
   /** The prefix of the keys that mark buckets. */
   public static final String BUCKETS = PartKey.PREFIX + "buckets/";
 
+  /** The prefix of the cursors of webhooks. */
+  public static final String EVENT_CURSORS = PartKey.PREFIX + "events/";
+
   /** The name of a mirror's state in the folder of its copy. */
   public static final String MIRROR_STATE = ".kittenfs-mirror";
 
   private InternalKeys() {}
 
-  /** Whether S3 reads this key as the description, a part or the result of an upload. */
+  /**
+   * Whether S3 reads this key as the description, a part or the result of an upload, or as a
+   * cursor.
+   */
   public static boolean isOfUpload(Key key) {
     return key.text().startsWith(PartKey.PREFIX) && !key.text().startsWith(BUCKETS);
   }

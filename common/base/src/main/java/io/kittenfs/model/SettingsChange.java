@@ -33,6 +33,7 @@ public final class SettingsChange {
   private Integer versionDays;
   private LockRule lock;
   private PublicAccessBlock block;
+  private List<EventRule> events;
   private Boolean byWriter;
   private Boolean leavesHistory;
 
@@ -60,7 +61,8 @@ public final class SettingsChange {
             .tags(Map.of())
             .quota(unlimited, unlimited)
             .versioning(now.versioning() == Versioning.OFF ? null : Versioning.OFF)
-            .block(now.block().equals(PublicAccessBlock.NONE) ? null : PublicAccessBlock.NONE);
+            .block(now.block().equals(PublicAccessBlock.NONE) ? null : PublicAccessBlock.NONE)
+            .events(now.events().isEmpty() ? null : List.of());
     return now.lock().enabled() ? change.lock(LockRule.OFF) : change;
   }
 
@@ -128,6 +130,18 @@ public final class SettingsChange {
     return this;
   }
 
+  /** Replaces the rules for events. */
+  @CanIgnoreReturnValue
+  public SettingsChange events(List<EventRule> rules) {
+    events = rules;
+    return this;
+  }
+
+  /** Whether it does that. */
+  public boolean concernsEvents() {
+    return events != null;
+  }
+
   /** Notes the token that asks for it; empty if the sender needs none. */
   @CanIgnoreReturnValue
   public SettingsChange by(Optional<AccessToken> token) {
@@ -142,7 +156,8 @@ public final class SettingsChange {
     return this;
   }
 
-  String scope() {
+  /** The prefix that it is about. */
+  public String scope() {
     return scope;
   }
 
@@ -162,7 +177,7 @@ public final class SettingsChange {
 
   /** Whether the previous release would drop a part of it. */
   public boolean needsFormat6() {
-    return block != null || (open != null && open.allowWrites());
+    return block != null || events != null || (open != null && open.allowWrites());
   }
 
   /** Whether it is about the {@link WriteRules}. */
@@ -177,7 +192,12 @@ public final class SettingsChange {
 
   /** Whether it has a setting that only a folder with the name of a bucket can have. */
   public boolean needsBucket() {
-    return concernsWrites() || cors != null || tags != null || versionDays != null || block != null;
+    return concernsWrites()
+        || cors != null
+        || tags != null
+        || versionDays != null
+        || block != null
+        || events != null;
   }
 
   BucketSettings appliedTo(String bucket, BucketSettings now) {
@@ -193,7 +213,8 @@ public final class SettingsChange {
             requireNonNullElse(versioning, now.versioning()),
             requireNonNullElse(lock, now.lock()),
             now.restoredGaps(),
-            requireNonNullElse(block, now.block()));
+            requireNonNullElse(block, now.block()),
+            requireNonNullElse(events, now.events()));
     return versionDays == null ? next : next.keepingVersions(bucket, versionDays);
   }
 }

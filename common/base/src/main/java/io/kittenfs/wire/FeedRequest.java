@@ -1,5 +1,8 @@
 package io.kittenfs.wire;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.google.common.base.Preconditions;
 
 /**
@@ -8,8 +11,15 @@ import com.google.common.base.Preconditions;
  * @param durable whether slots keep marks from now on; if not, the cursor holds only as far as
  *     their memory reaches
  * @param limit roughly how many changes are wanted
+ * @param objects whether the page has {@link ObjectChange}s, and so no new tags or times to live
  */
-public record FeedRequest(String prefix, FeedCursor cursor, boolean durable, int limit) {
+public record FeedRequest(
+    String prefix,
+    FeedCursor cursor,
+    boolean durable,
+    int limit,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        boolean objects) {
   /** Checks that nothing is missing. */
   public FeedRequest {
     Preconditions.checkArgument(prefix != null && cursor != null && limit > 0);

@@ -47,7 +47,7 @@ public record UserPolicy(Grants allowed, Map<PolicyStatement, Grants> denied) {
   /** Actions that give nothing: KittenFS lacks their operations, or these need the admin right. */
   private static final Pattern WITHOUT_EFFECT =
       Pattern.compile(
-          "(?i)kms:.*|s3:(.*\\*.*|.*Replicat.*|Listen.*|(Get|Put|Delete)ObjectVersion(Tagging|Attributes|Acl)|(Get|Put)(Bucket|Object)Acl|Put(Lifecycle|BucketObjectLock)Configuration|DeleteBucketPolicy|GetBucketPolicyStatus|BypassGovernanceRetention|ForceDeleteBucket|HeadBucket|RestoreObject)");
+          "(?i)kms:.*|s3:(.*\\*.*|.*Replicat.*|ListenNotification|(Get|Put|Delete)ObjectVersion(Tagging|Attributes|Acl)|(Get|Put)(Bucket|Object)Acl|Put(Lifecycle|BucketObjectLock)Configuration|DeleteBucketPolicy|GetBucketPolicyStatus|BypassGovernanceRetention|ForceDeleteBucket|HeadBucket|RestoreObject)");
 
   /** The documents of all policies, by name. */
   public static Map<String, String> all(PrefixRules rules) {

@@ -112,7 +112,7 @@ public final class EnvironmentDefaults implements IDefaultValueProvider {
     return environment.entrySet().stream()
         .filter(entry -> entry.getKey().startsWith(PREFIX) && !entry.getValue().isEmpty())
         .map(Map.Entry::getKey)
-        .filter(variable -> !known.contains(variable))
+        .filter(variable -> !known.contains(variable) && !variable.startsWith(WebhookOptions.TOKEN))
         .sorted()
         .map(
             variable ->

@@ -67,6 +67,7 @@ public final class S3Options {
   private Boolean encryptedDisk;
 
   @Mixin private OpenIdOptions openId = new OpenIdOptions();
+  @Mixin private WebhookOptions webhooks = new WebhookOptions();
 
   private static List<String> stripped(List<String> names) {
     return names == null ? List.of() : names.stream().map(String::strip).toList();
@@ -96,7 +97,8 @@ public final class S3Options {
         EnvironmentDefaults.read(environment, MINIO).filter(Boolean::parseBoolean).isPresent(),
         Objects.requireNonNullElse(maxRetention, LockRule.DEFAULT_MAX),
         Boolean.TRUE.equals(encryptedDisk),
-        openId.settings(environment));
+        openId.settings(environment),
+        webhooks.targets(environment));
   }
 
   /**

@@ -5,11 +5,15 @@ import io.kittenfs.http.server.ListeningPort;
 import io.kittenfs.http.server.Port;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.leveldb.EngineChoice;
+import io.kittenfs.model.WebhookTarget;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.transport.Connections;
+import io.kittenfs.transport.HttpWebhook;
+import io.kittenfs.transport.Webhook;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
 
@@ -42,4 +46,9 @@ public interface Machine {
 
   /** The engine for the databases in a data directory; throws as {@link Engine#choose} does. */
   Engine engine(EngineChoice choice, Path data) throws IOException;
+
+  /** The way to a receiver of events. */
+  default Webhook webhook(WebhookTarget target, InstantSource clock) {
+    return new HttpWebhook(target, clock);
+  }
 }

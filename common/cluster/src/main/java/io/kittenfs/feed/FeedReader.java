@@ -23,6 +23,12 @@ import java.util.UUID;
  * Reads the changes below a prefix from all groups, a page at a time. Used by one thread at a time.
  */
 public final class FeedReader {
+  /**
+   * Read after so many changes of other keys, so that the cursor stays within the memory of the
+   * stores.
+   */
+  public static final int MAX_UNREAD = 2_000;
+
   private static final int PAGE_KEYS = 500;
   private static final int MIN_KEYS_PER_GROUP = 10;
 
@@ -43,6 +49,7 @@ public final class FeedReader {
   private final GroupFeeds feeds;
   private final String prefix;
   private final boolean isDurable;
+  private final boolean isOfObjects;
   private final UUID cluster;
 
   /** What precedes the positions in a cursor: digests of the cluster and of the question. */
@@ -55,6 +62,12 @@ public final class FeedReader {
    *     wrong one
    */
   public FeedReader(GroupFeeds feeds, String prefix, String since, boolean isDurable) {
+    this(feeds, prefix, since, isDurable, false);
+  }
+
+  private FeedReader(
+      GroupFeeds feeds, String prefix, String since, boolean isDurable, boolean isOfObjects) {
+    this.isOfObjects = isOfObjects;
     this.feeds = feeds;
     this.prefix = prefix;
     this.isDurable = isDurable;
@@ -75,6 +88,11 @@ public final class FeedReader {
           case "start" -> FeedCursor.of(FeedPosition.START);
           default -> parse(since);
         };
+  }
+
+  /** A reader whose pages have {@link io.kittenfs.wire.ObjectChange}s. */
+  public static FeedReader ofObjects(GroupFeeds feeds, String prefix, String since) {
+    return new FeedReader(feeds, prefix, since, true, true);
   }
 
   private static String digest(String text) {
@@ -132,7 +150,8 @@ public final class FeedReader {
                     prefix,
                     cursor,
                     isDurable,
-                    Math.max(MIN_KEYS_PER_GROUP, PAGE_KEYS / groups.size())));
+                    Math.max(MIN_KEYS_PER_GROUP, PAGE_KEYS / groups.size()),
+                    isOfObjects));
       } catch (KittenException e) {
         failure = Optional.of("Group " + group + " does not report its changes: " + e.getMessage());
         continue;

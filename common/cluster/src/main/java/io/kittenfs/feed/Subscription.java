@@ -24,12 +24,6 @@ final class Subscription {
   /** How long a new consumer waits until all slots can be read. */
   private static final Duration START_TIMEOUT = Duration.ofSeconds(5);
 
-  /**
-   * After so many changes of other keys it reads, so that its cursor stays within the memory of the
-   * stores.
-   */
-  private static final int MAX_UNREAD = 2_000;
-
   /** What all subscriptions of a node share. */
   record Node(Scheduler scheduler, Executor threads, BooleanSupplier isStopping) {}
 
@@ -68,7 +62,7 @@ final class Subscription {
 
   synchronized void changed(int group, ChangeHints hints) {
     unread += hints.keys().size();
-    if (hints.gap() || !hints.slots().isEmpty() || unread > MAX_UNREAD) {
+    if (hints.gap() || !hints.slots().isEmpty() || unread > FeedReader.MAX_UNREAD) {
       readAll();
     } else if (hints.keys().stream().anyMatch(key -> key.startsWith(reader.prefix()))) {
       dueGroups.add(group);

@@ -40,6 +40,11 @@ public final class RequestNotes {
       return name == null ? id : name + " (" + id + ")";
     }
 
+    /** An {@link #author} without the id of its token. */
+    public static String nameIn(String author) {
+      return author.replaceFirst(" \\([^(]*$", "");
+    }
+
     /** Whether an {@link #author} is a token with this name or this id. */
     public static boolean isNamed(String author, String nameOrId) {
       int end = author.lastIndexOf(" (");

@@ -25,6 +25,8 @@ class AnswersAreAsDescribedIT {
   private static final List<String> LAST =
       List.of(
           "master POST /takeover",
+          "master POST /tokens/{id}/rotate 0123456789ab",
+          "master PUT /tokens/{id}/password 0123456789ab",
           "master PUT /kv:public?prefix=a/",
           "master GET /kv:public",
           "master DELETE /kv:public?prefix=a/",

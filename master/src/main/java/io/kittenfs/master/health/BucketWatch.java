@@ -5,6 +5,8 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import io.kittenfs.api.ClusterProblem;
 import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.model.BucketSettings;
+import io.kittenfs.model.EventRule;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.Quota;
 import io.kittenfs.model.Usage;
@@ -19,6 +21,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -31,10 +34,11 @@ import java.util.stream.Stream;
 public final class BucketWatch implements Closeable {
   private static final String LOCK_WITHOUT_QUOTA = "lock-without-quota";
   private static final String PUBLIC_UPLOADS = "public-uploads";
+  private static final String NO_READ_EVENTS = "no-read-events";
 
   /** The types of the {@link #warnings}. */
   public static final ImmutableSet<String> WARNINGS =
-      ImmutableSet.of(LOCK_WITHOUT_QUOTA, PUBLIC_UPLOADS);
+      ImmutableSet.of(LOCK_WITHOUT_QUOTA, PUBLIC_UPLOADS, NO_READ_EVENTS);
 
   private static final Duration RECENT = Duration.ofSeconds(30);
   private static final Duration WAIT_WITH_RECENT = Duration.ofMillis(500);
@@ -142,40 +146,49 @@ public final class BucketWatch implements Closeable {
 
   /** The risks of buckets, which are no faults. */
   public List<ClusterProblem> warnings(Predicate<String> isShown) {
-    return Stream.concat(
-            locksWithoutQuota(isShown).stream(),
-            Maps.filterValues(rules.get().buckets(), it -> it.open().allowWrites())
-                .keySet()
-                .stream()
-                .filter(isShown)
-                .limit(MAX_PROBLEMS)
-                .map(
-                    bucket ->
-                        new ClusterProblem(
-                            PUBLIC_UPLOADS,
-                            "Anybody may write to the bucket " + bucket + ".",
-                            "Limit it with `kittenfs bucket set %1$s --quota SIZE`, or close it with `kittenfs public kv:%1$s/ --off`."
-                                .formatted(bucket))))
+    return Stream.of(
+            warn(
+                isShown,
+                it -> it.lock().enabled() && it.quota().bytes() == null,
+                bucket ->
+                    new ClusterProblem(
+                        LOCK_WITHOUT_QUOTA,
+                        "The bucket "
+                            + bucket
+                            + " has a lock but no quota, so a stolen token can fill the disks with locked objects.",
+                        "Set one with `kittenfs bucket set " + bucket + " --quota SIZE`.")),
+            warn(
+                isShown,
+                it -> it.open().allowWrites(),
+                bucket ->
+                    new ClusterProblem(
+                        PUBLIC_UPLOADS,
+                        "Anybody may write to the bucket " + bucket + ".",
+                        "Limit it with `kittenfs bucket set %1$s --quota SIZE`, or close it with `kittenfs public kv:%1$s/ --off`."
+                            .formatted(bucket))),
+            warn(
+                isShown,
+                it ->
+                    it.events().stream().anyMatch(rule -> rule.events().contains(EventRule.READS)),
+                bucket ->
+                    new ClusterProblem(
+                        NO_READ_EVENTS,
+                        "A rule of the bucket "
+                            + bucket
+                            + " also asks for reads, but only uploads and deletions are sent.",
+                        "Replace it by one with `mc event add --event put,delete`.")))
+        .flatMap(some -> some)
         .toList();
   }
 
-  /** In these, a stolen token could fill the disks with locked objects. */
-  private List<ClusterProblem> locksWithoutQuota(Predicate<String> isShown) {
-    return Maps.filterValues(
-            rules.get().buckets(), it -> it.lock().enabled() && it.quota().bytes() == null)
-        .keySet()
-        .stream()
+  private Stream<ClusterProblem> warn(
+      Predicate<String> isShown,
+      Predicate<BucketSettings> isRisky,
+      Function<String, ClusterProblem> warning) {
+    return Maps.filterValues(rules.get().buckets(), isRisky::test).keySet().stream()
         .filter(isShown)
         .limit(MAX_PROBLEMS)
-        .map(
-            bucket ->
-                new ClusterProblem(
-                    LOCK_WITHOUT_QUOTA,
-                    "The bucket "
-                        + bucket
-                        + " has a lock but no quota, so a stolen token can fill the disks with locked objects.",
-                    "Set one with `kittenfs bucket set " + bucket + " --quota SIZE`."))
-        .toList();
+        .map(warning);
   }
 
   @Override

@@ -132,7 +132,7 @@ public final class MasterNode implements Closeable {
   }
 
   /** Whether this master acts. */
-  boolean isActing() {
+  public boolean isActing() {
     return store.isOpen() && lastElection.isActing();
   }
 

@@ -86,6 +86,9 @@ public record RestoreSettings(
     }
   }
 
+  /** What reports call the rules for events. */
+  public static final String EVENTS = "event rules";
+
   /** What reports call a token. */
   public static String nameOf(AccessToken token) {
     return "token " + token.name();
@@ -240,6 +243,7 @@ public record RestoreSettings(
         .with(lock.enabled() ? Versioning.ENABLED : versioning)
         .with(lock)
         .with(merge.of(BLOCK, BucketSettings::block))
+        .withEvents(merge.of(EVENTS, BucketSettings::events))
         .withRestoredGaps(own.restoredGaps().isEmpty() ? saved.restoredGaps() : own.restoredGaps())
         .with(merge.of("CORS rules", BucketSettings::cors), merge.of("tags", BucketSettings::tags));
   }

@@ -21,6 +21,7 @@ import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.master.node.MasterNode;
 import io.kittenfs.master.node.MasterStore;
+import io.kittenfs.master.notify.Notifier;
 import io.kittenfs.master.rebalance.MissingReplicas;
 import io.kittenfs.master.rebalance.RebalanceStatus;
 import io.kittenfs.master.registry.Rebalance;
@@ -54,6 +55,7 @@ public final class AdminRoutes {
   private final AccessControl control;
   private final StatsHistory history;
   private final BucketWatch buckets;
+  private final Notifier notifier;
   private final ImportState importing;
   private final InstantSource clock;
   private final Instant started;
@@ -72,6 +74,7 @@ public final class AdminRoutes {
       AccessControl control,
       StatsHistory history,
       BucketWatch buckets,
+      Notifier notifier,
       ImportState importing,
       InstantSource clock,
       String engine,
@@ -81,6 +84,7 @@ public final class AdminRoutes {
     this.control = control;
     this.history = history;
     this.buckets = buckets;
+    this.notifier = notifier;
     this.importing = importing;
     this.clock = clock;
     this.started = clock.instant();
@@ -173,7 +177,11 @@ public final class AdminRoutes {
   }
 
   private List<ClusterProblem> withBuckets(Exchange exchange, List<ClusterProblem> problems) {
-    return Stream.concat(problems.stream(), buckets.problems(readableBy(exchange)).stream())
+    return Stream.of(
+            problems,
+            buckets.problems(readableBy(exchange)),
+            notifier.problems(readableBy(exchange)))
+        .flatMap(List::stream)
         .toList();
   }
 

@@ -10,6 +10,7 @@ import io.kittenfs.master.node.MasterNode;
 import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.master.node.MasterStore;
 import io.kittenfs.master.node.ViewPropagation;
+import io.kittenfs.master.notify.Notifier;
 import io.kittenfs.master.registry.ChangeAccounts;
 import io.kittenfs.master.registry.ChangeRules;
 import io.kittenfs.model.AccountChange;
@@ -31,6 +32,7 @@ public final class RuleRoutes implements RuleChanges {
   private final ViewPropagation nodes;
   private final RuleConfirmation confirmation;
   private final MasterSettings settings;
+  private final Notifier notifier;
   private final Runnable changed;
 
   /**
@@ -42,7 +44,9 @@ public final class RuleRoutes implements RuleChanges {
       ViewPropagation nodes,
       RuleConfirmation confirmation,
       MasterSettings settings,
+      Notifier notifier,
       Runnable changed) {
+    this.notifier = notifier;
     this.settings = settings;
     this.confirmation = confirmation;
     this.node = node;
@@ -92,7 +96,12 @@ public final class RuleRoutes implements RuleChanges {
     if (change.newLock().filter(lock -> lock.length().compareTo(maxRetention) > 0).isPresent()) {
       throw KittenException.invalid(LockRule.tooLong(maxRetention));
     }
-    nodes.change(node, new ChangeRules(change, node.now(), settings.keepDeleted()));
+    ChangeRules command = new ChangeRules(change, node.now(), settings.keepDeleted());
+    if (change.concernsEvents()) {
+      notifier.change(command, () -> nodes.change(node, command));
+    } else {
+      nodes.change(node, command);
+    }
     changed.run();
     if (change.concernsWrites()) {
       confirmation.await(change.concernsQuota());

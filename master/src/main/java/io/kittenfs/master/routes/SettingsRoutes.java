@@ -1,6 +1,7 @@
 package io.kittenfs.master.routes;
 
 import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
@@ -10,6 +11,7 @@ import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.master.node.MasterNode;
 import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.master.node.ViewPropagation;
+import io.kittenfs.master.notify.Notifier;
 import io.kittenfs.master.registry.RegistryCommand;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.master.registry.RestoreSettings;
@@ -17,6 +19,7 @@ import io.kittenfs.master.registry.RestoreSettings.Failure;
 import io.kittenfs.master.registry.RestoreSettings.Report;
 import io.kittenfs.master.registry.RestoreSettings.SavedTokens;
 import io.kittenfs.model.AccessToken;
+import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.wire.ClusterView;
@@ -25,8 +28,10 @@ import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
@@ -42,6 +47,7 @@ public record SettingsRoutes(
     ClusterKeys keys,
     ViewPropagation nodes,
     RuleConfirmation confirmation,
+    Notifier notifier,
     Runnable rulesChanged,
     RandomGenerator random) {
   /** Enough for the most tokens and tombstones that a cluster can have. */
@@ -95,7 +101,7 @@ public record SettingsRoutes(
             usableTokens(saved, failures),
             saved.publicFolders(),
             saved.lifecycleRules(),
-            saved.buckets(),
+            usableBuckets(saved, failures),
             isForced || isEmpty(),
             isForced,
             node.now());
@@ -103,7 +109,7 @@ public record SettingsRoutes(
     RegistryCommand.Applied<Report> planned = command.applyTo(before);
     Report report = planned.answer();
     if (!isDryRun && planned.state() != before) {
-      report = nodes.change(node, command);
+      report = notifier.change(command, () -> nodes.change(node, command));
       rulesChanged.run();
     }
     if (!isDryRun && saved.hasWriteRules() && report.needsForce().isEmpty()) {
@@ -113,6 +119,31 @@ public record SettingsRoutes(
       report = report.leavingOut("tokens (this cluster has no secret, and lets everybody in)");
     }
     Json.write(exchange, 200, report.with(failures, command.mayChange()));
+  }
+
+  /** Leaves out the rules for webhooks that this store lacks. */
+  private Map<String, BucketSettings> usableBuckets(SavedSettings saved, List<Failure> failures) {
+    Set<String> known = master.http().s3().webhooks().keySet();
+    Map<String, BucketSettings> usable = new TreeMap<>();
+    saved
+        .buckets()
+        .forEach(
+            (name, settings) -> {
+              Sets.difference(settings.eventTargets(), known)
+                  .forEach(
+                      target ->
+                          failures.add(
+                              new Failure(
+                                  RestoreSettings.EVENTS + " of the bucket " + name,
+                                  "Start the store with --webhook " + target + "=URL.")));
+              usable.put(
+                  name,
+                  settings.withEvents(
+                      settings.events().stream()
+                          .filter(rule -> known.contains(rule.target()))
+                          .toList()));
+            });
+    return usable;
   }
 
   private boolean isEmpty() throws IOException {

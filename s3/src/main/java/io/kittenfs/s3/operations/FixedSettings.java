@@ -23,7 +23,6 @@ public final class FixedSettings {
       Map.of(
           "accelerate", new Document("AccelerateConfiguration", Map.of()),
           "logging", new Document("BucketLoggingStatus", Map.of()),
-          "notification", new Document("NotificationConfiguration", Map.of()),
           "requestPayment",
               new Document("RequestPaymentConfiguration", Map.of("Payer", "BucketOwner")));
 

@@ -1,6 +1,7 @@
 package io.kittenfs.s3.operations;
 
 import com.google.common.base.Ascii;
+import com.google.common.collect.Maps;
 import com.google.common.io.BaseEncoding;
 import io.kittenfs.api.ListingEntry;
 import io.kittenfs.keys.ClusterKeys;
@@ -19,10 +20,10 @@ import io.kittenfs.wire.ListedKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
@@ -137,32 +138,32 @@ public final class Listings {
     return parameters.text("metadata").equals("true");
   }
 
-  static void addMetadata(Xml answer, ValueInfo value) {
-    answer.begin("UserMetadata");
-    BiConsumer<String, String> add =
+  /** The fields of a value as MinIO's lists and events name them. */
+  public static Map<String, String> userMetadata(Map<String, String> fields) {
+    Map<String, String> all = new LinkedHashMap<>();
+    fields.forEach(
         (name, bytes) -> {
-          // Other names cannot be those of elements.
-          if (name.matches("[\\w.-]+")) {
-            answer.add(
-                name,
-                new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8));
+          if (!name.startsWith("Kitten-")) {
+            all.put(Ascii.toLowerCase(name), bytes);
           }
-        };
-    value
-        .fields()
-        .values()
-        .forEach(
-            (name, bytes) -> {
-              if (!name.startsWith("Kitten-")) {
-                add.accept(Ascii.toLowerCase(name), bytes);
-              }
-            });
+        });
     ObjectFields.writeMetadata(
-        value,
+        fields,
         (name, bytes) ->
-            add.accept(
+            all.put(
                 WORD_START.matcher(name).replaceAll(letter -> Ascii.toUpperCase(letter.group())),
                 bytes));
+    all.replaceAll(
+        (name, bytes) ->
+            new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8));
+    return all;
+  }
+
+  static void addMetadata(Xml answer, ValueInfo value) {
+    answer.begin("UserMetadata");
+    // Other names cannot be those of elements.
+    Maps.filterKeys(userMetadata(value.fields().values()), name -> name.matches("[\\w.-]+"))
+        .forEach(answer::add);
     answer.end("UserMetadata");
     value.fields().tags().ifPresent(tags -> answer.add("UserTags", tags));
   }

@@ -298,7 +298,12 @@ public final class ObjectFields {
 
   /** Passes on the headers {@code x-amz-meta-…} of a value. */
   static void writeMetadata(ValueInfo value, BiConsumer<String, String> header) {
-    String metadata = value.fields().values().get(RepresentationFields.METADATA);
+    writeMetadata(value.fields().values(), header);
+  }
+
+  /** The same for its fields. */
+  static void writeMetadata(Map<String, String> fields, BiConsumer<String, String> header) {
+    String metadata = fields.get(RepresentationFields.METADATA);
     if (metadata != null) {
       Splitter.on('&').split(metadata).forEach(field -> describe(field, header));
     }

@@ -17,7 +17,6 @@ public final class Unsupported {
       Set.of(
           "analytics",
           "annotation",
-          "events",
           "intelligent-tiering",
           "inventory",
           "lambdaArn",

@@ -1,12 +1,15 @@
 package io.kittenfs.s3.rules;
 
 import com.google.common.collect.Maps;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.keys.RuleChanges;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.CorsRule;
+import io.kittenfs.model.EventRule;
 import io.kittenfs.model.LockRule;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.PublicAccessBlock;
@@ -14,6 +17,7 @@ import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.model.SettingsChange;
 import io.kittenfs.model.Versioning;
 import io.kittenfs.s3.body.CheckedBody;
+import io.kittenfs.s3.events.NotificationConfiguration;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Tags;
@@ -106,6 +110,28 @@ public final class BucketRules {
     Map<String, String> tags =
         isPut ? Tags.ofBucket(CheckedBody.document(request)).values() : Map.of();
     change(request, SettingsChange.of(bucket.bucket()).tags(tags), isPut ? 200 : 204);
+  }
+
+  public void events(S3Request request, Target bucket) throws IOException {
+    List<EventRule> now = settings(bucket).events();
+    if (request.method().equals("GET")) {
+      NotificationConfiguration.xml(now).write(request, 200);
+      return;
+    }
+    List<EventRule> rules = NotificationConfiguration.parse(CheckedBody.document(request));
+    if (rules.isEmpty() && now.isEmpty()) {
+      request.status(200);
+      return;
+    }
+    if (request.signer().holds()) {
+      throw S3Error.denied(
+          "The right safe_write changes no settings, because that cannot be undone.");
+    }
+    try {
+      change(request, SettingsChange.of(bucket.bucket()).events(rules), 200);
+    } catch (KittenException e) {
+      throw e.code() == ErrorCode.INVALID_REQUEST ? S3Error.invalid(e.getMessage()) : e;
+    }
   }
 
   public void lock(S3Request request, Target bucket) throws IOException {

@@ -1,17 +1,21 @@
 package io.kittenfs.store.feed;
 
 import io.kittenfs.model.Key;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.model.VersionId;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.Mark;
 import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.record.StoredRecord;
-import io.kittenfs.wire.FeedPosition;
+import io.kittenfs.wire.FeedRequest;
 import io.kittenfs.wire.ListedKey;
+import io.kittenfs.wire.ObjectChange;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The present states of the keys of one page, each once. Not thread-safe. */
 final class ChangedKeys {
@@ -19,10 +23,12 @@ final class ChangedKeys {
   private static final int BYTES_PER_KEY = 128;
 
   private final Map<Key, ListedKey> found = new LinkedHashMap<>();
+  private final boolean isOfObjects;
   private int room;
 
-  ChangedKeys(int limit) {
-    this.room = limit;
+  ChangedKeys(FeedRequest request) {
+    this.room = request.limit();
+    this.isOfObjects = request.objects();
   }
 
   boolean isFull() {
@@ -33,26 +39,88 @@ final class ChangedKeys {
    * Adds a key if it has changed since a version. A value whose time is over counts until its
    * removal.
    *
-   * @param above 0 for any key with a value, {@link FeedPosition#NONE} for any key
+   * @param above 0 for any key with a value
+   * @param isKnown whether it is known to have changed, with or without a mark
    */
-  void add(StoreView view, int generation, Key key, long above) {
+  void add(StoreView view, int generation, Key key, long above, boolean isKnown) {
     Optional<StoredRecord> value = view.record(key.slot(), generation, key.hash());
     Predicate<StoredRecord> isNew = record -> record.metadata().version() > above;
+    if (value.filter(isNew).isPresent()) {
+      add(present(value.get().metadata()));
+      return;
+    }
     Optional<StoredRecord> mark =
-        value.filter(isNew).isPresent() || above == 0
+        above == 0 && !isKnown
             ? Optional.empty()
             : view.record(Layer.MARKS, key.slot(), generation, key.hash());
-    if (above == FeedPosition.NONE
-        || value.filter(isNew).isPresent()
-        || mark.filter(isNew).isPresent()) {
-      found.put(
-          key,
-          value
-              .map(record -> ListedKey.of(record.metadata()))
-              .orElseGet(
-                  () -> ListedKey.ofRemoved(key, mark.filter(Mark.EXPIRED::isIn).isPresent())));
-      room -= 1 + key.utf8().length / BYTES_PER_KEY;
+    if (!isKnown && mark.filter(isNew).isEmpty()) {
+      return;
     }
+    if (value.isEmpty()) {
+      add(
+          isOfObjects
+              ? removal(view, generation, key, mark)
+              : ListedKey.ofRemoved(key, mark.filter(Mark.EXPIRED::isIn).isPresent()));
+    } else if (!isOfObjects) {
+      add(present(value.get().metadata()));
+    }
+  }
+
+  private void add(ListedKey change) {
+    found.put(change.key(), change);
+    room -= 1 + change.key().utf8().length / BYTES_PER_KEY;
+  }
+
+  private ListedKey present(Metadata value) {
+    return isOfObjects
+        ? new ObjectChange(
+                value.key().text(),
+                value.version(),
+                ListedKey.entryOf(value),
+                value.fields().values(),
+                value.hasId() ? new VersionId(value.id()).text() : null,
+                value.origin().sender())
+            .listed()
+        : ListedKey.of(value);
+  }
+
+  /**
+   * A deletion takes the version before that of its mark, which leads to its marker or its kept
+   * value.
+   */
+  private static ListedKey removal(
+      StoreView view, int generation, Key key, Optional<StoredRecord> mark) {
+    long sequence =
+        mark.map(it -> it.metadata().version()).orElseGet(() -> view.lastVersion().version());
+    Predicate<Metadata> isOfThis = entry -> entry.version() == sequence - 1;
+    Optional<Metadata> marker =
+        Stream.of(sequence - 1, 0L)
+            .flatMap(
+                id ->
+                    view
+                        .record(Layer.VERSIONS, key.slot(), generation, key.hash().withId(id))
+                        .stream())
+            .map(StoredRecord::metadata)
+            .filter(isOfThis.and(Metadata::isMarker))
+            .findFirst();
+    String author =
+        marker
+            .map(it -> it.origin().storedBy())
+            .or(
+                () ->
+                    view.record(Layer.KEPT, key.slot(), generation, key.hash())
+                        .map(StoredRecord::metadata)
+                        .filter(isOfThis)
+                        .map(it -> it.origin().endedBy()))
+            .orElse("");
+    return new ObjectChange(
+            key.text(),
+            sequence,
+            null,
+            Map.of(),
+            marker.map(it -> new VersionId(it.hasId() ? it.id() : 0).text()).orElse(null),
+            author)
+        .listed();
   }
 
   boolean has(Key key) {

@@ -116,7 +116,7 @@ final class PageReader {
         .filter(RecentChanges.Entry::isArrival)
         .forEach(entry -> covered.clear(entry.slot()));
 
-    ChangedKeys changes = new ChangedKeys(request.limit());
+    ChangedKeys changes = new ChangedKeys(request);
     long reached =
         collect(
             unseen.stream()
@@ -150,7 +150,12 @@ final class PageReader {
       if (new String(entry.key(), StandardCharsets.UTF_8).startsWith(request.prefix())) {
         Key key = Key.ofUtf8(entry.key());
         if (!changes.has(key)) {
-          changes.add(live, states[entry.slot()].generation(), key, FeedPosition.NONE);
+          changes.add(
+              live,
+              states[entry.slot()].generation(),
+              key,
+              positions[entry.slot()].version(),
+              true);
           requireUnchanged(entry.slot(), live.slot(entry.slot()));
         }
       }
@@ -166,7 +171,7 @@ final class PageReader {
   }
 
   private List<ListedKey> walk(BitSet slots, String after) {
-    ChangedKeys changes = new ChangedKeys(request.limit());
+    ChangedKeys changes = new ChangedKeys(request);
     try (Cursor cursor = database.cursor()) {
       SlotStates then = slotStates.of(cursor);
       slots.stream().forEach(slot -> requireUnchanged(slot, then.get(slot)));
@@ -177,7 +182,8 @@ final class PageReader {
                   after,
                   (key, slot) -> {
                     if (slots.get(slot)) {
-                      changes.add(view, states[slot].generation(), key, positions[slot].backlog());
+                      changes.add(
+                          view, states[slot].generation(), key, positions[slot].backlog(), false);
                     }
                     return !changes.isFull();
                   });

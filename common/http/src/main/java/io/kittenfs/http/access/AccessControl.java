@@ -318,6 +318,16 @@ public final class AccessControl {
   }
 
   /**
+   * What a token is now, for a request that lasts. Refuses with FORBIDDEN if its keys are no longer
+   * valid.
+   */
+  public AccessToken current(AccessToken token) {
+    return (token.session() == null ? signer(token.accessKey()) : session(token.session().token()))
+        .filter(now -> now.secretKey().equals(token.secretKey()) && !now.isExpired(clock.instant()))
+        .orElseThrow(() -> new KittenException(ErrorCode.FORBIDDEN, "This token has ended."));
+  }
+
+  /**
    * The session with this token, which may have expired. Its holder has yet to prove its secret
    * key.
    */

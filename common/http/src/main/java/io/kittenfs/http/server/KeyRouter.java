@@ -24,6 +24,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -48,6 +50,9 @@ final class KeyRouter {
 
   /** The GETs that answer later, by their whole path. */
   private final Map<String, AsyncRoute> later = new HashMap<>();
+
+  /** The same for some requests of S3. */
+  private Function<Exchange, Optional<AsyncRoute>> laterOfAws = any -> Optional.empty();
 
   private final List<Runnable> atStop = new ArrayList<>();
   private final Guards guards;
@@ -88,6 +93,10 @@ final class KeyRouter {
 
   void addLater(String path, AsyncRoute route) {
     later.put(path, route);
+  }
+
+  void setLaterOfAws(Predicate<Exchange> which, AsyncRoute route) {
+    laterOfAws = exchange -> which.test(exchange) ? Optional.of(route) : Optional.empty();
   }
 
   void onStop(Runnable action) {
@@ -133,8 +142,15 @@ final class KeyRouter {
     NonBlockingRoute nonBlocking =
         nonBlockingRoutes.getOrDefault(prefix, Map.of()).get(exchange.method());
     Optional<byte[]> body = exchange.arrivedBody();
-    if (later.containsKey(prefix)) {
-      execute(threadsFor(exchange, prefix), exchange, () -> answerLater(exchange, prefix));
+    Optional<AsyncRoute> waiting =
+        prefix.equals(Routes.AWS)
+            ? laterOfAws.apply(exchange)
+            : Optional.ofNullable(later.get(prefix));
+    if (waiting.isPresent()) {
+      execute(
+          threadsFor(exchange, prefix),
+          exchange,
+          () -> answerLater(exchange, prefix, waiting.get()));
     } else if (nonBlocking == null || body.isEmpty()) {
       answerOnThread(exchange, prefix);
     } else if (Thread.currentThread() instanceof RequestThread) {
@@ -276,7 +292,7 @@ final class KeyRouter {
     }
   }
 
-  private void answerLater(ServedExchange exchange, String path) {
+  private void answerLater(ServedExchange exchange, String path, AsyncRoute route) {
     try {
       guards.check(exchange, path);
       if (!exchange.method().equals("GET")) {
@@ -285,8 +301,7 @@ final class KeyRouter {
         return;
       }
       Future<?> unused =
-          later
-              .get(path)
+          route
               .answer(exchange)
               .whenComplete(
                   (nothing, failure) -> {

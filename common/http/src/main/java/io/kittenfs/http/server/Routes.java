@@ -32,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -403,6 +404,11 @@ public final class Routes {
       addList(method, AWS, budgeted(AWS, route));
     }
     return this;
+  }
+
+  /** Gives some of those GETs to a route that may wait without a thread. */
+  public void awsLater(Predicate<Exchange> which, AsyncRoute route) {
+    keys.setLaterOfAws(which, route);
   }
 
   /** The parameters that a request for a key may have. */

@@ -1,9 +1,12 @@
 package io.kittenfs.http.server;
 
+import com.google.common.collect.ImmutableSortedMap;
 import io.kittenfs.model.ChosenKeys;
 import io.kittenfs.model.LockRule;
+import io.kittenfs.model.WebhookTarget;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -16,6 +19,7 @@ import java.util.Optional;
  * @param likeMinio whether to answer as MinIO does where KittenFS is otherwise more careful
  * @param maxRetention the longest time for which a version can be locked
  * @param encryptedDisk the operator's statement that the disk of this node is encrypted
+ * @param webhooks those to which buckets may send events, by name
  */
 public record S3Settings(
     List<String> domains,
@@ -25,7 +29,8 @@ public record S3Settings(
     boolean likeMinio,
     Duration maxRetention,
     boolean encryptedDisk,
-    Optional<OpenIdSettings> openId) {
+    Optional<OpenIdSettings> openId,
+    Map<String, WebhookTarget> webhooks) {
   /** Those without any flag. */
   public static final S3Settings DEFAULT =
       new S3Settings(
@@ -36,11 +41,13 @@ public record S3Settings(
           false,
           LockRule.DEFAULT_MAX,
           false,
-          Optional.empty());
+          Optional.empty(),
+          Map.of());
 
   /** Copies the lists. */
   public S3Settings {
     domains = List.copyOf(domains);
     buckets = List.copyOf(buckets);
+    webhooks = ImmutableSortedMap.copyOf(webhooks);
   }
 }

@@ -1,0 +1,60 @@
+package io.kittenfs.model;
+
+import com.google.common.base.Strings;
+import io.kittenfs.error.KittenException;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * Sends some events of a bucket to a webhook. Immutable.
+ *
+ * @param id empty text for none
+ * @param arn such as {@code arn:minio:sqs::NAME:webhook}
+ * @param events their names in S3
+ * @param prefix of the objects in the bucket; empty text for all, as is the suffix
+ */
+public record EventRule(String id, String arn, List<String> events, String prefix, String suffix) {
+  /** How the names of events begin. */
+  public static final String CREATED = "s3:ObjectCreated:";
+
+  /** Likewise. */
+  public static final String REMOVED = "s3:ObjectRemoved:";
+
+  /** Is never sent. */
+  public static final String READS = "s3:ObjectAccessed:*";
+
+  /** What the name of a webhook looks like. */
+  public static final String TARGET_NAME = "[\\w-]{1,64}";
+
+  private static final Pattern ARN =
+      Pattern.compile("arn:minio:sqs:[\\w-]*:(" + TARGET_NAME + "):webhook");
+
+  /** Refuses with INVALID_REQUEST what names no webhook. */
+  public EventRule {
+    id = Strings.nullToEmpty(id);
+    prefix = Strings.nullToEmpty(prefix);
+    suffix = Strings.nullToEmpty(suffix);
+    events = List.copyOf(events);
+    if (!ARN.matcher(arn).matches()) {
+      throw KittenException.invalid("Events go only to webhooks, such as " + arnOf("NAME") + ".");
+    }
+  }
+
+  /** The ARN of the webhook with this name. */
+  public static String arnOf(String target) {
+    return "arn:minio:sqs::" + target + ":webhook";
+  }
+
+  /** The name of its webhook. */
+  public String target() {
+    return ARN.matcher(arn).replaceFirst("$1");
+  }
+
+  /** Whether it asks for an event about an object. */
+  public boolean matches(String event, String object) {
+    return object.startsWith(prefix)
+        && object.endsWith(suffix)
+        && (events.contains(event)
+            || events.contains(event.substring(0, event.lastIndexOf(':') + 1) + "*"));
+  }
+}

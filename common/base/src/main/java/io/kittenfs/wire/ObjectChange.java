@@ -1,0 +1,48 @@
+package io.kittenfs.wire;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kittenfs.api.ListingEntry;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.model.Key;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * A new value of a key, or its removal.
+ *
+ * @param sequence grows with each change of the key; a version, which tells the time
+ * @param value null for a removal
+ * @param fields those of the value
+ * @param version the id of the value or of the delete marker; null without one
+ * @param author as in the history; empty text if that is unknown
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record ObjectChange(
+    String key,
+    long sequence,
+    ListingEntry value,
+    Map<String, String> fields,
+    String version,
+    String author) {
+  /** Refuses the entries of a plain feed. */
+  public ObjectChange {
+    Objects.requireNonNull(author, "author");
+  }
+
+  /** Reads an entry of a page. */
+  public static ObjectChange of(ListedKey listed) {
+    try {
+      return WireJson.read(listed.json().getBytes(StandardCharsets.UTF_8), ObjectChange.class);
+    } catch (IOException e) {
+      throw new KittenException(ErrorCode.CONFLICT, "Events need this release on all machines.", e);
+    }
+  }
+
+  /** This as an entry of a page. */
+  public ListedKey listed() {
+    return new ListedKey(Key.of(key), WireJson.text(this));
+  }
+}

@@ -1,0 +1,23 @@
+package io.kittenfs.transport;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/** Takes documents of JSON, one at a time. */
+public interface Webhook extends AutoCloseable {
+  /**
+   * Why a document was not taken.
+   *
+   * @param why ends with a full stop
+   * @param isFinal whether the receiver wants it skipped
+   * @param retryAfter the shortest pause that the receiver has asked for
+   */
+  record Rejection(String why, boolean isFinal, Duration retryAfter) {}
+
+  /** Makes one attempt. Empty if it succeeded. */
+  Optional<Rejection> post(String json);
+
+  /** Aborts an attempt. Any thread may call this. */
+  @Override
+  default void close() {}
+}

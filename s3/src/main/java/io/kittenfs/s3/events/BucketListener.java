@@ -1,0 +1,142 @@
+package io.kittenfs.s3.events;
+
+import io.kittenfs.error.KittenException;
+import io.kittenfs.feed.FeedReader;
+import io.kittenfs.feed.Subscriber;
+import io.kittenfs.feed.Subscriptions;
+import io.kittenfs.http.AsyncExchange;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.model.AccessToken;
+import io.kittenfs.model.Action;
+import io.kittenfs.model.EventRule;
+import io.kittenfs.s3.protocol.Parameters;
+import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.S3Request;
+import io.kittenfs.s3.protocol.Target;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** A request for ListenBucketNotification. Used by one thread at a time. */
+public final class BucketListener implements Subscriber {
+  /** The parameter that asks for it. */
+  public static final String EVENTS = "events";
+
+  private static final Pattern QUERY = Pattern.compile("(^|&)" + EVENTS + "(=|&|$)");
+
+  /** Clients fail on an empty line. */
+  private static final String PING = "{\"Records\":null}\n";
+
+  private static final int DEFAULT_PING_SECONDS = 10;
+
+  /** Connections that are silent for much longer are closed. */
+  private static final int MAX_PING_SECONDS = 15;
+
+  private final AsyncExchange exchange;
+  private final AccessControl control;
+  private final Target bucket;
+  private final EventRule wanted;
+  private final Duration ping;
+  private Optional<AccessToken> token;
+
+  /** Reads a request that has been admitted. */
+  public BucketListener(
+      AsyncExchange exchange, S3Request request, Target bucket, AccessControl control) {
+    this.exchange = exchange;
+    this.control = control;
+    this.bucket = bucket;
+    this.token = request.signer().token();
+    List<String> events = new ArrayList<>();
+    exchange
+        .query()
+        .forEach(
+            (name, value) -> {
+              // mc mirror asks for those of buckets, too, but uses them only for a whole server.
+              if (name.equals(EVENTS) && !value.matches("s3:Bucket(Created|Removed):\\*")) {
+                events.add(value);
+              }
+            });
+    NotificationConfiguration.requireSent(events);
+    Parameters parameters = request.parameters();
+    this.wanted =
+        new EventRule(
+            "",
+            EventRule.arnOf("listener"),
+            events,
+            NotificationConfiguration.plain("prefix", parameters.text("prefix")),
+            NotificationConfiguration.plain("suffix", parameters.text("suffix")));
+    this.ping =
+        Duration.ofSeconds(
+            Math.min(
+                MAX_PING_SECONDS,
+                parameters.number("ping", DEFAULT_PING_SECONDS, 1, Integer.MAX_VALUE)));
+  }
+
+  /** Whether a request looks like one. Does not wait, and throws nothing. */
+  public static boolean isAskedFor(Exchange exchange) {
+    String query = exchange.query().raw();
+    return !query.isEmpty() && exchange.method().equals("GET") && QUERY.matcher(query).find();
+  }
+
+  /** Answers one that did not look like it. */
+  public static void refuse(S3Request request, Target bucket) {
+    throw S3Error.invalid("Write the name of ?" + EVENTS + " without escapes.");
+  }
+
+  /** Sends events from now on, and completes when the client or the node leaves. */
+  public CompletableFuture<?> serve(Subscriptions subscriptions) {
+    return subscriptions.serve(
+        exchange, FeedReader.ofObjects(subscriptions.feeds(), prefix(), "now"), this);
+  }
+
+  private String prefix() {
+    return bucket.text() + wanted.prefix();
+  }
+
+  @Override
+  public Optional<Duration> pageWait() {
+    return Optional.empty();
+  }
+
+  @Override
+  public Duration heartbeat() {
+    return ping;
+  }
+
+  @Override
+  public void requireAccess() {
+    token = token.map(control::current);
+    token.ifPresent(it -> control.require(it, Action.LISTEN_BUCKET_NOTIFICATION, prefix()));
+  }
+
+  @Override
+  public CompletableFuture<?> send(FeedReader.Page page) {
+    boolean withAuthor = token.map(it -> it.has(AccessToken.Right.ADMIN)).orElse(true);
+    boolean withMetadata = token.map(it -> it.mayForAll(Action.GET_OBJECT, prefix())).orElse(true);
+    String lines =
+        S3Event.of(page)
+            .filter(event -> event.isWantedBy(wanted))
+            .map(event -> event.forListener(withAuthor, withMetadata))
+            .collect(Collectors.joining());
+    if (!exchange.committed()) {
+      exchange.begin(200, "text/event-stream");
+      exchange.header("Cache-Control", "no-cache");
+      exchange.header("X-Accel-Buffering", "no");
+    }
+    return exchange.sendPiece((lines.isEmpty() ? PING : lines).getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** The protocol has no line for a failure, so a stream breaks off. */
+  @Override
+  public CompletableFuture<?> fail(Throwable failure) {
+    return !exchange.committed() && failure instanceof KittenException refusal
+        ? S3Error.of(refusal).about(bucket).answerNow(exchange)
+        : CompletableFuture.failedFuture(failure);
+  }
+}
