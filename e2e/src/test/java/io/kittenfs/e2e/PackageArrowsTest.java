@@ -189,7 +189,9 @@ class PackageArrowsTest {
             "model",
             "error",
             "s3.admin",
-            "s3.sessions", "s3.events", "feed")
+            "s3.sessions",
+            "s3.events",
+            "feed")
         .from("launch")
         .from(
             "worker.registration",
@@ -411,7 +413,8 @@ class PackageArrowsTest {
             "tasks",
             "wire",
             "model",
-            "error", "master.notify")
+            "error",
+            "master.notify")
         .from("app.home", "worker.registration", "cli", "files", "tasks", "model")
         .from(
             "app.disks",
@@ -444,7 +447,7 @@ class PackageArrowsTest {
             "wire",
             "model",
             "error",
-            "http.server")
+            "http.server", "http")
         .from(
             "app.background",
             "master.routes",
@@ -485,7 +488,8 @@ class PackageArrowsTest {
             "files",
             "wire",
             "model",
-            "error", "transport")
+            "error",
+            "transport")
         .from(
             "app.serve",
             "leveldb",
@@ -554,7 +558,8 @@ class PackageArrowsTest {
             "s3.rules",
             "s3.operations",
             "http.request",
-            "master.registry", "s3.events")
+            "master.registry",
+            "s3.events")
         .from(
             "s3.admin",
             "keys",
@@ -578,7 +583,33 @@ class PackageArrowsTest {
             "s3.signature",
             "s3.protocol")
         .from("feed", "keys", "http", "tasks", "error", "wire", "model")
-        .from("master.notify", "keys", "model", "feed", "error", "http.request", "http", "tasks", "s3.events", "wire", "transport", "master.node", "master.events", "master.registry").from("s3.events", "http", "http.access", "s3.protocol", "model", "feed", "keys", "error", "wire", "s3.operations").from("s3.protocol", "error", "http", "http.server", "keys", "model", "tasks")
+        .from(
+            "master.notify",
+            "keys",
+            "model",
+            "feed",
+            "error",
+            "http.request",
+            "http",
+            "tasks",
+            "s3.events",
+            "wire",
+            "transport",
+            "master.node",
+            "master.events",
+            "master.registry")
+        .from(
+            "s3.events",
+            "http",
+            "http.access",
+            "s3.protocol",
+            "model",
+            "feed",
+            "keys",
+            "error",
+            "wire",
+            "s3.operations")
+        .from("s3.protocol", "error", "http", "http.server", "keys", "model", "tasks")
         .from(
             "s3.rules",
             "http.request",
@@ -589,7 +620,8 @@ class PackageArrowsTest {
             "model",
             "s3.body",
             "s3.protocol",
-            "wire", "s3.events")
+            "wire",
+            "s3.events")
         .from("s3.signature", "error", "http", "http.access", "model", "s3.body", "s3.protocol")
         .from(
             "s3.uploads",
@@ -673,7 +705,8 @@ class PackageArrowsTest {
             "tasks",
             "tls",
             "transport",
-            "wire", "master.notify")
+            "wire",
+            "master.notify")
         .from(
             "worker.cache",
             "files",

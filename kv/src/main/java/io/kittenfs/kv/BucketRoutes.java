@@ -260,8 +260,16 @@ record BucketRoutes(BucketDirectory buckets, AccessControl control, Bulkhead lis
     exchange.status(204);
   }
 
-  private static String name(Exchange exchange) {
-    return BucketName.require(exchange.pathParameter("name"));
+  private String name(Exchange exchange) {
+    String name = BucketName.require(exchange.pathParameter("name"));
+    control
+        .history()
+        .pastOf(name + "/")
+        .ifPresent(
+            past -> {
+              throw past.readOnly();
+            });
+    return name;
   }
 
   private static KittenException missing(String name) {

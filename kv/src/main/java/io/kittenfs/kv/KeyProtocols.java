@@ -50,13 +50,19 @@ public record KeyProtocols(
   public void addTo(Routes routes, S3 s3Routes) {
     Scheduler scheduler = client.scheduler();
     Bulkheads limits = Bulkheads.forHeap(Runtime.getRuntime().maxMemory(), scheduler);
-    ClusterKeys keys = new RoutedKeys(client);
+    ClusterKeys real = new RoutedKeys(client);
+    PastNames names =
+        new PastNames(
+            new BucketDirectory(real, s3.buckets(), routes.control()::rules, rules), scheduler);
+    routes.control().history().findPastWith(names::of);
+    ClusterKeys keys = new KeysWithPast(real, names, routes.control()::rules, clock);
+    RuleChanges changes = names.guarding(rules);
     Subscriptions subscriptions = new Subscriptions(client.feeds(), limits.waiters(), scheduler);
     new KvRoutes(keys, subscriptions, new Explanation(client)::document, limits, clock, scheduler)
         .addTo(routes);
-    PublicRoutes.addTo(routes, rules, limits.forwarding());
+    PublicRoutes.addTo(routes, changes, limits.forwarding());
     BucketDirectory buckets =
-        new BucketDirectory(keys, s3.buckets(), routes.control()::rules, rules);
+        new BucketDirectory(keys, s3.buckets(), routes.control()::rules, changes);
     new BucketRoutes(buckets, routes.control(), limits.lists()).addTo(routes);
     new ZipRoute(keys, routes.control(), limits, data).addTo(routes);
     s3Routes.addTo(routes, buckets, subscriptions, limits, s3, clock, scheduler, random);

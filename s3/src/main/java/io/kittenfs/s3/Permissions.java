@@ -6,6 +6,7 @@ import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.AccessToken.Right;
 import io.kittenfs.model.Action;
+import io.kittenfs.model.PastBucket;
 import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.s3.operations.BucketList;
 import io.kittenfs.s3.operations.Listings;
@@ -18,6 +19,7 @@ import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Signer;
 import io.kittenfs.s3.protocol.Target;
+import java.util.Optional;
 import java.util.Set;
 
 /** The rights that each operation needs. Safe for use by many threads. */
@@ -37,6 +39,15 @@ final class Permissions {
     Parameters parameters = request.parameters();
     String start =
         operation.listsKeys() ? target.text() + parameters.text("prefix") : target.text();
+    Optional<PastBucket> past =
+        request.signer().equals(Signer.NOBODY) ? Optional.empty() : control.history().pastOf(start);
+    if (past.isPresent() && operation == Operation.CREATE_BUCKET) {
+      throw new S3Error(400, "InvalidBucketName", past.get().readOnly().getMessage());
+    }
+    if (past.isPresent()
+        && (request.isChange() || operation == Operation.LISTEN_BUCKET_NOTIFICATION)) {
+      throw past.get().readOnly();
+    }
     // Who may only list objects must not see their metadata.
     if (isPublic(operation, target, start)
         && !objects.mayBeOld(target, parameters.text(Versions.PARAMETER))
@@ -100,16 +111,15 @@ final class Permissions {
               operation == Operation.HEAD_BUCKET ? Action.LIST_BUCKET : Action.GET_BUCKET_LOCATION,
               // A grant for only the top of the bucket is not enough.
               start + "*");
-        } else if (!token.isForAnyOf(start)) {
+        } else if (!token.isForAnyOf(
+            control.history().pastOf(start).map(past -> past.source(start)).orElse(start))) {
           throw S3Error.denied("The token is for other buckets.");
         }
       }
       case ACTION -> {
         control.require(token, operation.action(), start);
-        if (operation.listsKeys()
-            && Listings.wantsMetadata(request.parameters())
-            && !token.mayForAll(Action.GET_OBJECT, start)) {
-          throw S3Error.denied("A list with metadata needs a grant to get its objects.");
+        if (operation.listsKeys() && Listings.wantsMetadata(request.parameters())) {
+          control.require(token, Action.GET_OBJECT, start, false);
         }
       }
       case ADMIN -> control.require(token, Right.ADMIN);

@@ -15,6 +15,7 @@ import io.kittenfs.http.server.Routes;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.BucketDirectory;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.PastBucket;
 import io.kittenfs.s3.events.BucketListener;
 import io.kittenfs.s3.operations.ObjectNames;
 import io.kittenfs.s3.operations.ObjectRoutes;
@@ -125,6 +126,7 @@ public final class S3Routes {
       begin(exchange);
       target = Target.of(exchange, names);
       if (handlers.names.isAmbiguous(target)
+          || PastBucket.namedIn(target.text()).isPresent()
           || handlers.admin.callIn(request, target).isPresent()) {
         return NonBlockingRoute.NEEDS_THREAD;
       }

@@ -3,6 +3,7 @@ package io.kittenfs.app.client;
 import com.google.common.base.CharMatcher;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.model.BucketName;
+import io.kittenfs.model.PastBucket;
 import io.kittenfs.wire.BucketInfo;
 import io.kittenfs.wire.FolderTotals;
 import io.kittenfs.wire.KvProtocol;
@@ -33,12 +34,13 @@ public final class BucketCommands {
         .addSubcommand(new Info(context))
         .addSubcommand(new Change(context))
         .addSubcommand(new Protect(context))
+        .addSubcommand(new At(context))
         .addSubcommand(new Remove(context));
   }
 
   /** A command for one bucket. */
   private abstract static class ForOne extends ClientCommand {
-    @Parameters(paramLabel = "NAME", description = "Such as photos.")
+    @Parameters(index = "0", paramLabel = "NAME", description = "Such as photos.")
     private String place;
 
     ForOne(CommandContext context) {
@@ -191,6 +193,45 @@ public final class BucketCommands {
             "%,d objects keep a longer lock in the mode governance, which an admin can bypass. Shorten it through S3, and repeat this."
                 .formatted(totals.locked()));
       }
+      return ExitCode.OK;
+    }
+  }
+
+  @Command(
+      name = "at",
+      description = "Prints the name under which any client reads a bucket as it was at a time.")
+  private static final class At extends ForOne {
+    @Parameters(
+        index = "1",
+        paramLabel = "TIME",
+        converter = Since.Converter.class,
+        description = "Such as yesterday.")
+    private Since time;
+
+    At(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+      String past = new PastBucket(name(), time.time(context().clock())).name();
+      if (!new KeyVersions(keys).hasAny(name() + "/")) {
+        throw CommandFailure.nothingUnder(name() + "/");
+      }
+      keys.buckets()
+          .forEach(
+              bucket -> {
+                if (bucket.name().equals(past)) {
+                  throw new CommandFailure(
+                      "A real bucket has the name " + past + ". Take another second.");
+                }
+              });
+      // Fails if the history is incomplete, or the token may not read it.
+      boolean unused = keys.isEmpty(past + "/");
+      if (!BucketName.isValid(past)) {
+        messages().println("This name is too long for S3. It works with kittenfs and under /kv.");
+      }
+      out().println(past);
       return ExitCode.OK;
     }
   }

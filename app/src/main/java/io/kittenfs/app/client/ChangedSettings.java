@@ -19,7 +19,12 @@ record ChangedSettings(ClientCommand command, RemoteKeys keys) {
    * Prints the settings of a folder's bucket that were changed after a time, and the newer tokens.
    */
   void report(String folder, Instant time) throws IOException {
-    Optional<String> bucket = BucketName.of(Key.of(folder));
+    Optional<String> bucket =
+        Optional.of(folder)
+            .filter(Key::fits)
+            .filter(it -> !it.isEmpty())
+            .map(Key::of)
+            .flatMap(BucketName::of);
     if (bucket.isPresent()) {
       List<String> changed =
           read(KvProtocol.BUCKETS + "/" + bucket.get(), BucketInfo.class)

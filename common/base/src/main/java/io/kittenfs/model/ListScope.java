@@ -34,7 +34,9 @@ public record ListScope(String prefix, String delimiter, Kind kind, boolean salv
     /** The same, but only for keys that have more than a present value. */
     FORMER,
     /** The one that it had just {@link ListScope#before} an id. */
-    AT
+    AT,
+    /** The same for only the key that equals the prefix. */
+    KEY_AT
   }
 
   /** One of all entries. */
@@ -61,6 +63,11 @@ public record ListScope(String prefix, String delimiter, Kind kind, boolean salv
   public ListScope at(Instant time) {
     long end = LongMath.saturatedMultiply(time.toEpochMilli() + 1, Metadata.PER_MILLI);
     return new ListScope(prefix, delimiter, Kind.AT, false, end);
+  }
+
+  /** One key, as it was at a time. */
+  public static ListScope ofKeyAt(Key key, Instant time) {
+    return new ListScope(key.text(), "", Kind.KEY_AT, false, of("").at(time).before());
   }
 
   /** The entries of one key below an id. */

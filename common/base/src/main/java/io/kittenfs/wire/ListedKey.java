@@ -87,6 +87,26 @@ public final class ListedKey {
         metadata.key(), false, null, entryOf(metadata, null, hasVersions || metadata.hasId()));
   }
 
+  /** A value under another key, without its place in a history and its expiry. */
+  public static ListedKey renamed(Key key, ListingEntry value) {
+    return new ListedKey(
+        key,
+        false,
+        null,
+        new ListingEntry(
+            key.text(),
+            value.size(),
+            value.etag(),
+            value.contentType(),
+            value.digest(),
+            value.md5(),
+            value.partsMd5(),
+            value.modifiedAt(),
+            null,
+            null,
+            null));
+  }
+
   /** A key with the value that undo would bring back. */
   public static ListedKey ofFormer(Metadata metadata, boolean isHeld) {
     return new ListedKey(metadata.key(), false, null, entryOf(metadata, isHeld, false));

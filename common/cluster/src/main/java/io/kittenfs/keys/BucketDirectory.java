@@ -12,6 +12,7 @@ import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.PartKey;
+import io.kittenfs.model.PastBucket;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.SettingsChange;
@@ -76,7 +77,14 @@ public record BucketDirectory(
     return rules.get().ofBucket(name);
   }
 
+  /** The past of a bucket exists with that bucket. */
   public boolean exists(String name) {
+    return PastBucket.namedIn(name + "/").filter(past -> isReal(past.bucket())).isPresent()
+        || isReal(name);
+  }
+
+  /** The same without regard to the past. */
+  public boolean isReal(String name) {
     return flagged.contains(name)
         || !settings(name).equals(BucketSettings.NONE)
         || keys.head(mark(name)).isPresent()

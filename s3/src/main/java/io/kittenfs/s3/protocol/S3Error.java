@@ -77,6 +77,8 @@ public final class S3Error extends RuntimeException {
       case DISK_FULL -> new S3Error(507, "InsufficientStorage", refusal);
       case QUOTA_EXCEEDED -> new S3Error(403, "QuotaExceeded", refusal);
       case UNAVAILABLE, SLOT_FROZEN -> new S3Error(503, "SlowDown", refusal);
+      // Some clients take a 410 for a missing object.
+      case GONE -> new S3Error(409, "InvalidObjectState", refusal);
       case LOCKED, CONFLICT -> new S3Error(409, "OperationAborted", refusal);
       default -> new S3Error(500, "InternalError", refusal);
     };

@@ -15,12 +15,12 @@ import io.kittenfs.model.Account;
 import io.kittenfs.model.Action;
 import io.kittenfs.model.ChosenKeys;
 import io.kittenfs.model.ClusterSecret;
+import io.kittenfs.model.PastBucket;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.Session;
 import io.kittenfs.wire.KvProtocol;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -56,6 +56,7 @@ public final class AccessControl {
   /** Null without a secret. */
   private final SignedUrls signed;
 
+  private final HistoryAccess history;
   private final FailedAttempts failed;
   private final InstantSource clock;
   private final Supplier<PrefixRules> rules;
@@ -97,6 +98,7 @@ public final class AccessControl {
             .map(known -> new Callers(known, root.map(AccessToken::ofRoot), tokens, rules, clock))
             .orElse(null);
     this.signed = callers == null ? null : new SignedUrls(callers, clock);
+    this.history = new HistoryAccess(rules, clock);
     this.failed = new FailedAttempts(clock);
   }
 
@@ -116,6 +118,20 @@ public final class AccessControl {
    */
   @CanIgnoreReturnValue
   public Exchange require(Exchange exchange, Access access, String start) {
+    Exchange admitted = admit(exchange, access, start);
+    // The feed and the versions of the past would be empty.
+    if (access == Access.PER_KEY && exchange.rawPath().startsWith("/kv")) {
+      history
+          .pastOf(start)
+          .ifPresent(
+              past -> {
+                throw past.readOnly();
+              });
+    }
+    return admitted;
+  }
+
+  private Exchange admit(Exchange exchange, Access access, String start) {
     Optional<Exchange> ofAnybody =
         (access == Access.PER_KEY_OR_SIGNED
                     || access == Access.PER_LIST
@@ -158,29 +174,12 @@ public final class AccessControl {
 
   /** Keeps the next owner of a deleted bucket from the objects that undo still has of it. */
   public void requireOwnHistory(Exchange exchange, String start) {
-    tokenOf(exchange)
-        .filter(
-            token ->
-                !token.mayForAll(Action.GET_OBJECT, "")
-                    && !token.mayForAll(Action.DELETE_OBJECT_VERSION, ""))
-        .ifPresent(
-            token ->
-                rules()
-                    .deletions()
-                    .forEach(
-                        (bucket, deletion) -> {
-                          if ((start.startsWith(bucket + "/") || bucket.startsWith(start))
-                              && (token.createdAt().isAfter(deletion.time())
-                                  || token.account().revision() > deletion.time().toEpochMilli())
-                              && clock.instant().isBefore(deletion.keptUntil())) {
-                            throw new KittenException(
-                                ErrorCode.FORBIDDEN,
-                                "Undo keeps objects of an earlier bucket %s until %s. Until then, its history needs an older token, or one for all keys. Nothing was changed."
-                                    .formatted(
-                                        bucket,
-                                        deletion.keptUntil().truncatedTo(ChronoUnit.SECONDS)));
-                          }
-                        }));
+    tokenOf(exchange).ifPresent(token -> history.requireOwn(token, start));
+  }
+
+  /** Its part for the past of buckets. */
+  public HistoryAccess history() {
+    return history;
   }
 
   private static Exchange restricted(Exchange exchange, Access access, Caller caller) {
@@ -214,7 +213,7 @@ public final class AccessControl {
     return rules.get();
   }
 
-  private static void require(Exchange exchange, Caller caller, Access access, String start) {
+  private void require(Exchange exchange, Caller caller, Access access, String start) {
     switch (access) {
       case KNOWN -> {}
       case READERS -> require(caller, Right.READ);
@@ -312,7 +311,15 @@ public final class AccessControl {
    * @throws KittenException FORBIDDEN when the token does not allow it
    */
   public void require(AccessToken token, Action action, String start) {
-    if (!token.grants().allow(action, start, action.isOfObject())) {
+    require(token, action, start, action.isOfObject());
+  }
+
+  /** The same for one key, or for all with a prefix. */
+  public void require(AccessToken token, Action action, String start, boolean isKey) {
+    Optional<PastBucket> past = history.pastOf(start);
+    if (past.isPresent()) {
+      history.require(token, action, past.get(), start, isKey);
+    } else if (!token.grants().allow(action, start, isKey)) {
       throw refusal(Caller.of(token), action, start);
     }
   }
@@ -496,10 +503,10 @@ public final class AccessControl {
     }
   }
 
-  private static void require(Caller caller, KeyActions actions, String start) {
-    for (Action action : actions.all()) {
-      if (!caller.may(action, start, actions.isForKey())) {
-        throw refusal(caller, action, start);
+  private void require(Caller caller, KeyActions actions, String start) {
+    if (caller.token().isPresent()) {
+      for (Action action : actions.all()) {
+        require(caller.token().get(), action, start, actions.isForKey());
       }
     }
   }
@@ -519,7 +526,7 @@ public final class AccessControl {
             + caller.name()
             + " may use only keys that start with one of "
             + token.prefixes()
-            + "; to list them, add ?prefix=. Nothing was changed.");
+            + ". Name one: kv:PREFIX for a command, or ?prefix= in a request. Nothing was changed.");
   }
 
   /**

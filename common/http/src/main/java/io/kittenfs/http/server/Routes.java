@@ -19,6 +19,7 @@ import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.access.BrowserGuard;
 import io.kittenfs.http.access.UrlSignature;
 import io.kittenfs.http.request.Accept;
+import io.kittenfs.model.PastBucket;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.Traffic;
 import io.prometheus.metrics.model.registry.MultiCollector;
@@ -311,7 +312,10 @@ public final class Routes {
    */
   public Routes readValue(String path, MemoryRead route) {
     keys.addRead(
-        path, (exchange, key) -> route.answer(control.require(exchange, access, key.text()), key));
+        path,
+        (exchange, key) ->
+            PastBucket.namedIn(key.text()).isEmpty()
+                && route.answer(control.require(exchange, access, key.text()), key));
     return this;
   }
 
@@ -447,7 +451,9 @@ public final class Routes {
 
   private NonBlockingRoute checked(NonBlockingRoute route) {
     return (exchange, key, body) -> {
-      boolean isUnrestricted = control.require(exchange, access, key.text()).equals(exchange);
+      boolean isUnrestricted =
+          PastBucket.namedIn(key.text()).isEmpty()
+              && control.require(exchange, access, key.text()).equals(exchange);
       return isUnrestricted ? route.answer(exchange, key, body) : NonBlockingRoute.NEEDS_THREAD;
     };
   }

@@ -1,0 +1,93 @@
+package io.kittenfs.http.access;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.model.AccessToken;
+import io.kittenfs.model.Action;
+import io.kittenfs.model.PastBucket;
+import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.Versioning;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** The part of {@link AccessControl} for what buckets had earlier. Thread-safe. */
+public final class HistoryAccess {
+  private final Supplier<PrefixRules> rules;
+  private final InstantSource clock;
+  private volatile Function<String, Optional<PastBucket>> pasts = any -> Optional.empty();
+
+  HistoryAccess(Supplier<PrefixRules> rules, InstantSource clock) {
+    this.rules = rules;
+    this.clock = clock;
+  }
+
+  /** Sets what answers {@link #pastOf}, before the node serves. */
+  public void findPastWith(Function<String, Optional<PastBucket>> finder) {
+    pasts = finder;
+  }
+
+  /**
+   * The past that a key or a prefix is in. May wait for other nodes if {@link PastBucket#namedIn}
+   * finds a name.
+   */
+  public Optional<PastBucket> pastOf(String start) {
+    return pasts.apply(start);
+  }
+
+  /**
+   * Checks an action in the past. Only grants for the bucket itself count, and they must include
+   * old versions.
+   */
+  void require(AccessToken token, Action action, PastBucket past, String start, boolean isKey) {
+    if (!action.verb().reads()) {
+      throw past.readOnly();
+    }
+    String source = past.source(start);
+    Action ofVersions =
+        action.isOfObject()
+            ? Action.GET_OBJECT_VERSION
+            : action.isList() ? Action.LIST_BUCKET_VERSIONS : action;
+    if (!token.grants().allow(action, source, isKey)
+        || !token.grants().allow(ofVersions, source, isKey)) {
+      throw new KittenException(
+          ErrorCode.FORBIDDEN,
+          "The past of \"%s\" needs the right to read it and its old versions (%s)."
+              .formatted(source, ofVersions.text()));
+    }
+    if (rules.get().ofBucket(past.bucket()).versioning() == Versioning.OFF
+        && !token.has(AccessToken.Right.ADMIN)) {
+      throw new KittenException(
+          ErrorCode.FORBIDDEN,
+          "The bucket "
+              + past.bucket()
+              + " keeps no versions. Its past is what undo keeps, and reading that needs the admin right.");
+    }
+    requireOwn(token, source);
+  }
+
+  /** Keeps the next owner of a deleted bucket from the objects that undo still has of it. */
+  void requireOwn(AccessToken token, String start) {
+    if (token.mayForAll(Action.GET_OBJECT, "")
+        || token.mayForAll(Action.DELETE_OBJECT_VERSION, "")) {
+      return;
+    }
+    rules
+        .get()
+        .deletions()
+        .forEach(
+            (bucket, deletion) -> {
+              if ((start.startsWith(bucket + "/") || bucket.startsWith(start))
+                  && (token.createdAt().isAfter(deletion.time())
+                      || token.account().revision() > deletion.time().toEpochMilli())
+                  && clock.instant().isBefore(deletion.keptUntil())) {
+                throw new KittenException(
+                    ErrorCode.FORBIDDEN,
+                    "Undo keeps objects of an earlier bucket %s until %s. Until then, its history needs an older token, or one for all keys. Nothing was changed."
+                        .formatted(bucket, deletion.keptUntil().truncatedTo(ChronoUnit.SECONDS)));
+              }
+            });
+  }
+}
