@@ -25,8 +25,17 @@ import picocli.CommandLine.Parameters;
         "Brings back the value that a key had before it was last deleted or replaced. If the key"
             + " ends in a slash, brings back all deleted keys below it.")
 public final class Undo extends ClientCommand {
-  @Parameters(paramLabel = "kv:KEY", description = "Such as kv:photos/cat.jpg, or kv:photos/.")
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "kv:KEY",
+      description = "Such as kv:photos/cat.jpg, or kv:photos/.")
   private String place;
+
+  @Option(
+      names = "--by",
+      paramLabel = "NAME",
+      description = "With --since: revert what this token or user did, in a folder or everywhere.")
+  private String author;
 
   @Option(
       names = "--since",
@@ -60,7 +69,7 @@ public final class Undo extends ClientCommand {
 
   @Option(
       names = {"-y", "--yes"},
-      description = "With --at: do not ask before keys are deleted.")
+      description = "With --at or --by: do not ask before keys are deleted.")
   private boolean isSure;
 
   @Mixin private Selection selection;
@@ -80,6 +89,12 @@ public final class Undo extends ClientCommand {
 
   @Override
   protected int run(RemoteKeys keys) throws IOException {
+    if (author != null) {
+      return undoToken(keys);
+    }
+    if (place == null) {
+      throw wrong("Missing required parameter: 'kv:KEY'");
+    }
     String key = keyOrFolder(place);
     new PatternCheck(this, keys, selection).requireBelow(List.of("kv:" + key));
     if (Stream.of(at != null, version != null, since != null || withReplaced)
@@ -102,6 +117,21 @@ public final class Undo extends ClientCommand {
       restoreKey(keys, key);
     }
     return ExitCode.OK;
+  }
+
+  private int undoToken(RemoteKeys keys) throws IOException {
+    String folder = place == null ? "" : keyOrFolder(place);
+    if (since == null
+        || at != null
+        || version != null
+        || withReplaced
+        || author.isBlank()
+        || !RemoteKeys.folder(folder).equals(folder)) {
+      throw wrong("--by takes a name, --since, and at most a folder that ends in a slash.");
+    }
+    new PatternCheck(this, keys, selection).requireBelow(List.of("kv:" + folder));
+    return new UndoOfToken(this, keys, selection, author, since.time(context().clock()))
+        .run(folder, isSure);
   }
 
   private void restoreKey(RemoteKeys keys, String key) throws IOException {

@@ -1,0 +1,121 @@
+package io.kittenfs.app.client;
+
+import com.google.common.collect.Comparators;
+import io.kittenfs.api.ListingEntry;
+import io.kittenfs.api.VersionEntry;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.model.Origin;
+import io.kittenfs.model.VersionId;
+import io.kittenfs.wire.VersionDetails;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.function.Predicate;
+
+/**
+ * Finds what one token has done to one key since a time. It gets the key's history entry by entry,
+ * the newest first, and keeps only a few. Not thread-safe.
+ */
+final class TokenTrace {
+  /** What reverts the last changes of the token. */
+  enum Verdict {
+    /** The token has not changed it. */
+    UNTOUCHED,
+    /** It is as it was before them. */
+    REVERTED,
+    RESTORE,
+    DELETE,
+    /** Somebody else has changed it since. */
+    OVERTAKEN,
+    /** What it had before them is no longer kept. */
+    LOST
+  }
+
+  final String key;
+
+  /** Null while the key has no value. */
+  ListingEntry present;
+
+  /** The value before the token's last changes; null if the history shows none. */
+  VersionEntry before;
+
+  /** When the first of those changes happened; null if there is none. */
+  Instant begun;
+
+  /** The end of the last value that undo has dropped without a trace of who stored it. */
+  Instant forgottenUntil = Instant.EPOCH;
+
+  private final Predicate<String> isToken;
+  private final Instant since;
+  private boolean isOvertaken;
+  private boolean hasEnded;
+
+  TokenTrace(String key, Predicate<String> isToken, Instant since) {
+    this.key = key;
+    this.isToken = isToken;
+    this.since = since;
+  }
+
+  void add(VersionEntry entry, VersionDetails details) {
+    if (entry.latest()) {
+      present = entry.value();
+    }
+    if (details.lost() != null) {
+      forgottenUntil = Comparators.max(forgottenUntil, Instant.ofEpochMilli(details.lost().to()));
+    }
+    // The end of a marker is the next entry itself.
+    if (!hasEnded
+        && entry.value() != null
+        && entry.endedAt() != null
+        && note(entry.endedBy(), entry.endedAt())) {
+      before = entry;
+    }
+    Origin.Added added = details.added();
+    boolean isAdded = added != null && isToken.test(added.by());
+    if (!hasEnded
+        && note(
+            isAdded ? added.by() : entry.storedBy(),
+            isAdded ? Instant.ofEpochMilli(added.at()) : storedAt(entry))) {
+      before = null;
+    }
+  }
+
+  /** Whoever stores a value may choose its date, but not its id. */
+  static Instant storedAt(VersionEntry entry) {
+    return Metadata.timeOf(VersionId.of(entry.version()).value());
+  }
+
+  /** Goes back over one change, and returns whether the token has made it. */
+  private boolean note(String author, Instant time) {
+    if (author != null && isToken.test(author) && !time.isBefore(since)) {
+      begun = time;
+      return true;
+    }
+    hasEnded = begun != null;
+    isOvertaken |= begun == null;
+    return false;
+  }
+
+  Verdict verdict() {
+    if (begun == null) {
+      return Verdict.UNTOUCHED;
+    }
+    if (before == null && !forgottenUntil.isBefore(since) && !hasEnded) {
+      return isOvertaken ? Verdict.OVERTAKEN : Verdict.LOST;
+    }
+    if (isAsBefore()) {
+      return Verdict.REVERTED;
+    }
+    return isOvertaken ? Verdict.OVERTAKEN : before == null ? Verdict.DELETE : Verdict.RESTORE;
+  }
+
+  /** Without versions, a restored value leaves its place in the history, and keeps its date. */
+  private boolean isAsBefore() {
+    if (before == null) {
+      return present == null || (isOvertaken && present.modifiedAt().isBefore(begun));
+    }
+    return isOvertaken
+        && present != null
+        && Objects.equals(present.digest(), before.value().digest())
+        && present.modifiedAt().equals(before.value().modifiedAt());
+  }
+}

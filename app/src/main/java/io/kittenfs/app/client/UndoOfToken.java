@@ -1,0 +1,244 @@
+package io.kittenfs.app.client;
+
+import com.google.common.collect.Comparators;
+import com.google.common.collect.EnumMultiset;
+import com.google.common.collect.Multiset;
+import io.kittenfs.api.ListingEntry;
+import io.kittenfs.api.VersionEntry;
+import io.kittenfs.app.client.TokenTrace.Verdict;
+import io.kittenfs.http.RequestNotes;
+import io.kittenfs.model.BucketName;
+import io.kittenfs.model.Gap;
+import io.kittenfs.model.InternalKeys;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.PartKey;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import picocli.CommandLine.ExitCode;
+
+/**
+ * Reverts the changes of one token, and keeps those of all others: {@code kittenfs undo --by}. For
+ * a single use.
+ */
+final class UndoOfToken {
+  private static final int MAX_NAMES = 10;
+
+  private final ClientCommand command;
+  private final RemoteKeys keys;
+  private final Selection selection;
+  private final String name;
+  private final Instant since;
+  private final Multiset<Verdict> verdicts = EnumMultiset.create(Verdict.class);
+  private final Set<Gap> gaps = new LinkedHashSet<>();
+  private final Set<String> others = new TreeSet<>();
+  private final Map<String, List<Gap>> gapsOfBuckets = new HashMap<>();
+
+  /** When the oldest entry was stored that is no version with an id. */
+  private Instant oldestPlain = Instant.MAX;
+
+  private TokenTrace trace;
+
+  /**
+   * A change to make.
+   *
+   * @param present null if the key has no value
+   * @param version null to delete it
+   */
+  private record Step(String key, ListingEntry present, String version) {}
+
+  /**
+   * @param name that of the token, or its id
+   */
+  UndoOfToken(
+      ClientCommand command, RemoteKeys keys, Selection selection, String name, Instant since) {
+    this.command = command;
+    this.keys = keys;
+    this.selection = selection;
+    this.name = name;
+    this.since = since;
+  }
+
+  /**
+   * Returns the exit code.
+   *
+   * @param folder empty text for the whole store
+   */
+  int run(String folder, boolean isSure) throws IOException {
+    try (SortedSpool<Step> steps =
+        new SortedSpool<>(Step.class, Comparator.comparing(Step::key, KeyLookup.ORDER))) {
+      plan(folder, steps);
+      // A gap from the beginning of time may be just the time before the store.
+      List<Gap> blind =
+          gaps.stream()
+              .filter(
+                  gap ->
+                      gap.to().isAfter(since)
+                          && (gap.from().isAfter(Instant.EPOCH) || oldestPlain.isBefore(gap.to())))
+              .toList();
+      PastKeys.report(blind, new FailureLog(command.messages()));
+      if (verdicts.size() == verdicts.count(Verdict.UNTOUCHED)) {
+        throw new CommandFailure(
+            "The history shows no change by %s since then. %s"
+                .formatted(
+                    name,
+                    others.isEmpty()
+                        ? "Only a token with the admin right sees who made them."
+                        : "It has changes by " + String.join(", ", others) + "."),
+            blind.isEmpty() ? CommandFailure.NOT_FOUND : ExitCode.SOFTWARE);
+      }
+      if (!isSure && !selection.isDryRun()) {
+        confirm();
+      }
+      long missed = apply(steps);
+      if (missed > 0) {
+        command
+            .messages()
+            .printf(
+                "Not reverted: %,d that changed meanwhile. Delete the token, and repeat this.%n",
+                missed);
+      }
+      new ChangedSettings(command, keys).report(folder, since);
+      return missed + blind.size() + verdicts.count(Verdict.LOST) > 0
+          ? ExitCode.SOFTWARE
+          : ExitCode.OK;
+    }
+  }
+
+  private void plan(String folder, SortedSpool<Step> steps) throws IOException {
+    new KeyVersions(keys)
+        .pages(folder, Map.of("details", "true"))
+        .forEach(
+            page -> {
+              if (page.details() == null) {
+                throw new CommandFailure(
+                    "--by needs this release on all machines. Nothing was changed.");
+              }
+              gaps.addAll(page.gapsBelow(folder));
+              for (int i = 0; i < page.versions().size(); i++) {
+                VersionEntry entry = page.versions().get(i);
+                if (trace == null || !trace.key.equals(entry.key())) {
+                  decide(folder, steps);
+                  trace = new TokenTrace(entry.key(), this::isToken, since);
+                }
+                if (entry.nullVersion() && !entry.key().startsWith(PartKey.PREFIX)) {
+                  oldestPlain = Comparators.min(oldestPlain, TokenTrace.storedAt(entry));
+                }
+                trace.add(entry, page.details().get(i));
+              }
+            });
+    decide(folder, steps);
+  }
+
+  private boolean isToken(String author) {
+    boolean isIt = author.equals(name) || RequestNotes.Sender.isNamed(author, name);
+    if (!isIt && others.size() < MAX_NAMES) {
+      others.add(RequestNotes.Sender.nameIn(author));
+    }
+    return isIt;
+  }
+
+  private void decide(String folder, SortedSpool<Step> steps) throws IOException {
+    if (trace == null
+        || selection.excludes(trace.key, folder)
+        || trace.key.startsWith(PartKey.PREFIX)
+        || InternalKeys.isMirrorState(Key.of(trace.key))) {
+      return;
+    }
+    Verdict verdict =
+        trace.verdict() == Verdict.DELETE && isInGap() ? Verdict.LOST : trace.verdict();
+    verdicts.add(verdict);
+    switch (verdict) {
+      case RESTORE -> steps.add(new Step(trace.key, trace.present, trace.before.version()));
+      case DELETE -> steps.add(new Step(trace.key, trace.present, null));
+      case OVERTAKEN -> left("somebody else has changed it since");
+      case LOST -> left("what it had before is no longer kept");
+      default -> {}
+    }
+  }
+
+  private void left(String why) {
+    command.messages().printf("kv:%s stays: %s.%n", ClientCommand.printable(trace.key), why);
+  }
+
+  /**
+   * Whether the key may have had a value just before the token came. A bucket with versions has
+   * fewer gaps than the whole store.
+   */
+  private boolean isInGap() throws IOException {
+    Predicate<Gap> covers =
+        gap -> gap.concerns(trace.key) && gap.contains(trace.begun.minusMillis(1));
+    Optional<String> bucket = BucketName.of(Key.of(trace.key));
+    if (gaps.stream().noneMatch(covers) || bucket.isEmpty()) {
+      return gaps.stream().anyMatch(covers);
+    }
+    String folder = bucket.get() + "/";
+    if (!gapsOfBuckets.containsKey(folder)) {
+      gapsOfBuckets.put(
+          folder,
+          new KeyVersions(keys)
+              .firstPage(folder, Map.of("details", "true"))
+              .map(page -> page.gapsBelow(folder))
+              .orElse(List.copyOf(gaps)));
+    }
+    return gapsOfBuckets.get(folder).stream().anyMatch(covers);
+  }
+
+  /** Scripts are asked only if the deletions would be final. */
+  private void confirm() throws IOException {
+    boolean isFinal = new KeyVersions(keys).isUndoOff().orElse(false);
+    if (verdicts.contains(Verdict.DELETE)
+        && (isFinal || command.context().isAtTerminal().getAsBoolean())
+        && !command.isConfirmed(
+            "Delete %,d objects that %s has created?%s"
+                .formatted(
+                    verdicts.count(Verdict.DELETE),
+                    name,
+                    isFinal ? " Undo is off, so without versions that is final." : ""))) {
+      throw new CommandFailure("Nothing was changed.");
+    }
+  }
+
+  /** Returns how many keys had changed meanwhile. */
+  private long apply(SortedSpool<Step> steps) throws IOException {
+    if (selection.isDryRun()) {
+      steps.forEach(
+          step ->
+              Selection.would(
+                  command, step.version() == null ? "delete" : "restore", "kv:" + step.key()));
+      return 0;
+    }
+    KeyChanges deletions = new KeyChanges(keys);
+    KeyChanges restores = new KeyChanges(keys);
+    steps.forEach(
+        step -> {
+          if (step.version() == null) {
+            deletions.delete(step.present());
+          } else {
+            restores.undo(
+                step.key(),
+                Optional.ofNullable(step.present()).map(ListingEntry::etag),
+                Optional.of(step.version()));
+          }
+        });
+    long restored = restores.finish();
+    long deleted = deletions.finish();
+    command
+        .messages()
+        .printf(
+            "Restored %,d objects, and deleted %,d that %s had created.%n",
+            restored, deleted, name);
+    return verdicts.count(Verdict.RESTORE)
+        + (long) verdicts.count(Verdict.DELETE)
+        - restored
+        - deleted;
+  }
+}
