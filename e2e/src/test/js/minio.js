@@ -28,6 +28,15 @@ const shared = await globalThis.fetch(await client.presignedGetObject(bucket, "c
 assert.equal(await shared.text(), "meow");
 const names = (await client.listObjectsV2(bucket).toArray()).map((object) => object.name);
 assert.deepEqual(names, ["a stream", "copy", "large"]);
+const listener = client.listenBucketNotification(bucket, "a ", "stream", ["s3:ObjectCreated:*"]);
+let heard = "";
+listener.on("notification", (record) => {
+  heard = JSON.stringify(record);
+});
+// The SDK does not say when it has begun to listen.
+while (!heard) await client.putObject(bucket, "a stream", "purr");
+assert.match(heard, /"eventName":"s3:ObjectCreated:Put".*"key":"a stream","size":4/);
+listener.stop();
 await client.removeObjects(bucket, names);
 await client.removeBucket(bucket);
 assert.equal(await client.bucketExists(bucket), false);

@@ -43,6 +43,7 @@ class FailuresOfEveryCommandIT {
           "watch kv:a/",
           "bucket ls",
           "bucket info old",
+          "bucket at old 1s",
           "token ls",
           "user ls",
           "cluster ls");

@@ -447,7 +447,8 @@ class PackageArrowsTest {
             "wire",
             "model",
             "error",
-            "http.server", "http")
+            "http.server",
+            "http")
         .from(
             "app.background",
             "master.routes",

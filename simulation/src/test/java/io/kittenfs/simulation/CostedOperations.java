@@ -8,6 +8,8 @@ import com.google.common.hash.HashCode;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.cluster.RemoteRules;
 import io.kittenfs.model.Digests;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.PastBucket;
 import io.kittenfs.s3.Operation;
 import io.kittenfs.simulation.checks.Reply;
 import io.kittenfs.simulation.checks.S3Requests;
@@ -18,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -82,9 +85,11 @@ final class CostedOperations {
     addFolders();
     addVersions();
     addLocks();
+    addPast();
     addRestOfS3();
     addCommands();
     addJobs();
+    addEvents();
   }
 
   /** By their names in the table. */
@@ -310,6 +315,59 @@ final class CostedOperations {
                     sample.headers());
           });
     }
+  }
+
+  private void addPast() {
+    onPast("s3 GET_OBJECT of the past", folder -> s3("GET", "/" + folder + 0, ""));
+    onPast(
+        "s3 LIST_OBJECTS of the past",
+        folder -> s3("GET", "/" + folder.replaceFirst("/", "?prefix="), "").element("Key"));
+    cases.put(
+        "kittenfs undo --by",
+        folder -> {
+          store(folder, elements);
+          test.pause(Duration.ofSeconds(2));
+          Instant since = test.cluster().clock().instant().minusSeconds(1);
+          batch(elements, number -> put(folder + number, "other"));
+          return () -> commands.run("undo", "--by=a", "--since=" + since, "kv:" + folder);
+        });
+  }
+
+  /** The operation gets the past of a folder whose keys were replaced since. */
+  private void onPast(String name, Consumer<String> operation) {
+    cases.put(
+        name,
+        folder -> {
+          store(folder, elements);
+          test.pause(Duration.ofSeconds(2));
+          String past =
+              new PastBucket("box", test.cluster().clock().instant()).shown(Key.of(folder)).text();
+          test.pause(Duration.ofSeconds(1));
+          store(folder, elements);
+          operation.accept(past);
+          return () -> operation.accept(past);
+        });
+  }
+
+  private void addEvents() {
+    plain(
+        "s3 PUT_BUCKET_NOTIFICATION with a rule",
+        () -> s3("PUT", "/inbox?notification", SimulatedReceiver.RULE));
+    cases.put(
+        "due events",
+        folder -> {
+          SimulatedReceiver receiver = test.cluster().network().receiver();
+          s3("PUT", "/inbox?notification", SimulatedReceiver.RULE);
+          test.pause(Duration.ofSeconds(5));
+          receiver.setDownFor(Duration.ofDays(1));
+          store("inbox/", elements);
+          test.pause(Duration.ofSeconds(4));
+          return () -> {
+            receiver.setDownFor(Duration.ZERO);
+            test.pause(Duration.ofSeconds(20));
+            assertThat(receiver.taken()).isEqualTo(elements);
+          };
+        });
   }
 
   private void addLocks() {

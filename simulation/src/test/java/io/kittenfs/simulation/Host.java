@@ -13,10 +13,12 @@ import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.machine.Machine;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.WebhookTarget;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.transport.Connections;
 import io.kittenfs.transport.Timeouts;
+import io.kittenfs.transport.Webhook;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
@@ -244,6 +246,11 @@ public final class Host {
     @Override
     public Scheduler scheduler() {
       return own;
+    }
+
+    @Override
+    public Webhook webhook(WebhookTarget target, InstantSource clock) {
+      return network.receiver().from(own);
     }
 
     @Override

@@ -83,6 +83,9 @@ final class RandomRun {
     }
     BucketCounters counters = new BucketCounters(cluster);
     counters.limit("archive");
+    BucketEvents events = new BucketEvents(cluster, List.of("archive", "once"));
+    events.begin();
+    cluster.network().receiver().setUnreliable(true);
     HealthOfFiles files = new HealthOfFiles(cluster);
     files.store();
     CompletableFuture<Void> watching =
@@ -125,6 +128,7 @@ final class RandomRun {
     check(cluster, requests);
     s3.check(SimulatedRequest.SERVER_IDLE_TIMEOUT);
     consumers.check();
+    events.check();
     counters.check();
     cluster.masters().forEach(administrator::check);
     causes.checkHalfCutMachine();
@@ -229,6 +233,7 @@ final class RandomRun {
             .filter(
                 key ->
                     !key.startsWith("once/")
+                        && !key.startsWith(InternalKeys.EVENT_CURSORS)
                         && !key.startsWith(InternalKeys.BUCKETS + "archive")
                         && !S3Users.owns(key)
                         && !HealthOfFiles.owns(key))

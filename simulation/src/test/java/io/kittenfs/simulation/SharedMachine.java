@@ -5,11 +5,14 @@ import io.kittenfs.http.server.Port;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.machine.Machine;
+import io.kittenfs.model.WebhookTarget;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.transport.Connections;
+import io.kittenfs.transport.Webhook;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
@@ -50,5 +53,10 @@ final class SharedMachine implements Machine {
   @Override
   public Engine engine(EngineChoice choice, Path data) throws IOException {
     return starting.engine(choice, data);
+  }
+
+  @Override
+  public Webhook webhook(WebhookTarget target, InstantSource clock) {
+    return starting.webhook(target, clock);
   }
 }

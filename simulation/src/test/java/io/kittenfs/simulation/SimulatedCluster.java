@@ -139,7 +139,7 @@ public final class SimulatedCluster {
 
   private MasterSettings masterSettings(Host host) {
     return new MasterSettings(
-        http(host),
+        http(host).withS3(SimulatedReceiver.SETTINGS),
         host.disk().data(),
         EngineChoice.AUTO,
         Fsync.ALWAYS,

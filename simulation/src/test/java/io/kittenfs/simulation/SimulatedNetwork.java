@@ -13,6 +13,7 @@ final class SimulatedNetwork {
   private static final int LARGE_BYTES = 64 << 10;
 
   private final Simulator simulator;
+  private final SimulatedReceiver receiver;
   private final Map<Integer, Host> byPort = new HashMap<>();
 
   private final Map<Host, SimulatedLine> lines = new HashMap<>();
@@ -38,6 +39,11 @@ final class SimulatedNetwork {
 
   SimulatedNetwork(Simulator simulator) {
     this.simulator = simulator;
+    this.receiver = new SimulatedReceiver(simulator);
+  }
+
+  SimulatedReceiver receiver() {
+    return receiver;
   }
 
   Simulator simulator() {

@@ -9,7 +9,11 @@ import com.google.common.hash.Hashing;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.api.ListingEntry;
 import io.kittenfs.api.VersionEntry;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.PastBucket;
 import io.kittenfs.model.ValueDigests;
+import io.kittenfs.model.Versioning;
+import io.kittenfs.simulation.checks.Reply;
 import io.kittenfs.wire.BucketInfo;
 import io.kittenfs.wire.HistoryPage;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +21,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * What readers found in a bucket at one time. It is the model for all later answers about that
@@ -58,7 +63,50 @@ record Snapshot(
           .as("all of %s is known at %s: %s", bucket, time, answer)
           .isTrue();
     }
+    checkPastBucket(store, answer);
     return answer;
+  }
+
+  /** The bucket of its time has exactly its objects, and fails for what is unknown. */
+  private void checkPastBucket(Operator store, HistoryPage before) {
+    PastBucket past = new PastBucket(bucket, time);
+    Reply list = store.send("GET", "/kv?prefix=" + past.name() + "/");
+    // The history may lose more meanwhile.
+    if (list.status() == 410) {
+      assertThat(isComplete(store.at(bucket, time))).as("%s", list).isFalse();
+    } else {
+      assertThat(isComplete(before)).as("%s", list).isTrue();
+      assertThat(
+              list.json()
+                  .path("keys")
+                  .valueStream()
+                  .collect(
+                      Collectors.toMap(
+                          it -> past.source(it.path("key").asText()),
+                          it -> it.path("digest").asText())))
+          .isEqualTo(Maps.transformValues(objects, Snapshot::digest));
+    }
+    for (String key : Sets.union(objects.keySet(), store.objects(bucket).keySet())) {
+      Reply read = store.send("GET", "/kv/" + past.shown(Key.of(key)).text());
+      if (read.status() == 410) {
+        HistoryPage after = store.at(bucket, time);
+        assertThat(
+                isUnknown(key, after)
+                    || after.versions().stream()
+                        .anyMatch(
+                            it ->
+                                it.key().equals(key)
+                                    && it.kind() == VersionEntry.Kind.UNDO
+                                    && store.bucket(bucket).settings().versioning()
+                                        != Versioning.OFF))
+            .as("%s", read)
+            .isTrue();
+      } else {
+        assertThat(read.status() == 404 ? digest(null) : digestOf(read))
+            .as("%s in %s: %s", key, past, read)
+            .isEqualTo(digest(objects.get(key)));
+      }
+    }
   }
 
   private boolean isOfThatTime(String key, VersionEntry entry) {
@@ -132,7 +180,10 @@ record Snapshot(
   }
 
   static String digestOfBytes(Operator store, String target) {
-    return ValueDigests.text(
-        Hashing.sha256().hashString(store.send("GET", target).text(), StandardCharsets.UTF_8));
+    return digestOf(store.send("GET", target));
+  }
+
+  private static String digestOf(Reply reply) {
+    return ValueDigests.text(Hashing.sha256().hashString(reply.text(), StandardCharsets.UTF_8));
   }
 }

@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -108,7 +109,10 @@ final class StoreLife {
   void play(Runnable midway) throws IOException {
     List<String> stolen = Lists.newArrayList("admin", "write", "safe_write", "read");
     Collections.shuffle(stolen, random);
+    BucketEvents events = new BucketEvents(test.cluster(), List.of(TENANT));
+    events.begin();
     for (String right : stolen) {
+      new TwoWriters(store, random).check(right);
       repairSettings();
       work();
       List<Snapshot> good = takeSnapshots(true);
@@ -118,6 +122,7 @@ final class StoreLife {
         midway.run();
       }
       goBack(good);
+      events.check();
       store.letPass(Duration.ofDays(random.nextInt(1, 3)));
     }
     repairSettings();
@@ -193,9 +198,9 @@ final class StoreLife {
       BUCKETS.forEach(bucket -> store.send("PUT", "/kv/" + InternalKeys.BUCKETS + bucket));
       Map<String, List<VersionEntry>> histories = Maps.toMap(BUCKETS, store::history);
       Map<String, Map<String, ListingEntry>> objects = Maps.toMap(BUCKETS, store::objects);
-      test.pause(Duration.ofMillis(300));
-      Instant time = store.now();
-      test.pause(Duration.ofMillis(300));
+      // A whole second, which the name of a bucket can have.
+      Instant time = store.now().plusMillis(1300).truncatedTo(ChronoUnit.SECONDS);
+      test.pause(Duration.between(store.now(), time).plusMillis(300));
       // Otherwise something has expired meanwhile.
       if (histories.equals(Maps.toMap(BUCKETS, store::history))) {
         List<Snapshot> taken =

@@ -68,12 +68,19 @@ final class ServerProcess implements AutoCloseable {
 
   /** The same for the release with this command. */
   static ServerProcess minio(String program, Path data) throws IOException, InterruptedException {
+    return minio(program, data, Map.of());
+  }
+
+  /** The same with further variables. */
+  static ServerProcess minio(String program, Path data, Map<String, String> more)
+      throws IOException, InterruptedException {
     Programs.run(program, "");
     int port = LeasedPorts.next();
     ProcessBuilder command =
         new ProcessBuilder(
             program, "server", "--quiet", "--address=127.0.0.1:" + port, data.toString());
     command.environment().putAll(VARIABLES);
+    command.environment().putAll(more);
     command
         .environment()
         .putAll(
