@@ -16,6 +16,7 @@ import io.kittenfs.app.client.Ls;
 import io.kittenfs.app.client.Public;
 import io.kittenfs.app.client.Rm;
 import io.kittenfs.app.client.Share;
+import io.kittenfs.app.client.Since;
 import io.kittenfs.app.client.Stat;
 import io.kittenfs.app.client.Status;
 import io.kittenfs.app.client.TokenCommands;
@@ -47,7 +48,8 @@ import picocli.CommandLine.Command;
 /** Runs the command named by the first argument. */
 @Command(
     name = "kittenfs",
-    description = "A small store for files and values of any size.",
+    description = "A small store for objects of any size.",
+    commandListHeading = "",
     footer = {
       "",
       "Single nodes: kittenfs master [FLAG...] and kittenfs worker [FLAG...].",
@@ -118,6 +120,9 @@ public final class Main {
     all.getSubcommands().values().stream()
         .filter(command -> command.getCommand() instanceof ClientCommand)
         .forEach(command -> command.registerConverter(Path.class, new LocalPath(context.files())));
+    all.registerConverter(Since.class, new Since.Converter(context));
+    all.getHelpSectionMap()
+        .put(CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST, new CommandGroups());
     // Only subcommands that exist get a handler.
     return all.setParameterExceptionHandler(all.getParameterExceptionHandler());
   }
@@ -126,12 +131,6 @@ public final class Main {
   private static Map<String, Supplier<Object>> commands(CommandContext context) {
     Map<String, String> environment = context.environment();
     Map<String, Supplier<Object>> all = new LinkedHashMap<>();
-    all.put("serve", () -> Serve.commandLine(environment));
-    all.put("up", () -> ofNodes(new Up(environment), environment));
-    all.put("start", () -> ofNodes(new Start(environment), environment));
-    all.put("down", () -> ofNodes(new Down(environment), environment));
-    all.put("demo", () -> new Demo(environment));
-    all.put("status", () -> new Status(context));
     all.put("cp", () -> new Cp(context));
     all.put("mv", () -> new Mv(context));
     all.put("ls", () -> new Ls(context));
@@ -141,19 +140,25 @@ public final class Main {
     all.put("rm", () -> new Rm(context));
     all.put("undo", () -> new Undo(context));
     all.put("share", () -> new Share(context));
+    all.put("bucket", () -> BucketCommands.all(context));
+    all.put("user", () -> UserCommands.all(context));
+    all.put("token", () -> TokenCommands.all(context));
     all.put("public", () -> new Public(context));
-    all.put("watch", () -> new Watch(context));
-    all.put("mirror", () -> new Mirror(context));
     all.put("backup", () -> new Backup(context));
     all.put("restore", () -> new Restore(context));
-    all.put("bucket", () -> BucketCommands.all(context));
-    all.put("token", () -> TokenCommands.all(context));
-    all.put("user", () -> UserCommands.all(context));
+    all.put("mirror", () -> new Mirror(context));
+    all.put("watch", () -> new Watch(context));
+    all.put("serve", () -> Serve.commandLine(environment));
+    all.put("status", () -> new Status(context));
+    all.put("certificate", () -> new Certificate(environment));
     all.put("cluster", () -> ClusterCommands.all(context));
     all.put("replace-disk", () -> new ReplaceDisk());
     all.put("confirm-time", () -> new ConfirmTime(context.clock()));
     all.put("purge-token", () -> new PurgeToken(context));
-    all.put("certificate", () -> new Certificate(environment));
+    all.put("up", () -> ofNodes(new Up(environment), environment));
+    all.put("start", () -> ofNodes(new Start(environment), environment));
+    all.put("down", () -> ofNodes(new Down(environment), environment));
+    all.put("demo", () -> new Demo(environment));
     // No method reference: one to a class as old as picocli crashes Java 25 when it writes its AOT
     // cache.
     all.put(COMPLETION, () -> new AutoComplete.GenerateCompletion());

@@ -269,9 +269,8 @@ public final class MasterServer implements Closeable {
                   routes.onMisdirected(
                       exchange -> connections.misdirected(exchange, routes.control()));
                   ApiDescription.addTo(routes);
-                  Console.addTo(routes);
-                  new CredentialRoutes(routes.control(), tls, settings.http().s3().buckets())
-                      .addTo(routes);
+                  Console.addTo(routes, clock);
+                  new CredentialRoutes(routes.control(), tls, settings.http().s3()).addTo(routes);
                   new StandbyRoutes(node, figures).addTo(routes, forwarded);
                   new AdminRoutes(
                           node,

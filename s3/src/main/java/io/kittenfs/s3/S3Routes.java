@@ -97,7 +97,15 @@ public final class S3Routes {
     S3Routes s3 = new S3Routes(routes, handlers, limits, settings, clock, random);
 
     // Only masters, which change accounts, have a console.
-    directory.changes().accounts().ifPresent(any -> s3.sts.addLoginsTo(routes));
+    directory
+        .changes()
+        .accounts()
+        .ifPresent(
+            any -> {
+              s3.sts.addLoginsTo(routes);
+              new ConsoleRules(handlers, routes.control(), s3.permissions, limits.forwarding())
+                  .addTo(routes);
+            });
     routes.openTo(Access.EVERYBODY).aws(s3::tryAnswer, s3::answer);
     routes.awsLater(
         BucketListener::isAskedFor,

@@ -19,6 +19,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -129,7 +130,7 @@ public final class Demo implements Callable<Integer> {
       String master,
       List<BackgroundNode> workers,
       WriteLoad load) {
-    Console.addTo(routes);
+    Console.addTo(routes, InstantSource.system());
     PageFiles.addTo(routes, PAGE, "io/kittenfs/app/demo", Map.of());
     routes.get(
         "/state",

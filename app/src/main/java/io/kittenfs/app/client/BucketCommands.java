@@ -201,11 +201,7 @@ public final class BucketCommands {
       name = "at",
       description = "Prints the name under which any client reads a bucket as it was at a time.")
   private static final class At extends ForOne {
-    @Parameters(
-        index = "1",
-        paramLabel = "TIME",
-        converter = Since.Converter.class,
-        description = "Such as yesterday.")
+    @Parameters(index = "1", paramLabel = "TIME", description = "Such as yesterday.")
     private Since time;
 
     At(CommandContext context) {

@@ -6,6 +6,7 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.time.ZoneId;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -56,6 +57,14 @@ public record CommandContext(
     // With their default provider, Java 22 to 24 also have a console in a pipe.
     System.setProperty("jdk.console", "java.base");
     return Optional.ofNullable(System.console()).isPresent();
+  }
+
+  /** The zone of the user. */
+  ZoneId zone() {
+    return Optional.ofNullable(environment.get("TZ"))
+        .filter(ZoneId.getAvailableZoneIds()::contains)
+        .map(ZoneId::of)
+        .orElseGet(ZoneId::systemDefault);
   }
 
   /** The same with other variables. */

@@ -3,7 +3,9 @@ package io.kittenfs.app.client;
 import io.kittenfs.api.ListingEntry;
 import io.kittenfs.api.VersionEntry;
 import io.kittenfs.api.internal.KeyPage;
+import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.GivenTimes;
+import io.kittenfs.model.PartKey;
 import io.kittenfs.wire.ListedKey;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
@@ -55,9 +57,8 @@ public final class Ls extends ClientCommand {
   @Option(
       names = "--at",
       paramLabel = "TIME",
-      converter = Since.Converter.class,
       description =
-          "List the keys as they were at this time, such as 2026-03-01T12:00:00Z, or 2d ago.")
+          "List the keys as they were at this time, such as Tuesday, '2026-03-01 12:00' or '2d ago'.")
   private Since at;
 
   @Option(names = "--json", description = "Print a line of JSON for each key or folder.")
@@ -79,6 +80,14 @@ public final class Ls extends ClientCommand {
       parameters.put("deleted", "true");
     }
     String wanted = prefix(place);
+    if (wanted.isEmpty() && !isRecursive && !isOfDeleted && !isOfVersions && at == null) {
+      try {
+        return list(keys, wanted, parameters);
+      } catch (CommandFailure e) {
+        listOwnFolders(keys, e);
+        return ExitCode.OK;
+      }
+    }
     if (Stream.of(isOfDeleted, isOfVersions, at != null).filter(given -> given).count() > 1) {
       throw wrong("Give only one of --deleted, --versions and --at.");
     }
@@ -89,6 +98,30 @@ public final class Ls extends ClientCommand {
       listHistory(new KeyVersions(keys), wanted, parameters, failures);
       return failures.exitCode();
     }
+    return list(keys, wanted, parameters);
+  }
+
+  /** A part of the answer to {@code GET /whoami}. */
+  record Self(List<String> rights, List<String> prefixes) {}
+
+  /** The top level of a token that is for some folders. Throws the refusal for any other. */
+  private void listOwnFolders(RemoteKeys keys, CommandFailure refusal) throws IOException {
+    Self self;
+    try {
+      self = refusal.is(ErrorCode.FORBIDDEN) ? keys.ask("/whoami", Self.class) : null;
+    } catch (CommandFailure e) {
+      refusal.addSuppressed(e);
+      throw refusal;
+    }
+    if (self == null || self.prefixes().isEmpty() || !self.rights().contains("read")) {
+      throw refusal;
+    }
+    self.prefixes().forEach(this::printFolder);
+  }
+
+  private int list(RemoteKeys keys, String prefix, Map<String, String> parameters)
+      throws IOException {
+    String wanted = prefix;
     Optional<String> after = Optional.empty();
     do {
       KeyPage page = keys.page(wanted, after, parameters);
@@ -178,6 +211,11 @@ public final class Ls extends ClientCommand {
         && page.prefixes().get(0).equals(wanted + "/");
   }
 
+  /** The store's own keys are shown to programs, and to whoever names them. */
+  private boolean isHidden(String key) {
+    return !isJson && key(place).isEmpty() && key.startsWith(PartKey.PREFIX);
+  }
+
   private void printFolder(String prefix) {
     if (isJson) {
       out().println(WireJson.text(Map.of("prefix", prefix)));
@@ -200,6 +238,9 @@ public final class Ls extends ClientCommand {
   }
 
   private void print(String size, GivenTimes times, String key) {
+    if (isHidden(key)) {
+      return;
+    }
     if (isLong) {
       out()
           .printf(

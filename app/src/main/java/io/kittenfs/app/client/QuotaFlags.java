@@ -2,7 +2,10 @@ package io.kittenfs.app.client;
 
 import com.google.common.base.Ascii;
 import io.kittenfs.cli.ByteSize;
+import io.kittenfs.cli.Readings;
 import io.kittenfs.client.internal.Call;
+import io.kittenfs.model.SizeText;
+import java.util.Optional;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
@@ -26,7 +29,15 @@ final class QuotaFlags {
   private String objects;
 
   /** Turns a size into a parameter. */
-  static final class Size implements ITypeConverter<String> {
+  static final class Size implements ITypeConverter<String>, Readings.Explaining {
+    /** A small number has most likely lost its unit. */
+    @Override
+    public Optional<String> remark(String text) {
+      return text.matches("[1-9][0-9]{0,3}")
+          ? Optional.of("Warning: %1$s is %1$s bytes. For gigabytes, write %1$sGB.".formatted(text))
+          : SizeText.remark(text);
+    }
+
     @Override
     public String convert(String text) {
       return text.equalsIgnoreCase(NONE) ? NONE : new ByteSize().convert(text).toString();

@@ -59,7 +59,6 @@ public final class Rm extends ClientCommand {
   @Option(
       names = "--since",
       paramLabel = "TIME",
-      converter = Since.Converter.class,
       description =
           "Only values below a folder that were stored in this time, such as 10m, or since one such"
               + " as 2026-03-01T12:00:00Z.")

@@ -1,9 +1,11 @@
 package io.kittenfs.app.client;
 
+import io.kittenfs.cli.Readings;
+import io.kittenfs.error.KittenException;
 import io.kittenfs.model.DurationText;
+import io.kittenfs.model.TimeText;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
@@ -12,30 +14,48 @@ import picocli.CommandLine.TypeConversionException;
  * The value of {@code --since} or {@code --at}: a time span before now, or a timestamp.
  *
  * @param text as nodes take it, which count a span by their own clock
+ * @param understood what the user is told about it
  */
-public record Since(String text) {
+public record Since(String text, Optional<String> understood) implements Readings.Explaining {
+  /** One that no user has typed. */
+  public Since(String text) {
+    this(text, Optional.empty());
+  }
+
   public Instant time(InstantSource clock) {
-    return time(clock.instant()).orElseThrow();
+    return TimeText.ago(text).map(clock.instant()::minus).orElseGet(() -> Instant.parse(text));
   }
 
-  private Optional<Instant> time(Instant now) {
-    try {
-      return Optional.of(Instant.parse(text));
-    } catch (DateTimeParseException e) {
-      return DurationText.parse(text.matches("[0-9]+") ? text + "s" : text).map(now::minus);
-    }
+  @Override
+  public Optional<String> remark(String typed) {
+    return understood;
   }
 
-  /** Refuses what is neither. */
-  public static final class Converter implements ITypeConverter<Since> {
+  /** Reads a {@link TimeText}. */
+  public record Converter(CommandContext context) implements ITypeConverter<Since> {
     @Override
-    public Since convert(String text) {
-      Since since = new Since(text);
-      if (since.time(Instant.EPOCH).isEmpty()) {
-        throw new TypeConversionException(
-            "'" + text + "' is not a time such as 10m or 2026-03-01T12:00:00Z");
+    public Since convert(String typed) {
+      TimeText reader = new TimeText(context.clock().instant().atZone(context.zone()));
+      Instant time;
+      try {
+        time = reader.parse(typed);
+      } catch (KittenException e) {
+        throw new TypeConversionException(e.getMessage());
       }
-      return since;
+      String text =
+          TimeText.ago(typed)
+              .filter(span -> span.toSeconds() < 1_000_000_000 && span.toMillisPart() == 0)
+              .map(span -> span.toSeconds() + "s")
+              .orElseGet(time::toString);
+      boolean isPlain =
+          typed.matches("[0-9]+|[0-9-]+T[0-9:.]+(Z|[+-][0-9:]+)")
+              || (DurationText.parse(typed).isPresent() && DurationText.remark(typed).isEmpty());
+      String warning =
+          DurationText.mayMeanMonths(typed) ? "Warning: M is minutes, not months. " : "";
+      return new Since(
+          text,
+          Optional.of(warning + typed + " is " + reader.describe(time) + ".")
+              .filter(any -> !isPlain || context.isAtTerminal().getAsBoolean()));
     }
   }
 }

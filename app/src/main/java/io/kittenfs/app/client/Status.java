@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
 /** Shows the state of a cluster. */
 @Command(
     name = "status",
-    description = "Shows whether all keys can be read and written, and the state of the workers.")
+    description = "Shows whether all keys can be read and written, and the state of the disks.")
 public final class Status extends ClientCommand {
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
@@ -42,8 +42,11 @@ public final class Status extends ClientCommand {
   @Option(
       names = "--check",
       description =
-          "For cron: print only problems, and exit with other than 0 if there is one. Planned work is none.")
+          "For cron: print only problems, and exit with other than 0 if there is one. Planned work is no problem.")
   private boolean isCheck;
+
+  @Option(names = "--details", description = "Also show slots and ports.")
+  private boolean hasDetails;
 
   public Status(CommandContext context) {
     super(context);
@@ -144,10 +147,13 @@ public final class Status extends ClientCommand {
     now.problems().forEach(this::printProblem);
     now.warnings().forEach(this::printProblem);
     out().println();
-    printWorkers(out(), now.workers());
+    if (hasDetails) {
+      printWorkers(out(), now.workers());
+    } else {
+      printDisks(now.workers());
+    }
     if (now.replicas() > 1) {
-      out()
-          .println("Slots and keys count at the worker that leads them; data includes all copies.");
+      out().println("Each object counts at one disk; data includes all copies.");
     }
     printSpace(now.workers());
     String progress = ClusterWork.describe(now.rebalance());
@@ -155,6 +161,30 @@ public final class Status extends ClientCommand {
       out().printf("%n%s%n", progress);
     }
     out().flush();
+  }
+
+  private void printDisks(List<WorkerStatus> workers) {
+    out()
+        .printf(
+            "%-4s  %-8s  %12s  %9s  %-20s  %s%n",
+            "disk", "state", "objects", "data", "free", "machine");
+    for (WorkerStatus worker : workers) {
+      out()
+          .printf(
+              "%4d  %-8s  %,12d  %9s  %-20s  %s%n",
+              worker.index(),
+              worker.state().wireName(),
+              worker.clusterKeys(),
+              data(worker),
+              disk(worker),
+              NodeUrl.parse(worker.url()).host()
+                  + (worker.directory() == null ? "" : "  " + worker.directory()));
+    }
+  }
+
+  /** Also the copies that it does not lead. */
+  private static String data(WorkerStatus worker) {
+    return size(worker.space() == null ? worker.clusterBytes() : worker.space().values());
   }
 
   static void printWorkers(PrintWriter out, List<WorkerStatus> workers) {
@@ -169,8 +199,7 @@ public final class Status extends ClientCommand {
           worker.state().wireName(),
           worker.slots(),
           worker.clusterKeys(),
-          // Also the copies that it does not lead.
-          size(worker.space() == null ? worker.clusterBytes() : worker.space().values()),
+          data(worker),
           disk(worker),
           hasSeveralDisks && worker.directory() != null
               ? worker.url() + "  " + worker.directory()
@@ -183,7 +212,7 @@ public final class Status extends ClientCommand {
     out()
         .println(
             (now.workers().size() < copies
-                    ? "The cluster has too few workers to keep "
+                    ? "The cluster has too few disks to keep "
                     : "The cluster keeps ")
                 + (copies == 1 ? "one copy" : copies + " copies")
                 + " of each value.");
@@ -213,7 +242,7 @@ public final class Status extends ClientCommand {
     return now.workers().stream()
         .filter(
             worker -> now.workers().size() > 1 && Objects.equals(worker.index(), now.fillsFirst()))
-        .map(worker -> " The disk of worker " + worker.index() + " fills first.")
+        .map(worker -> " Disk " + worker.index() + " fills first.")
         .collect(Collectors.joining());
   }
 
@@ -229,7 +258,7 @@ public final class Status extends ClientCommand {
       if (space != null) {
         out()
             .printf(
-                "%sDisk of worker %d: %s values, %s kept for undo, %s logs, %s being freed, %s other%n",
+                "%sDisk %d: %s values, %s kept for undo, %s logs, %s being freed, %s other%n",
                 separator,
                 worker.index(),
                 size(space.values()),

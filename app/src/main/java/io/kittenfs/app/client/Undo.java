@@ -40,7 +40,6 @@ public final class Undo extends ClientCommand {
   @Option(
       names = "--since",
       paramLabel = "TIME",
-      converter = Since.Converter.class,
       description =
           "Only keys below a folder that were deleted in this time, such as 10m, or since one"
               + " such as 2026-03-01T12:00:00Z.")
@@ -56,9 +55,8 @@ public final class Undo extends ClientCommand {
   @Option(
       names = "--at",
       paramLabel = "TIME",
-      converter = Since.Converter.class,
       description =
-          "Put a key or all of a folder back to how it was at this time, such as 2026-03-01T12:00:00Z, or 2d ago. Keys that did not exist then are deleted.")
+          "Put a key or all of a folder back to how it was at this time, such as Tuesday, '2026-03-01 12:00' or '2d ago'. Keys that did not exist then are deleted.")
   private Since at;
 
   @Option(

@@ -1,8 +1,9 @@
 package io.kittenfs.app.client;
 
-import com.google.common.base.Ascii;
-import com.google.common.base.CharMatcher;
+import io.kittenfs.cli.Readings;
 import io.kittenfs.client.internal.Call;
+import io.kittenfs.model.DurationText;
+import java.util.Optional;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
@@ -33,29 +34,32 @@ final class VersionFlags {
   private String lockDays;
 
   /** Turns a number of days into a parameter. */
-  static final class Days implements ITypeConverter<String> {
+  static class Days implements ITypeConverter<String>, Readings.Explaining {
     @Override
     public String convert(String text) {
-      if (!text.matches("(?i)forever|[1-9][0-9]{0,5}d?")) {
-        throw new TypeConversionException(
-            "'" + text + "' is neither a number of days, such as 30d, nor forever");
-      }
-      return CharMatcher.is('d').trimTrailingFrom(Ascii.toLowerCase(text));
+      return text.equalsIgnoreCase("forever") ? "forever" : number(text, "forever");
+    }
+
+    static String number(String text, String other) {
+      return DurationText.parseDays(text)
+          .orElseThrow(
+              () ->
+                  new TypeConversionException(
+                      "'" + text + "' is neither a number of days, such as 30d, nor " + other))
+          .toString();
+    }
+
+    @Override
+    public Optional<String> remark(String text) {
+      return DurationText.remark(text);
     }
   }
 
   /** As {@link Days}, but a lock can be turned off, and cannot last for ever. */
-  static final class LockDays implements ITypeConverter<String> {
+  static final class LockDays extends Days {
     @Override
     public String convert(String text) {
-      if (text.matches("(?i)none|off|0d?")) {
-        return "none";
-      }
-      if (!text.matches("(?i)[1-9][0-9]{0,5}d?")) {
-        throw new TypeConversionException(
-            "'" + text + "' is neither a number of days, such as 30d, nor none");
-      }
-      return new Days().convert(text);
+      return text.matches("(?i)none|off|0d?") ? "none" : number(text, "none");
     }
   }
 

@@ -51,9 +51,8 @@ public final class Cp extends ClientCommand {
   @Option(
       names = "--at",
       paramLabel = "TIME",
-      converter = Since.Converter.class,
       description =
-          "Copy the keys as they were at this time, such as 2026-03-01T12:00:00Z, or 2d ago.")
+          "Copy the keys as they were at this time, such as Tuesday, '2026-03-01 12:00' or '2d ago'.")
   private Since at;
 
   @Mixin private CopyFlags flags;

@@ -56,7 +56,6 @@ public final class PurgeToken implements Callable<Integer> {
       names = "--since",
       required = true,
       paramLabel = "TIME",
-      converter = Since.Converter.class,
       description =
           "When it was stolen, such as 2026-03-01T12:00:00Z or 2d. What it stored earlier stays.")
   private Since since;

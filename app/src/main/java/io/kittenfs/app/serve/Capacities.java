@@ -1,11 +1,14 @@
 package io.kittenfs.app.serve;
 
+import io.kittenfs.cli.Readings;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.model.SizeText;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import picocli.CommandLine;
 
 /** The sizes in {@code --capacity} of {@code kittenfs serve}, as text that each worker checks. */
 record Capacities(Map<Path, String> byDirectory) {
@@ -44,5 +47,18 @@ record Capacities(Map<Path, String> byDirectory) {
 
   private static Path absolute(Path directory) {
     return directory.toAbsolutePath().normalize();
+  }
+
+  /** Explains the size in an entry of the flag. */
+  static final class Entry implements CommandLine.ITypeConverter<String>, Readings.Explaining {
+    @Override
+    public String convert(String text) {
+      return text;
+    }
+
+    @Override
+    public Optional<String> remark(String text) {
+      return SizeText.remark(text.substring(text.lastIndexOf('=') + 1));
+    }
   }
 }

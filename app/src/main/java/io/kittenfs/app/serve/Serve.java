@@ -97,7 +97,9 @@ public final class Serve implements Callable<Integer> {
 
   @Option(
       names = "--capacity",
-      split = ",",
+      split = "(?<![0-9]),|,(?![0-9])|(?<=[0-9]{5}),",
+      splitSynopsisLabel = ",",
+      converter = Capacities.Entry.class,
       paramLabel = "[DIR=]SIZE",
       description =
           "Treat each disk, or that of DIR, as if it had this size, such as 500GB. [KITTEN_CAPACITY]")

@@ -66,11 +66,16 @@ public record CorsRule(
     return KittenException.invalid(detail + " Nothing was changed.");
   }
 
+  /** Browsers send no final slash, but people copy one from the address bar. */
+  private boolean allows(String origin) {
+    return matches(origins, origin) || matches(origins, origin + "/");
+  }
+
   /** The first of these rules that allows a request with these header fields. */
   public static Optional<CorsRule> find(
       List<CorsRule> rules, String origin, String method, List<String> names) {
     return rules.stream()
-        .filter(rule -> rule.methods.contains(method) && matches(rule.origins, origin))
+        .filter(rule -> rule.methods.contains(method) && rule.allows(origin))
         .filter(rule -> names.stream().allMatch(name -> matches(rule.headers, name)))
         .findFirst();
   }

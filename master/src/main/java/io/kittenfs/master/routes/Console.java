@@ -3,6 +3,7 @@ package io.kittenfs.master.routes;
 import io.kittenfs.http.access.Access;
 import io.kittenfs.http.server.PageFiles;
 import io.kittenfs.http.server.Routes;
+import java.time.InstantSource;
 import java.util.Map;
 
 /** The console for browsers: {@code GET /ui}. Its pages load their data from the other routes. */
@@ -15,9 +16,12 @@ public final class Console {
   private Console() {}
 
   /** Adds the files of the console, and the routes that only it uses. */
-  public static void addTo(Routes routes) {
+  public static void addTo(Routes routes, InstantSource clock) {
     routes.openTo(Access.EVERYBODY).get(PATH + "/manual", Manual::answer);
-    routes.openTo(Access.READERS).post(PATH + "/qr", QrCodes::answer);
+    routes
+        .openTo(Access.READERS)
+        .post(PATH + "/qr", QrCodes::answer)
+        .get(PATH + "/read", new TypedText(clock)::answer);
     PageFiles.addTo(
         routes,
         PATH,

@@ -9,6 +9,7 @@ import io.kittenfs.http.Json;
 import io.kittenfs.http.access.Access;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.Routes;
+import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.Action;
 import io.kittenfs.model.Session;
@@ -18,8 +19,8 @@ import java.io.OutputStreamWriter;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 
 /** Tells a client what its credentials allow, and which authority to trust. */
@@ -27,12 +28,11 @@ public final class CredentialRoutes {
   private final AccessControl control;
   private final NodeTls tls;
   private final List<String> buckets;
+  private final Set<String> webhooks;
 
-  /**
-   * @param buckets those that exist because the settings name them
-   */
-  public CredentialRoutes(AccessControl control, NodeTls tls, Collection<String> buckets) {
-    this.buckets = List.copyOf(buckets);
+  public CredentialRoutes(AccessControl control, NodeTls tls, S3Settings settings) {
+    this.buckets = settings.buckets();
+    this.webhooks = settings.webhooks().keySet();
     this.control = control;
     this.tls = tls;
   }
@@ -47,6 +47,7 @@ public final class CredentialRoutes {
    * @param hasCa whether there is a {@code /ca.pem}
    * @param buckets those of {@code --buckets} that the sender may read
    * @param user its name; omitted unless the token is a user
+   * @param webhooks their names; omitted without any, and except for an admin
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record Sender(
@@ -59,7 +60,8 @@ public final class CredentialRoutes {
       List<String> buckets,
       String version,
       String user,
-      Login session) {}
+      Login session,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) Set<String> webhooks) {}
 
   /**
    * What a sender with a session also learns.
@@ -94,7 +96,8 @@ public final class CredentialRoutes {
                     token.belongsToUser() ? token.accessKey() : null,
                     token.session() == null
                         ? null
-                        : new Login(token.session().kind(), token.accessKey(), token.expiresAt())))
+                        : new Login(token.session().kind(), token.accessKey(), token.expiresAt()),
+                    token.has(AccessToken.Right.ADMIN) ? webhooks : Set.of()))
         .orElseGet(
             () ->
                 new Sender(
@@ -107,7 +110,8 @@ public final class CredentialRoutes {
                     buckets,
                     NodeVersion.text(),
                     null,
-                    null));
+                    null,
+                    webhooks));
   }
 
   private boolean hasCa() {

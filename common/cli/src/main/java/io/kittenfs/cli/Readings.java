@@ -1,0 +1,42 @@
+package io.kittenfs.cli;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.ParseResult;
+
+/** Repeats how times and sizes were understood, and then runs the command. */
+public final class Readings implements CommandLine.IExecutionStrategy {
+  /** A converter or a converted value that can say what a text means. */
+  public interface Explaining {
+    /** Empty if the text leaves no doubt, so that scripts stay silent. */
+    Optional<String> remark(String text);
+  }
+
+  @Override
+  public int execute(ParseResult parsed) {
+    for (CommandLine command : parsed.asCommandLineList()) {
+      command.getCommandSpec().args().stream()
+          .flatMap(Readings::remarks)
+          .forEach(command.getErr()::println);
+    }
+    return new CommandLine.RunLast().execute(parsed);
+  }
+
+  private static Stream<String> remarks(ArgSpec argument) {
+    return Stream.concat(
+            Stream.of(argument.converters()),
+            Explaining.class.isAssignableFrom(argument.type())
+                ? Stream.ofNullable(argument.getValue())
+                : Stream.empty())
+        .filter(Explaining.class::isInstance)
+        .map(Explaining.class::cast)
+        .flatMap(
+            reader ->
+                (argument.stringValues().isEmpty()
+                        ? Stream.ofNullable(argument.defaultValueString())
+                        : argument.stringValues().stream())
+                    .flatMap(text -> reader.remark(text).stream()));
+  }
+}

@@ -1,0 +1,71 @@
+package io.kittenfs.master.routes;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.Json;
+import io.kittenfs.http.Query;
+import io.kittenfs.model.DurationText;
+import io.kittenfs.model.SizeText;
+import io.kittenfs.model.TimeText;
+import java.io.IOException;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+
+/**
+ * Reads what somebody has typed into the console, as the commands would: {@code GET
+ * /ui/read?kind=&text=&zone=}.
+ */
+record TypedText(InstantSource clock) {
+  /**
+   * @param value as the routes take it
+   * @param understood the same for people
+   */
+  record Reading(String value, String understood) {}
+
+  void answer(Exchange exchange) throws IOException {
+    Query query = exchange.query();
+    String text = query.get("text").orElse("");
+    Reading reading =
+        switch (query.get("kind").orElse("")) {
+          case "size" ->
+              SizeText.parse(text)
+                  .map(bytes -> new Reading(bytes.toString(), SizeText.describe(bytes)))
+                  .orElseThrow(() -> refusal("a size such as " + SizeText.EXAMPLES));
+          case "days" ->
+              DurationText.parseDays(text)
+                  .map(
+                      days ->
+                          new Reading(
+                              days.toString(), DurationText.describe(Duration.ofDays(days))))
+                  .orElseThrow(() -> refusal("whole days, such as 30d, 2w or 1y"));
+          case "duration" ->
+              DurationText.parse(text)
+                  .filter(time -> time.toSeconds() > 0 && !DurationText.mayMeanMonths(text))
+                  .map(time -> new Reading(time.toSeconds() + "s", DurationText.describe(time)))
+                  .orElseThrow(() -> refusal("a time such as " + DurationText.EXAMPLES));
+          case "time" -> time(text, query.get("zone").orElse("UTC"));
+          default -> throw refusal("?kind= as size, days, duration or time");
+        };
+    Json.write(exchange, 200, reading);
+  }
+
+  private Reading time(String text, String zone) {
+    try {
+      TimeText reader = new TimeText(clock.instant().atZone(ZoneId.of(zone)));
+      Instant time = reader.parse(text).truncatedTo(ChronoUnit.MILLIS);
+      return new Reading(time.toString(), reader.describe(time));
+    } catch (DateTimeException e) {
+      throw new KittenException(
+          ErrorCode.INVALID_REQUEST, "The time zone " + zone + " is unknown.", e);
+    }
+  }
+
+  private static KittenException refusal(String wanted) {
+    return KittenException.invalid("Write " + wanted + ".");
+  }
+}

@@ -1,0 +1,51 @@
+package io.kittenfs.s3;
+
+import io.kittenfs.http.Bulkhead;
+import io.kittenfs.http.Problem;
+import io.kittenfs.http.access.Access;
+import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.http.server.Route;
+import io.kittenfs.http.server.Routes;
+import io.kittenfs.model.BucketName;
+import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.S3Request;
+import io.kittenfs.s3.protocol.Signer;
+import io.kittenfs.s3.protocol.Target;
+
+/**
+ * The documents of S3 for lifecycle rules and events, for the console. As with {@link
+ * ConsoleUploads}, it cannot use S3 itself. Thread-safe.
+ */
+record ConsoleRules(
+    Handlers handlers, AccessControl control, Permissions permissions, Bulkhead forwarding) {
+  private static final String PATH = "/ui/rules/{name}/";
+
+  void addTo(Routes routes) {
+    routes
+        .openTo(Access.KNOWN)
+        .get(PATH + "lifecycle", routeOf(Operation.GET_BUCKET_LIFECYCLE))
+        .put(PATH + "lifecycle", routeOf(Operation.PUT_BUCKET_LIFECYCLE))
+        .delete(PATH + "lifecycle", routeOf(Operation.DELETE_BUCKET_LIFECYCLE))
+        .get(PATH + "events", routeOf(Operation.GET_BUCKET_NOTIFICATION))
+        .put(PATH + "events", routeOf(Operation.PUT_BUCKET_NOTIFICATION));
+  }
+
+  private Route routeOf(Operation operation) {
+    return exchange -> {
+      Target bucket = new Target(BucketName.require(exchange.pathParameter("name")), "", false);
+      // The handlers would take a HEAD for a change.
+      if (!exchange.method().equals(operation.method())) {
+        Problem.methodNotAllowed(exchange.method(), "GET, PUT").write(exchange);
+        return;
+      }
+      S3Request request = new S3Request(exchange);
+      request.setSigner(control.tokenOf(exchange).map(Signer::ofBearer).orElse(Signer.ANYBODY));
+      try {
+        permissions.require(request, operation, bucket);
+        forwarding.run(() -> operation.handlerIn(handlers).answer(request, bucket));
+      } catch (S3Error e) {
+        e.about(bucket).answer(exchange);
+      }
+    };
+  }
+}
