@@ -1,9 +1,6 @@
 package io.kittenfs.browser;
 
-import static org.assertj.core.api.Assertions.assertThat;
 
-import com.deque.html.axecore.results.Results;
-import com.deque.html.axecore.selenium.AxeBuilder;
 import io.kittenfs.http.access.GuardedRoutes;
 import java.util.List;
 import java.util.Map;
@@ -20,19 +17,6 @@ class AccessibleConsoleIT {
   private final Chromium browser = SETUP.browser();
   private final ConsolePage page = new ConsolePage(SETUP);
 
-  private void check(String shown, long width) {
-    page.find(shown);
-    Results results = new AxeBuilder().analyze(browser);
-    assertThat(results.getPasses()).isNotEmpty();
-    assertThat(results.getViolations())
-        .as(shown)
-        .map(rule -> rule.getId() + ": " + rule.getNodes().get(0).getHtml())
-        .isEmpty();
-    assertThat((long) browser.executeScript("return document.documentElement.scrollWidth"))
-        .as(shown)
-        .isLessThanOrEqualTo(width);
-  }
-
   @ParameterizedTest
   @CsvSource({"375, dark", "1200, light"})
   void onThisScreen(int width, String scheme) {
@@ -45,19 +29,19 @@ class AccessibleConsoleIT {
     browser.showOn(width, scheme);
     page.open("keys/" + scheme + "/");
     page.press("Show as grid");
-    check(".grid", width);
+    page.checkAccessible(".grid", width);
     page.press("Show as list");
     page.press("a");
-    check("dialog pre", width);
+    page.checkAccessible("dialog pre", width);
     page.press("Share");
-    check(".qr", width);
+    page.checkAccessible(".qr", width);
     page.press("Close");
     page.press("Delete");
     page.awaitText("Deleted 1 file.");
     page.press("Select b");
-    check("table", width);
+    page.checkAccessible("table", width);
     page.press("Move");
-    check(".picker button", width);
+    page.checkAccessible(".picker button", width);
     Map.of(
             "buckets",
             "table",
@@ -72,7 +56,7 @@ class AccessibleConsoleIT {
         .forEach(
             (name, shown) -> {
               page.open(name);
-              check(shown, width);
+              page.checkAccessible(shown, width);
             });
     String bucket = scheme + "-long".repeat(11);
     cluster
@@ -82,25 +66,26 @@ class AccessibleConsoleIT {
             "/kv:buckets/" + bucket + "?quota_bytes=0&quota_objects=1000000",
             GuardedRoutes.bearer(token));
     page.open("buckets");
-    check("td .badge", width);
+    page.checkAccessible("td .badge", width);
     page.press("Settings of " + bucket);
-    check("dialog .badge", width);
+    page.checkAccessible("dialog .badge", width);
     page.press("Change quota");
-    check("dialog form", width);
+    page.checkAccessible("dialog form", width);
     page.find("dialog input").sendKeys(Keys.chord(Keys.CONTROL, "a"), "none", Keys.ENTER);
     page.awaitText("Changed the quota");
     page.press("New bucket");
-    check("dialog form", width);
+    page.checkAccessible("dialog form", width);
     page.open("access");
-    check("table", width);
+    page.checkAccessible("table", width);
     page.press("New token");
-    check("dialog form", width);
+    page.checkAccessible("dialog form", width);
     page.find("dialog input").sendKeys(scheme);
     page.confirmWith(GuardedRoutes.SECRET);
-    check("dialog .switch", width);
+    page.checkAccessible("dialog .switch", width);
     page.press("Close");
     page.press("Log out");
-    check(".login", width);
+    page.checkAccessible(".login", width);
+    page.press("Use a token");
     page.find(".login input")
         .sendKeys(
             cluster
@@ -114,8 +99,8 @@ class AccessibleConsoleIT {
                 .path("token")
                 .asText(),
             Keys.ENTER);
-    check(".empty", width);
+    page.checkAccessible(".empty", width);
     browser.get(page.origin() + "/ui/manual?page=s3.md");
-    check(".manual", width);
+    page.checkAccessible(".manual", width);
   }
 }

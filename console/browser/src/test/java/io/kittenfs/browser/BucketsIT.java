@@ -38,7 +38,7 @@ class BucketsIT extends WithAndWithoutSecret {
     cluster.put("taken/a", "meow", ADMIN);
     page.open("buckets");
     page.press("New bucket");
-    page.fill("Size limit", "1GB");
+    page.fill("Quota", "1GB");
     enter("taken");
     page.awaitText("The bucket taken exists already.");
     assertThat(page.texts(".notice")).isEmpty();

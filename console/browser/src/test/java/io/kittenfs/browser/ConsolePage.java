@@ -3,6 +3,8 @@ package io.kittenfs.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.deque.html.axecore.results.Results;
+import com.deque.html.axecore.selenium.AxeBuilder;
 import java.util.List;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
@@ -26,9 +28,32 @@ record ConsolePage(Chromium browser, String origin) {
   void logIn(String token) {
     browser.openNewWindow();
     browser.get(origin);
-    find(".login");
+    press("Use a token");
     type(token, Keys.ENTER);
     find("nav");
+  }
+
+  /** The same for a person. */
+  void logIn(String name, String password) {
+    browser.openNewWindow();
+    browser.get(origin);
+    find(".login");
+    type(name, Keys.TAB, password, Keys.ENTER);
+    find("nav");
+  }
+
+  /** Waits for an element. Then the page must pass axe-core, and fit the screen. */
+  void checkAccessible(String shown, long width) {
+    find(shown);
+    Results results = new AxeBuilder().analyze(browser);
+    assertThat(results.getPasses()).isNotEmpty();
+    assertThat(results.getViolations())
+        .as(shown)
+        .map(rule -> rule.getId() + ": " + rule.getNodes().get(0).getHtml())
+        .isEmpty();
+    assertThat((long) browser.executeScript("return document.documentElement.scrollWidth"))
+        .as(shown)
+        .isLessThanOrEqualTo(width);
   }
 
   WebElement find(String selector) {

@@ -50,6 +50,7 @@ class LoginIT {
             .path("id")
             .asText();
     cluster.master().send("DELETE", "/tokens/" + id, GuardedRoutes.bearer(GuardedRoutes.SECRET));
+    page.press("Use a token");
     page.find(".login input").sendKeys(shown.get(0), Keys.ENTER);
     page.awaitText("That is not valid here.");
   }
@@ -94,7 +95,7 @@ class LoginIT {
   void s3KeysLogInAndANewTabNeedsNoLogin() {
     JsonNode token = token("twin", "\"rights\": [\"admin\"]");
     String accessKey = token.path("access_key").asText();
-    page.logIn(token.path("secret_key").asText() + Keys.TAB + accessKey);
+    page.logIn(accessKey, token.path("secret_key").asText());
     String first = page.browser().getWindowHandle();
     page.browser().switchTo().newWindow(WindowType.TAB);
     page.open("access");
@@ -133,12 +134,12 @@ class LoginIT {
   void aUserChangesAPasswordThatTheConsoleDoesNotKeep() {
     page.logIn(GuardedRoutes.SECRET);
     page.press("Access");
-    page.press("New user");
+    page.press("Add a person");
     page.type("relative", Keys.TAB, "first-password");
     page.confirmWith(GuardedRoutes.SECRET);
     page.find("[aria-label='Password of relative']");
 
-    page.logIn("first-password" + Keys.TAB + "relative");
+    page.logIn("relative", "first-password");
     assertThat(page.browser().executeScript("return Object.values(sessionStorage).join()"))
         .asString()
         .matches("Bearer kfss_[\\w-]+:[0-9a-f]{64}");
@@ -146,6 +147,6 @@ class LoginIT {
     page.type("second-password");
     page.confirmWith("first-password");
     page.find(".login");
-    page.logIn("second-password" + Keys.TAB + "relative");
+    page.logIn("relative", "second-password");
   }
 }

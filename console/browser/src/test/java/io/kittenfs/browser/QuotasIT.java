@@ -29,22 +29,22 @@ class QuotasIT extends WithAndWithoutSecret {
   void setChangedAndRemoved() {
     page.open("buckets");
     page.press("New bucket");
-    page.fill("Size limit", "1KiB");
-    page.fill("Object limit", "5");
+    page.fill("Quota", "1KiB");
+    page.fill("Quota of objects", "5");
     enter("limited");
     page.awaitBucket("limited", "0", "0 B", "1.0 kB (0 % used)5 objects (0 % used)");
 
     startChange("limited");
     assertThat(page.find("dialog input").getDomProperty("value")).isEqualTo("1 KiB");
     change("PUT", "/kv:buckets/limited/quota?quota_bytes=2000");
-    page.fill("Object limit", "");
+    page.fill("Quota of objects", "");
     page.press("Save");
     page.awaitText("Changed the quota of limited.");
     assertThat(quota("limited")).isEqualTo("{\"bytes\":2000}");
 
     startChange("limited");
-    enter("1.5GB");
-    page.awaitText("Write the size as a whole number");
+    enter("1,500GB");
+    page.awaitText("Write a size such as");
     enter("none");
     page.awaitBucket("limited", "0", "0 B", "None");
   }

@@ -5,7 +5,8 @@ import {badge, button, card, confirm, copyable, dialog, empty, field, heading, s
 import {time, visible} from './format.js';
 import {icon} from './icons.js';
 import {ask, url} from './api.js';
-import {logOut, ownPassword} from './login.js';
+import {logOut, newPassword, ownPassword} from './login.js';
+import {addPerson} from './person.js';
 import {ROOT} from './root.js';
 
 const CA_FILE = '~/Downloads/ca.pem';
@@ -34,8 +35,6 @@ const present = (token, caller) => {
     caller.has_ca && h('div.row.apart', {}, h('small', {}, `It expects the certificate in ${CA_FILE}.`), certificate())).classList.add('wide');
 };
 
-const newPassword = () => h('input', {type: 'password', required: true, minLength: 8, maxLength: 256, autocomplete: 'new-password'});
-
 /** @type {(id: string, caller: Caller) => void} */
 export const changePassword = (id, caller) => {
   const password = newPassword();
@@ -51,9 +50,8 @@ export const changePassword = (id, caller) => {
   });
 };
 
-/** @type {(tokens: Token[], caller: Caller, draw: () => Promise<void>, isUser: boolean) => void} */
-const create = (tokens, caller, draw, isUser) => {
-  const password = newPassword();
+/** @type {(tokens: Token[], caller: Caller, draw: () => Promise<void>) => void} */
+const create = (tokens, caller, draw) => {
   const own = ownPassword(caller);
   const name = h('input', {required: true, pattern: '[A-Za-z0-9._@\\-]{1,64}', title: 'Letters, digits and . _ @ -', placeholder: 'laptop'});
   const folder = h('input', {placeholder: 'backups'});
@@ -63,8 +61,8 @@ const create = (tokens, caller, draw, isUser) => {
   const ttl = select({'': 'Never', '1d': 'After a day', '30d': 'After 30 days', '365d': 'After a year'});
   let warned = '';
   confirm({
-    title: isUser ? 'New user' : 'New token',
-    content: [field('Name', name), isUser && field('Password', password), field('Bucket or folder', folder, 'Leave it empty for all files.'), field('It may', rights), field('Expires', ttl), own.field],
+    title: 'New token',
+    content: [field('Name', name), field('Bucket or folder', folder, 'Leave it empty for all files.'), field('Permissions', rights), field('Expires', ttl), own.field],
     label: 'Create',
     action: async () => {
       if (tokens.some(token => token.name === name.value)) throw new Error('A token has this name already. Choose another one.');
@@ -79,16 +77,15 @@ const create = (tokens, caller, draw, isUser) => {
         rights: rights.value.split(','),
         prefixes: prefix ? [prefix.endsWith('/') ? prefix : `${prefix}/`] : undefined,
         ttl: ttl.value || undefined,
-        ...isUser && {access_key: name.value, secret_key: password.value},
       });
-      if (!isUser) present(made, caller);
+      present(made, caller);
       await draw();
     },
   });
 };
 
 /** @type {(tokens: Token[], caller: Caller, draw: () => Promise<void>) => HTMLElement} */
-const list = (tokens, caller, draw) => table([['Token', 'name'], ['Access key'], ['Permissions'], ['Files'], ['Created'], ['Last used'], ['Expires'], ['Actions', 'actions']], tokens.map(token => [
+const list = (tokens, caller, draw) => table([['Name', 'name'], ['Access key'], ['Permissions'], ['Files'], ['Created'], ['Last used'], ['Expires'], ['Actions', 'actions']], tokens.map(token => [
   h('div.row', {}, h('strong', {}, token.name), token.id === caller.id && badge('info', 'this login'),
     token.account?.flags?.filter(flag => flag === 'disabled' || flag === 'rotated').map(flag => badge('warn', flag))),
   h('code', {}, token.access_key ?? token.id),
@@ -122,8 +119,8 @@ export async function access({page, caller}) {
     /** @type {Token[]} */
     const tokens = await ask('GET', '/tokens');
     show(page,
-      heading('Access', button('New user', () => create(tokens, caller, draw, true)),
-        button([icon('plus'), 'New token'], () => create(tokens, caller, draw, false), {className: 'primary'})),
+      heading('Access', button('Add a person', () => addPerson(tokens, caller, draw)),
+        button([icon('plus'), 'New token'], () => create(tokens, caller, draw), {className: 'primary'})),
       tokens.length ? list(tokens, caller, draw) : empty('key', 'No tokens yet', h('p', {}, 'Give each program a token of its own. It comes with keys for S3.')),
       caller.has_ca && card('Certificate', h('p', {}, 'This cluster has its own certificate authority. Programs need its certificate to connect.'), h('div', {}, certificate())));
   }

@@ -1,4 +1,4 @@
-// The fragment of the console's URL: #/PAGE/PATH?find=TEXT&open=KEY.
+// The fragment of the console's URL: #/PAGE/PATH?find=TEXT&at=TIME&open=KEY.
 
 export function address() {
   const [place, query] = location.hash.split('?');
@@ -6,7 +6,7 @@ export function address() {
   const parameters = new URLSearchParams(query);
   const open = parameters.get('open');
   parameters.delete('open');
-  return {page, path: path.join('/'), find: parameters.get('find'), open, withoutFile: `${place || '#/keys/'}${parameters.size ? `?${parameters}` : ''}`};
+  return {page, path: path.join('/'), find: parameters.get('find'), at: parameters.get('at'), open, withoutFile: `${place || '#/keys/'}${parameters.size ? `?${parameters}` : ''}`};
 }
 
 /** @type {(prefix: string, page?: string) => string} */

@@ -2,11 +2,14 @@
 
 interface Value { key: string; size: number; etag: string; content_type: string; digest: string; modified_at: string; expires_at?: string; deleted_at?: string; held?: boolean }
 interface KeyPage { keys: Value[]; prefixes?: string[]; next: string | null }
-interface Version { key: string; version: string; kind: 'version' | 'marker' | 'undo'; latest: boolean; stored_at: string; stored_by?: string; value?: Value; lock?: VersionLock }
+interface Version { key: string; version: string; kind: 'version' | 'marker' | 'undo'; latest: boolean; stored_at: string; stored_by?: string; ended_by?: string; value?: Value; lock?: VersionLock }
 interface VersionLock { mode?: string; until?: string; legal_hold: boolean; days_after: number }
 interface LockRule { mode?: string; days?: number; years?: number; renews?: boolean }
-interface VersionPage { versions: Version[]; next_version: string | null }
-interface Caller { kind: 'anybody' | 'secret' | 'token'; id?: string; name?: string; rights: string[]; prefixes: string[]; has_ca: boolean; user?: string; session?: {kind: 'token' | 'secret' | 'person'; access_key: string; expires_at: string}; buckets: string[]; version: string }
+interface VersionPage { versions: Version[]; prefixes: string[]; next: string | null; next_version: string | null; gaps?: Gap[] }
+interface Gap { prefix: string; to: string }
+interface FolderTotals { deleted?: number; locked?: number; lost?: number; overtaken?: number; gaps?: Gap[] }
+interface EventRule { arn: string; events: string[]; prefix: string; suffix: string }
+interface Caller { kind: 'anybody' | 'secret' | 'token'; id?: string; name?: string; rights: string[]; prefixes: string[]; has_ca: boolean; user?: string; session?: {kind: 'token' | 'secret' | 'person'; access_key: string; expires_at: string}; buckets: string[]; webhooks?: string[]; version: string }
 interface Token { id: string; access_key?: string; name: string; rights: string[]; prefixes?: string[]; created_at: string; expires_at?: string; last_used_on?: string; account?: {parent?: string; policies?: string[]; flags?: string[]; grants?: {prefix: string; actions: string[]}[]} }
 interface NewToken extends Token { token: string; access_key: string; secret_key: string; configurations: Record<string, string> }
 interface Problem { type: string; text: string; remedy: string; planned?: boolean }
@@ -18,10 +21,10 @@ interface Rebalance { state: string; slots_total: number; slots_done: number; by
 interface Step { time: string; reads: number; writes: number; failures: number; p50_ms: number; p99_ms: number }
 interface ClusterEvent { time: string; type: string; level: string; text: string }
 interface PublicFolders { read: string[]; list: string[]; patterns?: string[] }
-interface LifecycleRule { prefix: string; days: number; enabled: boolean; noncurrent_days?: number; abort_uploads_after_days?: number; newer_versions?: number; expired_markers?: boolean }
+interface LifecycleRule { id: string; prefix: string; days: number; enabled: boolean; noncurrent_days?: number; abort_uploads_after_days?: number; newer_versions?: number; expired_markers?: boolean }
 interface Quota { bytes?: number; objects?: number }
 interface CorsRule { origins: string[]; methods: string[]; headers?: string[]; exposed?: string[]; max_age_seconds?: number }
 interface BucketUsage { objects: number; bytes: number; held_bytes: number; upload_bytes: number; versions: number; version_bytes: number }
-interface BucketSettings { public_folders?: PublicFolders; lifecycle_rules?: LifecycleRule[]; quota?: Quota; cors?: CorsRule[]; tags?: Record<string, string>; versioning?: 'enabled' | 'suspended'; object_lock?: LockRule }
+interface BucketSettings { public_folders?: PublicFolders; lifecycle_rules?: LifecycleRule[]; quota?: Quota; cors?: CorsRule[]; tags?: Record<string, string>; versioning?: 'enabled' | 'suspended'; object_lock?: LockRule; event_rules?: EventRule[] }
 interface Bucket { name: string; created_at?: string; usage?: BucketUsage; counting: boolean; settings?: BucketSettings }
 interface BucketPage { buckets: Bucket[]; next?: string | null }

@@ -11,9 +11,9 @@ const UNKNOWN = 'A change may or may not have been made.';
 const PLAIN = {
   404: 'The file is no longer there.',
   412: 'The file was changed meanwhile. Look at it again.',
-  503: 'The store cannot do this at the moment. Try again, or see Overview.',
+  503: 'The store cannot do this at the moment. Try again later.',
   504: `The store did not confirm it. ${UNKNOWN}`,
-  507: 'The disk is full. Delete files, or add space.',
+  507: 'The disk is full. Delete files or old versions, or add space.',
 };
 
 /** A refused request; the message says what to do. */
@@ -109,15 +109,18 @@ export async function ask(method, path, document, options = {}) {
 }
 
 /**
- * Changes the keys below a prefix, and returns how many. The status of that answer comes before any failure.
- * @type {(method: string, path: string, done: 'deleted' | 'restored') => Promise<number>}
+ * Changes the keys below a prefix, and returns the totals. The status of that answer comes before any failure.
+ * @type {<D extends 'deleted' | 'restored' | 'newly_locked'>(method: string, path: string, done: D) => Promise<FolderTotals & Record<D, number>>}
  */
-export const changeMany = async (method, path, done) => {
+export const changeFolder = async (method, path, done) => {
   const lines = await (await send(method, path)).text().catch(() => '{}');
   const last = JSON.parse(lines.trim().split('\n').at(-1) || '{}');
-  if (!(done in last)) throw new Error(`Only some files may have been ${done}. ${last.status ? new Refusal(last.status, JSON.stringify(last)).message : 'Try again.'}`);
-  return last[done];
+  if (!(done in last)) throw new Error(`Only some files may have been ${done.replace('_', ' ')}. ${last.status ? new Refusal(last.status, JSON.stringify(last)).message : 'Try again.'}`);
+  return last;
 };
+
+/** @type {(method: string, path: string, done: 'deleted' | 'restored') => Promise<number>} */
+export const changeMany = async (method, path, done) => (await changeFolder(method, path, done))[done];
 
 /**
  * The pages of a list. The first one is small, so that it shows soon.

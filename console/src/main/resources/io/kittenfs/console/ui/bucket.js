@@ -4,10 +4,12 @@ import {h} from './dom.js';
 import {button, confirm, dialog, field, notice, showFailure} from './controls.js';
 import {counted, number, size, time, visible} from './format.js';
 import {may, mayDestroy} from './login.js';
-import {createBucket, deleteBucket, findBucket, setQuota} from './directory.js';
+import {createBucket, deleteBucket, findBucket, setBucket} from './directory.js';
 import {BUCKET_NAME} from './folder.js';
 import {changed} from './live.js';
 import {quotaFields, quotaOf} from './quota.js';
+import {describeEvents, describeLifecycle, editEvents, editLifecycle} from './rules.js';
+import {freeSpace, offerLock, versionFields} from './versions.js';
 
 /**
  * Also draws the page after a failure, which may have changed something.
@@ -20,11 +22,12 @@ export function newBucket(caller) {
   const rule = '3 to 63 lower-case letters, digits, dots and hyphens';
   const name = h('input', {required: true, pattern: BUCKET_NAME, title: rule, autocapitalize: 'none'});
   const [fields, limits] = quotaFields();
+  const [ofVersions, versions] = versionFields();
   confirm({
     title: 'New bucket',
-    content: [field('Name', name, `${rule}.`), may(caller, 'admin') && fields],
+    content: [field('Name', name, `${rule}.`), may(caller, 'admin') && [fields, ofVersions]],
     label: 'Create',
-    action: () => change(createBucket(name.value, limits()), `Created the bucket ${name.value}.`),
+    action: async () => change(createBucket(name.value, {...await limits(), ...await versions()}), `Created the bucket ${name.value}.`),
   });
 }
 
@@ -35,9 +38,24 @@ function changeQuota({name, settings}) {
     title: `Quota of ${name}`,
     content: [fields, h('p.quiet', {}, 'A lower quota deletes nothing.')],
     label: 'Save',
-    action: () => {
-      const limits = read();
-      return Object.values(limits).some(Boolean) && change(setQuota(name, limits), `Changed the quota of ${name}.`);
+    action: async () => {
+      const limits = await read();
+      return Object.values(limits).some(Boolean) && change(setBucket(name, 'quota', limits), `Changed the quota of ${name}.`);
+    },
+  });
+}
+
+/** @param {Bucket} bucket */
+function changeVersions({name, settings = {}}) {
+  const [fields, read] = versionFields(settings);
+  confirm({
+    title: `Versions of ${name}`,
+    content: [fields, settings.versioning && h('p.quiet', {}, 'A shorter time removes older versions at once. Turning versions off keeps those that exist.')],
+    label: 'Save',
+    action: async () => {
+      const wanted = await read();
+      if (Object.values(wanted).some(Boolean)) await change(setBucket(name, 'versions', wanted), `Changed the versions of ${name}.`);
+      if (Number(wanted.lock_days)) await offerLock(name);
     },
   });
 }
@@ -51,21 +69,12 @@ const askToDelete = ({name}) => confirm({
   action: () => change(deleteBucket(name), `Deleted the bucket ${name}.`),
 });
 
-/** @type {(caller: Caller, bucket: Bucket) => boolean} whoever may destroy files may also remove CORS rules and tags */
+/** @type {(caller: Caller, bucket: Bucket) => boolean} whoever may destroy files may also remove these */
 const mayDelete = (caller, {name, settings = {}}) => !caller.buckets.includes(name) && (may(caller, 'admin')
-  || (may(caller, 'write') && Object.keys(settings).every(kind => mayDestroy(caller) && (kind === 'cors' || kind === 'tags'))));
+  || (may(caller, 'write') && Object.keys(settings).every(kind => mayDestroy(caller) && ['cors', 'tags', 'event_rules'].includes(kind))));
 
 /** @type {(parts: [amount: number | undefined, write: (amount: number) => string][]) => string[]} */
 const nonZero = parts => parts.flatMap(([amount, write]) => (amount ? [write(amount)] : []));
-
-/** @param {LifecycleRule} rule */
-const describeLifecycle = rule => `In ${rule.prefix}, delete ${nonZero([
-  [rule.days, days => `files after ${counted(days, 'day')}`],
-  [rule.noncurrent_days, days => `old versions after ${counted(days, 'day')}`],
-  [rule.newer_versions, count => `but not the newest ${number(count)}`],
-  [Number(rule.expired_markers), () => 'delete markers without a version'],
-  [rule.abort_uploads_after_days, days => `unfinished uploads after ${counted(days, 'day')}`],
-]).join(', ')}${rule.enabled ? '' : ' (turned off)'}`;
 
 /** @param {CorsRule} rule */
 const describeCors = ({methods, origins, headers, exposed, max_age_seconds: age}) => [
@@ -92,11 +101,11 @@ export const showBucket = async (caller, name) => {
     showFailure(`The bucket ${name} no longer exists.`);
     return changed();
   }
-  const {usage, settings: {public_folders: open, lifecycle_rules: rules, cors, tags = {}, versioning, object_lock: lock} = {}} = bucket;
-  /** @type {(label: string, action: (bucket: Bucket) => void) => HTMLElement} */
+  const {usage, settings: {public_folders: open, lifecycle_rules: rules, cors, tags = {}, versioning, object_lock: lock, event_rules: events} = {}} = bucket;
+  /** @type {(label: string, action: (bucket: Bucket) => unknown) => HTMLElement} */
   const next = (label, action) => button(label, () => {
     box.close();
-    action(bucket);
+    return action(bucket);
   });
   const box = dialog(name,
     h('dl.facts', {}, Object.entries({
@@ -104,13 +113,16 @@ export const showBucket = async (caller, name) => {
       Objects: usage ? number(usage.objects) : 'counting',
       Size: usage ? describeSize(usage) : 'counting',
       Quota: quotaOf(bucket),
-      ...(versioning && {Versions: versioning === 'enabled' ? 'Kept' : 'Suspended'}),
+      Versions: versioning === 'enabled' ? 'Kept' : versioning ? 'No new ones are kept' : 'Not kept',
       ...(lock && {Lock: lock.mode ? `${number(lock.days ?? lock.years ?? 0)} ${lock.days ? 'days' : 'years'} after a file is ${lock.renews ? 'deleted or replaced' : 'stored'}` : 'For files that ask for one'}),
       Public: lines(open && [...[...open.read, ...open.patterns ?? []].map(prefix => `Read ${prefix}`), ...open.list.map(prefix => `List ${prefix}`)]),
       Lifecycle: lines(rules?.map(describeLifecycle)),
+      Events: lines(events?.map(describeEvents)),
       CORS: lines(cors?.map(describeCors)),
       Tags: lines(Object.entries(tags).map(([key, value]) => `${key}=${value}`)),
     }).map(([fact, text]) => [h('dt', {}, fact), h('dd', {}, text)])),
-    h('div.row', {}, may(caller, 'admin') && next('Change quota', changeQuota),
+    h('div.row', {}, may(caller, 'admin') && [next('Change quota', changeQuota), next('Versions and lock', changeVersions),
+      next('Lifecycle rules', editLifecycle), next('Events', () => editEvents(caller, bucket))],
+      Boolean(usage?.versions) && may(caller, 'write') && mayDestroy(caller) && next('Free space', freeSpace),
       !usage?.objects && mayDelete(caller, bucket) && next('Delete', askToDelete)));
 };

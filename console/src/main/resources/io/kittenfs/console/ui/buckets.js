@@ -1,8 +1,8 @@
 // The buckets page: what each bucket holds, what S3 programs need, what is public, and what expires.
 
 import {every, h, show} from './dom.js';
-import {button, card, confirm, copyable, empty, field, heading, select, table} from './controls.js';
-import {counted, number, size, visible} from './format.js';
+import {badge, button, card, confirm, copyable, empty, field, heading, select, table} from './controls.js';
+import {number, size, visible} from './format.js';
 import {icon} from './icons.js';
 import {ask, url} from './api.js';
 import {ROOT} from './root.js';
@@ -12,6 +12,7 @@ import {newBucket, showBucket} from './bucket.js';
 import {listBuckets} from './directory.js';
 import {drawOnChange} from './live.js';
 import {quotaOf} from './quota.js';
+import {describeLifecycle} from './rules.js';
 
 /** @type {(prefixes: string[], key: string) => boolean} */
 export const isBelow = (prefixes, key) => prefixes.some(prefix => key.startsWith(prefix));
@@ -20,7 +21,7 @@ export const isBelow = (prefixes, key) => prefixes.some(prefix => key.startsWith
 export const visibility = (folder, open, changed) => {
   const now = isBelow(open.list, folder) ? 'list' : isBelow(open.read, folder) ? 'read' : 'private';
   const isPartly = allOf(open).some(prefix => prefix.startsWith(folder) || (prefix.includes('*') && folder.startsWith(prefix.split('*')[0])));
-  return button(now !== 'private' ? [icon('globe'), 'Public'] : isPartly ? [icon('globe'), 'Partly public'] : [icon('lock'), 'Private'], () => {
+  return button(now !== 'private' ? [icon('globe'), 'Public'] : isPartly ? [icon('globe'), 'Partly public'] : 'Private', () => {
     const choice = select({private: 'Private: only with a token', read: 'Public: anyone can read its files', list: 'Public: anyone can read and list its files'}, now);
     confirm({
       title: `Who can read ${visible(folder)}`,
@@ -42,8 +43,8 @@ const publicFolders = folders => card('Public folders',
 
 /** @param {LifecycleRule[]} rules */
 const lifecycle = rules => card('Lifecycle rules',
-  rules.map(({prefix, days, enabled}) => h('p', {}, h('a', {href: linkTo(prefix)}, visible(prefix)), `: deleted after ${counted(days, 'day')}`, !enabled && ' (turned off)')),
-  h('p.quiet', {}, rules.length === 0 && 'No rule deletes files. ', h('a', {href: `${ROOT}/ui/manual?page=s3.md#lifecycle-rules`}, 'Set rules with an S3 program.')));
+  rules.map(rule => h('p', {}, visible(describeLifecycle(rule)))),
+  h('p.quiet', {}, rules.length === 0 && 'These buckets have none. ', 'Change them in the settings of a bucket.'));
 
 /** @type {(caller: Caller, existing: Bucket[]) => boolean} whether its token is for all of a bucket that is not there yet */
 const mayCreate = (caller, existing) => may(caller, 'write') && (caller.prefixes.length === 0
@@ -57,7 +58,8 @@ const row = (caller, bucket, changed) => {
   const {name, usage, counting, settings} = bucket;
   const unknown = counting ? 'counting' : '–';
   return [
-    h('a.item', {href: linkTo(`${name}/`)}, icon('folder'), h('span', {}, name)),
+    h('a.item', {href: linkTo(`${name}/`)}, icon('folder'), h('span', {}, name),
+      settings?.object_lock?.mode ? badge('good', 'locked') : settings?.versioning === 'enabled' && badge('neutral', 'versions')),
     usage ? number(usage.objects) : unknown,
     usage ? size(usage.bytes) : unknown,
     quotaOf(bucket) ?? '–',
@@ -71,7 +73,7 @@ export async function buckets({page, caller, left}) {
   /** @returns {Promise<void>} */
   async function draw(wanted = pages) {
     const own = ++draws;
-    /** @type {[BucketPage, {public_folders: PublicFolders, lifecycle_rules: LifecycleRule[]} | false]} */
+    /** @type {[BucketPage, {public_folders: PublicFolders} | false]} */
     const [{buckets: all, next}, settings] = await Promise.all([listBuckets(left, wanted), may(caller, 'admin') && ask('GET', '/settings:backup')]);
     if (own !== draws) return;
     pages = wanted;
@@ -84,7 +86,7 @@ export async function buckets({page, caller, left}) {
       all.length === 0 ? empty('archive', 'No buckets yet', h('p', {}, 'A bucket is a folder at the top level.'))
         : table([['Bucket', 'name'], ['Objects', 'number'], ['Size', 'number'], ['Quota'], ['Settings', 'actions']], all.map(bucket => row(caller, bucket, draw))),
       next && h('div.row.quiet', {}, `These are the first ${number(all.length)}.`, button('Show more', () => draw(pages + 1))),
-      settings && h('div.columns', {}, mayPublish(caller) && publicFolders(allOf(settings.public_folders)), lifecycle(settings.lifecycle_rules)));
+      settings && h('div.columns', {}, mayPublish(caller) && publicFolders(allOf(settings.public_folders)), lifecycle(all.flatMap(bucket => bucket.settings?.lifecycle_rules ?? []))));
   }
   drawOnChange(left, draw);
   await draw();

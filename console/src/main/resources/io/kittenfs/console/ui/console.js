@@ -10,6 +10,7 @@ import {login, logOut, may} from './login.js';
 import {verdict} from './health.js';
 import {address} from './address.js';
 import {files, deletedFiles, dropBox} from './files.js';
+import {past} from './past.js';
 import {buckets} from './buckets.js';
 import {overview} from './overview.js';
 import {workers} from './workers.js';
@@ -23,9 +24,10 @@ import {access, changePassword} from './access.js';
  * @property {AbortSignal} left
  */
 
-/** @type {{name: string, label: string, icon: import('./icons.js').Icon, right: string, draw: (visit: Visit) => Promise<void>}[]} */
+/** @type {{name: string, label?: string, icon: import('./icons.js').Icon, right: string, draw: (visit: Visit) => Promise<void>}[]} */
 const PAGES = [
   {name: 'keys', label: 'Files', icon: 'folder', right: 'read', draw: files},
+  {name: 'past', icon: 'folder', right: 'read', draw: past},
   {name: 'deleted', label: 'Deleted', icon: 'trash', right: 'read', draw: deletedFiles},
   {name: 'buckets', label: 'Buckets', icon: 'archive', right: 'read', draw: buckets},
   {name: 'overview', label: 'Overview', icon: 'overview', right: 'read', draw: overview},
@@ -33,8 +35,12 @@ const PAGES = [
   {name: 'access', label: 'Access', icon: 'key', right: 'admin', draw: access},
 ];
 
+/** @type {(caller: Caller) => boolean} whoever has only some buckets can do nothing about machines */
+const seesHealth = caller => may(caller, 'read') && caller.prefixes.length === 0;
+
 /** @type {(caller: Caller) => typeof PAGES} */
-const pagesOf = caller => (may(caller, 'read') ? PAGES : [{name: 'send', label: 'Send files', icon: 'upload', right: 'write', draw: dropBox}]);
+const pagesOf = caller => (may(caller, 'read') ? PAGES.filter(page => page.draw !== overview || seesHealth(caller))
+  : [{name: 'send', label: 'Send files', icon: 'upload', right: 'write', draw: dropBox}]);
 
 const main = byId('page');
 const health = h('span');
@@ -52,9 +58,9 @@ async function checkHealth() {
 /** @type {(caller: Caller, current: string) => void} */
 const drawFrame = (caller, current) => show(byId('frame'),
   h('a.brand', {href: '#/'}, h('img', {src: `${ROOT}/ui/kitten.svg`, alt: '', width: 28, height: 28}), 'KittenFS'),
-  h('nav', {'aria-label': 'Pages'}, pagesOf(caller).filter(page => may(caller, page.right)).map(page =>
+  h('nav', {'aria-label': 'Pages'}, pagesOf(caller).filter(page => page.label && may(caller, page.right)).map(page =>
     h('a', {href: `#/${page.name}`, 'aria-current': page.name === current && 'page'}, icon(page.icon), page.label))),
-  h('div.account', {}, may(caller, 'read') && health,
+  h('div.account', {}, seesHealth(caller) && health,
     h('div.row', {}, h('a', {href: `${ROOT}/ui/manual`, target: '_blank'}, 'Manual'), h('small', {}, `Version ${caller.version}`)), session.get('authorization')
     && h('div.row.apart.top', {}, h('small', {}, caller.session?.kind === 'secret' ? 'Cluster secret' : caller.name), caller.user && iconButton('key', 'Change password', () => changePassword(caller.id ?? '', caller)), iconButton('logout', 'Log out', logOut))));
 
@@ -74,7 +80,7 @@ async function open() {
     const wanted = pagesOf(caller).find(each => each.name === name) ?? pagesOf(caller)[0];
     drawFrame(caller, wanted.name);
     if (!may(caller, wanted.right)) throw new Error(`It needs a token with the permission ${wanted.right}. Log in with another one.`);
-    if (may(caller, 'read')) {
+    if (seesHealth(caller)) {
       checkHealth();
       every(5, left, checkHealth);
     }
@@ -106,4 +112,6 @@ addEventListener('keydown', event => {
   event.preventDefault();
   [...byId('notices').querySelectorAll('button')].findLast(control => control.ariaKeyShortcuts)?.click();
 });
+// The page leaves room for the tray, so that it hides no control.
+new ResizeObserver(([{target}]) => document.documentElement.style.setProperty('--tray', `${target.clientHeight}px`)).observe(byId('tray'));
 open();

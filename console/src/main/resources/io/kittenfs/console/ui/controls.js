@@ -41,7 +41,7 @@ export async function attempt(control, action) {
   try {
     await action();
   } catch (failure) {
-    if (alert?.isConnected) show(alert, message(reason(failure)));
+    if (alert?.isConnected && !alert.closest('dialog:not([open])')) show(alert, message(reason(failure)));
     else showFailure(reason(failure));
   } finally {
     control.ariaBusy = null;
@@ -71,6 +71,9 @@ export const form = (fields, buttons, action) => {
 
 /** @type {(label: string, control: Node, hint?: Child) => HTMLElement} */
 export const field = (label, control, hint) => h('label.field', {}, h('span', {}, label), control, hint && h('small', {}, hint));
+
+/** @type {(label: string, control: Node) => HTMLElement} */
+export const checkbox = (label, control) => h('label.row', {}, control, h('span', {}, label));
 
 /** @type {(options: Record<string, string>, value?: string) => HTMLSelectElement} */
 export const select = (options, value) =>
@@ -104,6 +107,7 @@ export function confirm({title, content, label, isDangerous, word, action}) {
       box.close();
     }));
   (box.querySelector('input') ?? box.querySelector('select') ?? go).focus();
+  return box;
 }
 
 /** @type {(text: string, name: string) => HTMLElement} */

@@ -4,8 +4,8 @@ import {h} from './dom.js';
 import {confirm, notice, showFailure} from './controls.js';
 import {counted, duration, reason, size} from './format.js';
 import {ask, changeMany, hasStatus, inParallel, send, url, valueOf} from './api.js';
-import {SETTINGS_GO, deleteEmptied} from './directory.js';
-import {isWholeBucket} from './folder.js';
+import {SETTINGS_GO, deleteEmptied, findBucket} from './directory.js';
+import {isBucket, isWholeBucket} from './folder.js';
 import {changed} from './live.js';
 
 /** @import {Item} from './folder.js' */
@@ -47,6 +47,14 @@ export async function restore(items, expected = items.length, deletedAt = 0) {
   else showFailure(`Restored only ${done} of ${counted(expected, 'file')}. The others exist again, or are no longer kept.`);
 }
 
+/** @type {(items: Item[]) => Promise<boolean>} whether all are known to be in buckets with versions */
+const keepVersions = async items => {
+  for (const folder of new Set(items.map(({key}) => key.slice(0, key.indexOf('/') + 1)))) {
+    if (!isBucket(folder) || (await findBucket(folder).catch(() => undefined))?.settings?.versioning !== 'enabled') return false;
+  }
+  return true;
+};
+
 /**
  * Asks first if folders hide how much that is, and for a typed word if it may be for good.
  * @param {Item[]} items
@@ -54,7 +62,8 @@ export async function restore(items, expected = items.length, deletedAt = 0) {
 export async function remove(items) {
   /** @type {ClusterStatus} */
   const {keep_deleted_seconds: kept = 0, problems} = await ask('GET', '/').catch(() => ({problems: []}));
-  const canUndo = kept > 0 && !problems.some(problem => problem.type === 'disk-nearly-full');
+  const hasVersions = await keepVersions(items);
+  const canUndo = hasVersions || (kept > 0 && !problems.some(problem => problem.type === 'disk-nearly-full'));
   const action = async () => {
     const began = Date.now();
     /** @type {string[]} */
@@ -74,7 +83,7 @@ export async function remove(items) {
       await changed().catch(() => {});
       if (trouble && !done) showFailure(trouble);
     }
-    if (done || !trouble) notice(`Deleted ${amount(done, items)}.`, kept > 0 && done > 0 ? () => restore(items, done, began) : undefined, trouble);
+    if (done || !trouble) notice(`Deleted ${amount(done, items)}.`, (hasVersions || kept > 0) && done > 0 ? () => restore(items, done, began) : undefined, trouble);
   };
   if (canUndo && items.length <= 100 && items.every(item => item.value)) return action();
   const total = {keys: 0, bytes: 0};
@@ -87,7 +96,8 @@ export async function remove(items) {
     title: `Delete ${amount(total.keys, items)}`,
     content: [
       total.keys > 0 && h('p', {}, `That is ${size(total.bytes)}. `,
-        canUndo ? `You can undo it for ${duration(kept)}.` : 'It may be for good: undo is off, or a disk is nearly full.'),
+        hasVersions ? 'The bucket keeps them as old versions, so they can be put back, and still take space.'
+          : canUndo ? `You can undo it for ${duration(kept)}.` : 'It may be for good: undo is off, or a disk is nearly full.'),
       items.some(isWholeBucket) && h('p', {}, SETTINGS_GO)],
     word: !canUndo && 'delete',
     label: 'Delete',

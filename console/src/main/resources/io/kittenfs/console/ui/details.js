@@ -1,7 +1,7 @@
 // The dialog of one file.
 
 import {h, show} from './dom.js';
-import {button, confirm, dialog, field, showFailure} from './controls.js';
+import {button, confirm, dialog, showFailure} from './controls.js';
 import {counted, reason, size, time, visible} from './format.js';
 import {icon} from './icons.js';
 import {send, valueOf} from './api.js';
@@ -14,15 +14,16 @@ import {download, share} from './links.js';
 import {noPreview, preview} from './preview.js';
 import {remove} from './deletion.js';
 import {askWhereTo, rename} from './destination.js';
+import {typed} from './typed.js';
 
 /** @param {Value} value */
 function expire(value) {
-  const ttl = h('input', {value: '7d', required: true, pattern: '0|[0-9]+(m|h|d)', title: 'Such as 30m, 12h or 7d'});
+  const ttl = typed('duration', 'Delete it after', 'Such as 12h, 7d or never.', {value: '7d', required: true});
   confirm({
     title: 'Expiry',
-    content: field('Delete it for good after', ttl, 'Such as 12h or 7d; 0 for never.'),
+    content: [ttl.field, h('p.quiet', {}, 'Unless its bucket keeps versions, that is for good.')],
     label: 'Save',
-    action: () => send('PATCH', valueOf(value.key, {ttl: ttl.value})).then(changed),
+    action: async () => send('PATCH', valueOf(value.key, {ttl: await ttl.read() || 0})).then(changed),
   });
 }
 
@@ -38,6 +39,14 @@ const details = (value, caller, isPublic, steps) => {
     return action();
   });
   const box = dialog(name, steps, content,
+    h('div.row', {},
+      button([icon('download'), 'Download'], () => download(caller, folderOf(key), [item]), {className: 'primary'}),
+      button('Share', () => share(caller, item, isPublic)),
+      change('Rename', () => rename(caller, item)),
+      change('Copy', () => askWhereTo(caller, 'Copy', [item])),
+      change('Move', () => askWhereTo(caller, 'Move', [item])),
+      change('Expiry', () => expire(value)),
+      change('Delete', () => remove([item]))),
     h('dl.facts', {}, Object.entries({
       Size: `${size(value.size)} (${counted(value.size, 'byte')})`,
       Type: value.content_type,
@@ -45,15 +54,7 @@ const details = (value, caller, isPublic, steps) => {
       Expires: time(value.expires_at) ?? 'Never',
       [value.digest.split(':')[0].toUpperCase()]: h('code', {}, value.digest.split(':')[1]),
     }).map(([fact, text]) => [h('dt', {}, fact), h('dd', {}, text)])),
-    history(value, caller, () => box.close()),
-    h('div.row', {},
-      button([icon('download'), 'Download'], () => download(caller, folderOf(key), [item]), {className: 'primary'}),
-      button('Share', () => share(caller, key, isPublic)),
-      change('Rename', () => rename(caller, item)),
-      change('Copy', () => askWhereTo(caller, 'Copy', [item])),
-      change('Move', () => askWhereTo(caller, 'Move', [item])),
-      change('Expiry', () => expire(value)),
-      change('Delete', () => remove([item]))));
+    history(value, caller, () => box.close()));
   box.classList.add('wide');
   preview(value, caller).then(shown => show(content, shown), failure => show(content, noPreview(reason(failure))));
   return box;

@@ -3,7 +3,7 @@
 import {counted, reason} from './format.js';
 import {ask, hasStatus, inParallel, send, url} from './api.js';
 
-/** @typedef {{quota_bytes?: string, quota_objects?: string}} Limits each a number or none; a missing one stays as it is */
+/** @typedef {Partial<Record<'quota_bytes' | 'quota_objects' | 'versioning' | 'keep_versions' | 'lock_days', string>>} Settings a missing one stays as it is */
 
 /** For each question that deletes or moves a whole bucket. */
 export const SETTINGS_GO = 'The settings of a bucket, such as public access and quota, are removed. Undo brings back only the files.';
@@ -32,11 +32,11 @@ export const listBuckets = async (signal, maxPages = Infinity) => {
 /** @type {(bucket: string) => Promise<Bucket | undefined>} */
 export const findBucket = bucket => ask('GET', pathOf(bucket)).catch(unlessMissing);
 
-/** @type {(bucket: string, limits?: Limits) => Promise<unknown>} fails if it exists */
-export const createBucket = (bucket, limits = {}) => send('POST', url(pathOf(bucket), limits));
+/** @type {(bucket: string, settings?: Settings) => Promise<unknown>} fails if it exists */
+export const createBucket = (bucket, settings = {}) => send('POST', url(pathOf(bucket), settings));
 
-/** @type {(bucket: string, limits: Limits) => Promise<unknown>} */
-export const setQuota = (bucket, limits) => send('PUT', url(`${pathOf(bucket)}/quota`, limits));
+/** @type {(bucket: string, part: 'quota' | 'versions', settings: Settings) => Promise<unknown>} */
+export const setBucket = (bucket, part, settings) => send('PUT', url(`${pathOf(bucket)}/${part}`, settings));
 
 /** @type {(bucket: string) => Promise<unknown>} an empty one, with its settings */
 export const deleteBucket = bucket => send('DELETE', pathOf(bucket)).catch(unlessMissing);

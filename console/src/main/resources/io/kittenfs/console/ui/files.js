@@ -14,7 +14,9 @@ import {isBelow, mayPublish, visibility} from './buckets.js';
 import {viewer} from './details.js';
 import {remove, restore} from './deletion.js';
 import {askWhereTo, nameInput, rename} from './destination.js';
-import {download} from './links.js';
+import {deleters} from './history.js';
+import {download, share} from './links.js';
+import {askWhen} from './past.js';
 import {searcher} from './search.js';
 import {uploadControls} from './upload.js';
 
@@ -94,6 +96,7 @@ export async function files(visit) {
     measure: key => usage(key, left),
     actions: covers(caller, path) && ((items, areAll) => [
       button([icon('download'), 'Download'], () => download(caller, folder, (areAll && items.length > 1 && whole) || items)),
+      items.length === 1 && button('Share', () => share(caller, items[0], Boolean(items[0].value) && isBelow(open.read, items[0].key))),
       mayWrite && [
         items.length === 1 && button('Rename', () => rename(caller, items[0])),
         button('Move', () => askWhereTo(caller, 'Move', items)),
@@ -107,6 +110,7 @@ export async function files(visit) {
   }, left);
   show(page, find ? heading(`“${visible(find)}” in ${visible(path) || 'all files'}`, h('a.button', {href: linkTo(path)}, 'End the search'))
     : heading(breadcrumbs(path, 'Files', 'keys'), whole && iconButton('download', 'Download this folder', () => download(caller, folder, whole), {className: 'plain desktop'}), access,
+      whole && folder && [button('Share', () => share(caller, whole[0], false), {'aria-label': 'Share this folder'}), button('As it was', () => askWhen(folder))],
       mayWrite && [button('New folder', () => newFolder(folder)), uploadControls(folder, page, changed)]), listing.element);
   const read = find ? searcher(listing, visit, find) : reader(listing, visit, false);
   /** @returns {Promise<void>} */
@@ -131,6 +135,7 @@ export async function deletedFiles(visit) {
     measure: async () => undefined,
     actions: may(caller, 'write') && (items => button([icon('undo'), 'Restore'], () => restore(items), {className: 'primary'})),
     shortcuts: {},
+    author: may(caller, 'admin') ? deleters(left) : undefined,
     nothing: () => empty('trash', 'No deleted files', h('p', {}, 'Deleted files wait here for a while. To get a replaced version back, open its file.')),
   }, left);
   const read = reader(listing, visit, true);

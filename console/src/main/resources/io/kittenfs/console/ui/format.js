@@ -36,8 +36,11 @@ export function duration(seconds) {
 export const visible = name => name.replace(/[\p{Cc}\p{Bidi_Control}]/gu,
   character => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
+/** @param {string} text a time in RFC 3339 */
+export const timeText = text => TIMES.format(new Date(text));
+
 /** @param {string | undefined} text a time in RFC 3339 */
-export const time = text => text && h('time', {dateTime: text, title: text}, TIMES.format(new Date(text)));
+export const time = text => text && h('time', {dateTime: text, title: text}, timeText(text));
 
 /**
  * A message of the cluster, with its `commands` as code and its times in the user's zone.

@@ -2,7 +2,7 @@
 
 import {h, show} from './dom.js';
 import {button, notice, table} from './controls.js';
-import {reason, size, time, visible} from './format.js';
+import {reason, size, time, timeText, visible} from './format.js';
 import {ask, send, url} from './api.js';
 import {may, mayDestroy} from './login.js';
 import {nameOf} from './folder.js';
@@ -17,7 +17,7 @@ const restore = (key, etag, version) => ask('POST', url('/kv:undo', {key, versio
  * No link opens an old version, so its bytes pass through this page. Without a type, no browser shows them as a page.
  * @param {Version} entry
  */
-async function download({key, version}) {
+export async function downloadVersion({key, version}) {
   const bytes = await (await send('GET', url('/kv:versions', {key, version}))).blob();
   const href = URL.createObjectURL(bytes.slice(0, bytes.size, 'application/octet-stream'));
   h('a', {href, download: nameOf(key)}).click();
@@ -34,7 +34,7 @@ const describe = ({kind, latest, value}) => {
 /** @param {Version} entry */
 const locked = ({latest, lock}) => {
   if (!lock) return '';
-  const period = latest && lock.days_after ? `until ${lock.days_after} days after it is deleted or replaced` : lock.until && `until ${time(lock.until)}`;
+  const period = latest && lock.days_after ? `until ${lock.days_after} days after it is deleted or replaced` : lock.until && `until ${timeText(lock.until)}`;
   return `, locked ${[period, lock.legal_hold && 'by a legal hold'].filter(Boolean).join(' and ')}`;
 };
 
@@ -58,7 +58,7 @@ export const history = ({key, etag}, caller, close) => {
   const row = entry => {
     const isFormer = Boolean(entry.value) && !entry.latest;
     return [time(entry.stored_at), describe(entry) + locked(entry), visible(entry.stored_by ?? ''), h('div.row', {},
-      isFormer && (isAdmin || entry.kind !== 'undo') && button('Download that version', () => download(entry)),
+      isFormer && (isAdmin || entry.kind !== 'undo') && button('Download that version', () => downloadVersion(entry)),
       isFormer && may(caller, 'write') && mayDestroy(caller) && button('Restore that version', () => bringBack(entry)))];
   };
   /** @type {(after?: string) => Promise<void>} */
@@ -73,3 +73,28 @@ export const history = ({key, etag}, caller, close) => {
   load().catch(failure => show(element, h('small', {}, `Former versions are unknown: ${reason(failure)}`)));
   return element;
 };
+
+/**
+ * Returns a function that names who has deleted an object. It asks once for each, and one at a time, so that other requests do not wait.
+ * @param {AbortSignal} left
+ */
+export function deleters(left) {
+  /** @type {Map<string, HTMLElement>} */
+  const labels = new Map();
+  let last = Promise.resolve();
+  return (/** @type {Value} */ {key, deleted_at: at}) => {
+    const id = `${at} ${key}`;
+    const label = labels.get(id) ?? h('small');
+    if (!labels.has(id)) {
+      last = last.then(async () => {
+        if (!label.isConnected) return void labels.delete(id);
+        /** @type {VersionPage} */
+        const {versions} = await ask('GET', url('/kv:versions', {key, limit: PAGE}), undefined, {signal: left});
+        const name = versions.find(entry => entry.value)?.ended_by;
+        show(label, name && `by ${visible(name.replace(/ \([^(]*$/, ''))}`);
+      }).catch(() => void labels.delete(id));
+    }
+    labels.set(id, label);
+    return label;
+  };
+}

@@ -25,10 +25,10 @@ const sign = (method, key, ttl) => ask('POST', '/kv:sign', {key, method, ttl});
 
 /**
  * A link that outlasts the session. The secret cannot sign, so it creates a token that ends with the link.
- * @type {(own: typeof ask, key: string, ttl: string) => Promise<Link>}
+ * @type {(own: typeof ask, method: 'GET' | 'ZIP', key: string, ttl: string) => Promise<Link>}
  */
-const signForLonger = async (own, key, ttl) => {
-  const wanted = {key, method: 'GET', ttl};
+const signForLonger = async (own, method, key, ttl) => {
+  const wanted = {key, method, ttl};
   if ((await own('GET', '/whoami')).kind !== 'secret') return own('POST', '/kv:sign', wanted);
   const {token} = await own('POST', '/tokens', {name: 'console-links', rights: ['read'], ttl});
   return ask('POST', '/kv:sign', wanted, {headers: {Authorization: `Bearer ${token}`}});
@@ -62,8 +62,9 @@ async function qrCode(link) {
   return code && h('svg.qr', {viewBox: `0 0 ${code.size} ${code.size}`, role: 'img', 'aria-label': 'The link as a QR code'}, h('path', {d: code.path, fill: '#000'}));
 }
 
-/** @type {(caller: Caller, key: string, isPublic: boolean) => Promise<void>} */
-export const share = async (caller, key, isPublic) => {
+/** @type {(caller: Caller, item: Item, isPublic: boolean) => Promise<void>} */
+export const share = async (caller, {key, value}, isPublic) => {
+  const method = value ? 'GET' : 'ZIP';
   const isSigned = caller.kind !== 'anybody' && !isPublic;
   const lifetime = select({'1h': 'An hour', '12h': 'Up to twelve hours', '1d': 'A day', '7d': 'Seven days', '30d': '30 days'}, '12h');
   const place = h('div.stack');
@@ -72,15 +73,15 @@ export const share = async (caller, key, isPublic) => {
     const link = location.origin + ROOT + path;
     const code = await qrCode(link);
     if (ttl !== lifetime.value) return draw();
-    show(place, h('p', {}, end ? ['Anyone with this link can open the file until ', time(end), ', unless your access ends sooner.']
+    show(place, h('p', {}, end ? [`Anyone with this link can ${value ? 'open it' : 'download this folder, with all that is added,'} until `, time(end), ', unless your access ends sooner.']
       : 'Anyone who reaches this store can open this link.'), copyable(link, 'the link'), code);
   };
   const draw = async () => {
     const ttl = lifetime.value;
     show(place);
-    if (ttl.endsWith('h')) return present(isSigned ? await sign('GET', key, ttl) : {url: pathOf(key)}, ttl);
+    if (ttl.endsWith('h')) return present(isSigned ? await sign(method, key, ttl) : {url: value ? pathOf(key) : url('/kv:zip', {prefix: key})}, ttl);
     const own = ownPassword(caller);
-    show(place, form([own.field], h('button.primary', {}, 'Create the link'), async () => present(await signForLonger(own.ask, key, ttl), ttl)));
+    show(place, form([own.field], h('button.primary', {}, 'Create the link'), async () => present(await signForLonger(own.ask, method, key, ttl), ttl)));
   };
   lifetime.addEventListener('change', () => attempt(lifetime, draw));
   await draw();

@@ -20,6 +20,7 @@ import {Thumbnails} from './pictures.js';
  * @property {((items: Item[], areAll: boolean) => Child) | false} actions for a selection
  * @property {Record<string, (items: Item[]) => unknown>} shortcuts by key, for the selection or the item with the focus
  * @property {(text: string) => void} [search] below the folder
+ * @property {(value: Value) => Child} [author] is shown beside the time
  * @property {() => Child} nothing is shown without items
  */
 
@@ -206,7 +207,7 @@ export class Listing {
         this.#header('name', 'Name'), this.#header('size', 'Size'), this.#header('time', isDeleted ? 'Deleted' : 'Modified'))),
       h('tbody', {}, shown.map(item => h('tr', {}, actions && h('td.check', {}, this.#select(item)),
         h('td.name', {}, opener(item, [icon(kindOf(item)), h('span', {}, visible(this.#name(item))), isPublic(item) && badge('info', 'public')])),
-        h('td.size', {}, this.#size(item)), h('td.time', {}, time(timeOf(item))))))));
+        h('td.size', {}, this.#size(item)), h('td.time', {}, time(timeOf(item)), item.value && this.#behaviour.author?.(item.value)))))));
   }
 
   /** @param {Item[]} shown */

@@ -47,6 +47,8 @@ const askWith = authorization => (method, path, document) => ask(method, path, d
   throw hasStatus(failure, 401) ? new Error('That is not valid here. It may be mistyped, expired or deleted.') : failure;
 });
 
+export const newPassword = () => h('input', {type: 'password', required: true, minLength: 8, maxLength: 256, autocomplete: 'new-password'});
+
 /**
  * A session creates nothing that outlasts it. So such a form has this field, and sends its request with what is typed there.
  * @type {(caller: Caller) => {field: HTMLElement, ask: typeof ask}}
@@ -61,8 +63,8 @@ export const ownPassword = caller => {
 
 /** @param {() => unknown} then runs after the login */
 export function login(then) {
-  const password = h('input', {type: 'password', autocomplete: 'current-password', required: true, autofocus: true});
-  const user = h('input', {autocomplete: 'username', autocapitalize: 'none'});
+  const password = h('input', {type: 'password', autocomplete: 'current-password', required: true});
+  const user = h('input', {autocomplete: 'username', autocapitalize: 'none', required: true});
   /** @param {string} authorization */
   const enter = async authorization => {
     await askWith(authorization)('GET', '/whoami');
@@ -82,12 +84,20 @@ export function login(then) {
   // If the other tab's login is no longer valid, the form stays.
   tabs.onmessage = ({data}) => data.authorization && enter(data.authorization).catch(() => {});
   tabs.postMessage('wanted');
+  const ways = h('div.stack');
+  /** @param {boolean} isToken */
+  const offer = isToken => {
+    user.value = password.value = '';
+    show(ways, h('div.card', {}, form(isToken
+      ? field('Token', password, [h('code', {}, 'kittenfs serve'), ' printed one at its first start. The store’s secret works, too.'])
+      : [field('Name', user), field('Password', password)], h('button.primary', {}, 'Log in'), submit)),
+    button(isToken ? 'Use a name and a password' : 'Use a token', () => offer(!isToken), {className: 'text dotted'}));
+    ways.querySelector('input')?.focus();
+  };
+  offer(false);
   return h('div.login.stack', {},
     h('img', {src: `${ROOT}/ui/kitten.svg`, alt: '', width: 56, height: 56}),
     h('h1', {}, 'Log in to KittenFS'),
     provider,
-    h('div.card', {}, form([
-      field('Token, password or secret key', password, [h('code', {}, 'kittenfs serve'), ' printed a token at its first start. The cluster’s secret works, too.']),
-      field('User name or access key', user, 'Not needed with a token.'),
-    ], h('button.primary', {}, 'Log in'), submit)));
+    ways);
 }

@@ -4,21 +4,14 @@ import {h} from './dom.js';
 import {badge, field} from './controls.js';
 import {counted, size} from './format.js';
 import {icon} from './icons.js';
+import {typed} from './typed.js';
 
 /** @type {[name: string, bytes: number][]} those of the commands, the largest first */
 const UNITS = [['TiB', 2 ** 40], ['TB', 1e12], ['GiB', 2 ** 30], ['GB', 1e9], ['MiB', 2 ** 20], ['MB', 1e6], ['KiB', 2 ** 10], ['kB', 1e3], ['B', 1]];
 
 /** @param {string} text */
-function readBytes(text) {
-  const [, digits, name] = /^(\d{1,18})\s*([a-z]*)$/i.exec(text) ?? [];
-  const unit = digits && UNITS.find(([each]) => each.toLowerCase() === (name || 'b').toLowerCase());
-  const bytes = unit ? BigInt(digits) * BigInt(unit[1]) : -1n;
-  if (bytes < 0n || bytes >= 2n ** 63n) throw new Error('Write the size as a whole number with a unit, such as 1500MB or 2GiB.');
-  return String(bytes);
-}
-
-/** @param {string} text */
 function readCount(text) {
+  if (/^(none)?$/i.test(text)) return 'none';
   if (!/^\d{1,18}$/.test(text)) throw new Error('Write the number of objects in digits, such as 10000.');
   return text;
 }
@@ -31,19 +24,14 @@ function exactSize(bytes) {
 
 /**
  * The fields of a quota, and a function that reads those that the user has changed.
- * @type {(quota?: Quota) => [fields: HTMLElement[], read: () => import('./directory.js').Limits]}
+ * @type {(quota?: Quota) => [fields: HTMLElement[], read: () => Promise<import('./directory.js').Settings>]}
  */
 export const quotaFields = (quota = {}) => {
-  const bytes = h('input', {defaultValue: quota.bytes === undefined ? '' : exactSize(quota.bytes), autocapitalize: 'none'});
+  const bytes = typed('size', 'Quota', 'Such as 50GB or 1.5TB. Empty: none.', {defaultValue: quota.bytes === undefined ? '' : exactSize(quota.bytes)});
   const objects = h('input', {defaultValue: String(quota.objects ?? ''), inputMode: 'numeric'});
-  /** @type {(input: HTMLInputElement, read: (text: string) => string) => string | undefined} */
-  const limit = ({value, defaultValue}, read) => {
-    if (value === defaultValue) return undefined;
-    return /^\s*(none)?\s*$/i.test(value) ? 'none' : read(value.trim());
-  };
   return [
-    [field('Size limit', bytes, 'Such as 50GB or 2TiB. Leave it empty for none.'), field('Object limit', objects, 'Leave it empty for none.')],
-    () => ({quota_bytes: limit(bytes, readBytes), quota_objects: limit(objects, readCount)})];
+    [bytes.field, field('Quota of objects', objects, 'Empty: none.')],
+    async () => ({quota_bytes: await bytes.change('none'), quota_objects: objects.value === objects.defaultValue ? undefined : readCount(objects.value.trim())})];
 };
 
 /** @type {(limit: number | undefined, used: number | undefined, write: (limit: number) => string) => HTMLElement | false} */

@@ -1,0 +1,111 @@
+// A folder as it was at a time, and the way back to that.
+
+import {h, show} from './dom.js';
+import {badge, button, confirm, empty, heading, notice, table} from './controls.js';
+import {counted, number, size, time, visible} from './format.js';
+import {icon} from './icons.js';
+import {ask, changeFolder, pages, url} from './api.js';
+import {address, linkTo} from './address.js';
+import {MAX_ITEMS, kindOf, nameOf} from './folder.js';
+import {downloadVersion} from './history.js';
+import {may, mayDestroy} from './login.js';
+import {typed} from './typed.js';
+
+const NAMES_SHOWN = 8;
+
+/** @type {(folder: string, at: string) => string} */
+export const linkToPast = (folder, at) => `${linkTo(folder, 'past')}?at=${encodeURIComponent(at)}`;
+
+/** @param {string} folder */
+export function askWhen(folder) {
+  const when = typed('time', 'Time', 'Such as yesterday, Tuesday 14:00 or 2h ago.', {required: true});
+  confirm({title: `See ${visible(nameOf(folder))} as it was`, content: when.field, label: 'Show', action: async () => location.assign(linkToPast(folder, await when.read()))});
+}
+
+/** @type {(prefix: string, at: string, after: string | null, delimiter?: string) => Promise<VersionPage>} */
+const read = (prefix, at, after, delimiter) => ask('GET', url('/kv:versions', {prefix, at, after, delimiter, limit: delimiter ? 200 : 1000}));
+
+/** @param {Gap[]} gaps */
+const incomplete = gaps => gaps.length > 0 && h('p.well.warn', {}, 'Objects of that time may be missing: the history is incomplete until ', time(gaps.map(gap => gap.to).sort().at(-1)), '.');
+
+/**
+ * What putting a folder back would do to each key, by the rules of the store.
+ * @param {string} prefix
+ * @param {string} at
+ */
+async function plan(prefix, at) {
+  /** @type {Map<string, Version>} */
+  const then = new Map();
+  /** @type {Record<'returns' | 'reverts' | 'goes' | 'stays', string[]>} */
+  const keys = {returns: [], reverts: [], goes: [], stays: []};
+  const requireRoom = () => {
+    if (then.size + keys.goes.length > MAX_ITEMS) throw new Error('This folder is too large for a preview. Take one inside it, or use `kittenfs undo --at`.');
+  };
+  /** @type {VersionPage | undefined} */
+  let page;
+  do {
+    page = await read(prefix, at, page?.next ?? null);
+    page.versions.forEach(entry => then.set(entry.key, entry));
+    requireRoom();
+  } while (page.next);
+  const {gaps = []} = page;
+  for await (const present of pages({prefix})) {
+    for (const {key} of present.keys) {
+      const entry = then.get(key);
+      then.delete(key);
+      if (!entry) keys[gaps.some(gap => key.startsWith(gap.prefix)) ? 'stays' : 'goes'].push(key);
+      else if (!entry.latest) keys[entry.value ? 'reverts' : 'stays'].push(key);
+    }
+    requireRoom();
+  }
+  then.forEach(({key, value}) => keys[value ? 'returns' : 'stays'].push(key));
+  return {...keys, gaps};
+}
+
+/** @type {(prefix: string, at: string) => Promise<unknown>} */
+const putBack = async (prefix, at) => {
+  const {returns, reverts, goes, stays, gaps} = await plan(prefix, at);
+  if (returns.length + reverts.length + goes.length === 0) return notice(stays.length + gaps.length ? 'Nothing that is known of that time differs.' : 'This folder is as it was then.');
+  /** @type {(keys: string[], what: string) => import('./dom.js').Child} */
+  const part = (keys, what) => keys.length > 0 && h('div', {}, h('h3', {}, `${what}: ${number(keys.length)}`),
+    h('ul.quiet', {}, keys.slice(0, NAMES_SHOWN).map(key => h('li', {}, visible(key.slice(prefix.length) || '(the folder)'))), keys.length > NAMES_SHOWN && h('li', {}, '…')));
+  /** @type {ClusterStatus} */
+  const {keep_deleted_seconds: kept} = await ask('GET', '/');
+  return confirm({
+    title: `Put ${visible(nameOf(prefix))} back`,
+    content: [part(returns, 'Come back'), part(reverts, 'Get their earlier content'), part(goes, 'Are deleted, being newer'), part(stays, 'Stay, since their past is unknown'), incomplete(gaps),
+      !kept && h('p.warn', {}, 'Undo is off, so without versions this is final.')],
+    label: 'Put back',
+    isDangerous: goes.length > 0,
+    action: async () => {
+      const {restored, deleted = 0, lost = 0, overtaken = 0, gaps: left} = await changeFolder('POST', url('/kv:undo', {prefix, at}), 'restored');
+      location.assign(linkTo(prefix));
+      notice(`Restored ${counted(restored, 'object')}${deleted ? `, and deleted ${number(deleted)}` : ''}.`, undefined,
+        [(lost || left) && 'Some of the past is unknown, so objects may differ.', overtaken && `Others changed ${counted(overtaken, 'object')} meanwhile.`].filter(Boolean).join(' '));
+    },
+  });
+};
+
+/** @param {import('./console.js').Visit} visit */
+export async function past({page, caller, path}) {
+  const {at} = address();
+  if (!at || !path.endsWith('/')) return location.replace(linkTo(path));
+  /** @type {import('./dom.js').Child[][]} */
+  const rows = [];
+  /** @type {(after: string | null) => Promise<void>} */
+  const draw = async after => {
+    const {prefixes, versions, next, gaps = []} = await read(path, at, after, '/');
+    rows.push(...prefixes.map(key => [h('a.item', {href: linkToPast(key, at)}, icon('folder'), h('span', {}, visible(nameOf(key)))), '', '', '']),
+      ...versions.filter(({key}) => key !== path).map(entry => [
+        h('div.item', {}, icon(entry.value ? kindOf(entry) : 'file'), h('span', {}, visible(nameOf(entry.key)))),
+        entry.value && size(entry.value.size),
+        entry.latest ? 'The same' : badge('warn', entry.value ? 'Changed or deleted' : 'No longer kept'),
+        entry.value && (entry.kind !== 'undo' || may(caller, 'admin')) && button('Download', () => downloadVersion(entry), {'aria-label': `Download ${nameOf(entry.key)}`})]));
+    show(page, heading([visible(path), h('span', {}, ' on ', time(at))], h('a.button', {href: linkTo(path)}, 'Now'), button('Another time', () => askWhen(path)),
+      may(caller, 'write') && mayDestroy(caller) && button([icon('undo'), 'Put back'], () => putBack(path, at), {className: 'primary'})),
+    incomplete(gaps),
+    rows.length ? table([['Name', 'name'], ['Size', 'number'], ['Today'], ['Actions', 'actions']], rows) : empty('folder', gaps.length ? 'Nothing is known of that time' : 'It was empty then'),
+    next && h('div', {}, button('Show more', () => draw(next))));
+  };
+  await draw(null);
+}

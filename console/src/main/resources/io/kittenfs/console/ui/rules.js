@@ -1,0 +1,96 @@
+// The lifecycle rules and the events of a bucket. A change edits the document of S3, so what the console cannot set stays as it is.
+
+import {h} from './dom.js';
+import {button, confirm, dialog, field, notice, select} from './controls.js';
+import {counted, number, visible} from './format.js';
+import {Refusal, transmit} from './api.js';
+import {changed} from './live.js';
+import {typed} from './typed.js';
+
+/** @typedef {'lifecycle' | 'events'} Kind */
+/** @typedef {[name: string, content: string | Tree][]} Tree elements of XML */
+
+/** @param {LifecycleRule} rule */
+export const describeLifecycle = rule => `In ${rule.prefix}, delete ${[
+  rule.days && `objects after ${counted(rule.days, 'day')}`,
+  rule.noncurrent_days && `old versions after ${counted(rule.noncurrent_days, 'day')}`,
+  rule.newer_versions && `but not the newest ${number(rule.newer_versions)}`,
+  rule.expired_markers && 'leftover delete markers',
+  rule.abort_uploads_after_days && `unfinished uploads after ${counted(rule.abort_uploads_after_days, 'day')}`,
+].filter(Boolean).join(', ')}${rule.enabled ? '' : ' (turned off)'}`;
+
+/** @type {Record<string, string>} */
+const EVENTS = {'s3:ObjectCreated:*': 'uploads', 's3:ObjectRemoved:*': 'deletions', 's3:ObjectAccessed:*': ''};
+
+/** @param {EventRule} rule */
+export const describeEvents = ({events, prefix, suffix, arn}) =>
+  `Send ${events.map(event => EVENTS[event] ?? event).filter(Boolean).join(' and ')}${prefix || suffix ? ` of ${prefix}*${suffix}` : ''} to ${arn.split(':')[4]}`;
+
+/** @type {(method: string, bucket: string, kind: Kind, body?: string) => Promise<Element>} */
+const exchange = async (method, bucket, kind, body) => {
+  const {status, responseXML: answer, responseText} = await transmit(method, `/ui/rules/${bucket}/${kind}`, {headers: {}, body, signal: AbortSignal.timeout(60_000)});
+  const isDone = status >= 200 && status < 300;
+  if (!isDone && answer?.querySelector('Code')?.textContent !== 'NoSuchLifecycleConfiguration') {
+    throw answer ? new Error(answer.querySelector('Message')?.textContent) : new Refusal(status, responseText, false);
+  }
+  return ((isDone && answer) || document.implementation.createDocument(null, 'LifecycleConfiguration')).documentElement;
+};
+
+/** @type {(parent: Element, tree: Tree) => void} */
+const append = (parent, tree) => tree.forEach(([name, content]) => {
+  const element = parent.appendChild(parent.ownerDocument.createElementNS(parent.namespaceURI, name));
+  if (typeof content === 'string') element.textContent = content;
+  else append(element, content);
+});
+
+/**
+ * Lists rules, each with a button that removes it, above the fields of a new one.
+ * @type {(title: string, bucket: string, kind: Kind, rules: string[], fields: import('./dom.js').Child, read?: () => Promise<Tree>) => Promise<void>}
+ */
+const edit = async (title, bucket, kind, rules, fields, read) => {
+  const shown = await exchange('GET', bucket, kind);
+  /** @param {(root: Element) => unknown} change */
+  const save = async change => {
+    const root = await exchange('GET', bucket, kind);
+    if (!root.isEqualNode(shown) || root.childElementCount !== rules.length) throw new Error('The rules were changed meanwhile. Close this, and look again.');
+    await change(root);
+    await (kind === 'lifecycle' && !root.childElementCount ? exchange('DELETE', bucket, kind) : exchange('PUT', bucket, kind, new XMLSerializer().serializeToString(root)));
+    box.close();
+    notice(`Changed the rules of ${bucket}.`);
+    await changed();
+  };
+  const content = [rules.map((text, index) => h('div.row.apart.top.well', {}, h('p', {}, visible(text)),
+    button('Remove', () => save(root => root.children[index].remove()), {'aria-label': `Remove rule ${index + 1}`}))), fields];
+  const box = read ? confirm({title, content, label: 'Add rule', action: () => save(async root => append(root, await read()))}) : dialog(title, content);
+};
+
+/** @param {Bucket} bucket */
+export function editLifecycle({name, settings}) {
+  const what = select({
+    ...settings?.versioning && {'NoncurrentVersionExpiration NoncurrentDays': 'Old versions, for good'},
+    'Expiration Days': 'Objects',
+    'AbortIncompleteMultipartUpload DaysAfterInitiation': 'Unfinished uploads',
+  });
+  const folder = h('input', {autocapitalize: 'none'});
+  const age = typed('days', 'When older than', 'Such as 30d or 1y.', {required: true});
+  return edit(`Lifecycle rules of ${name}`, name, 'lifecycle', settings?.lifecycle_rules?.map(describeLifecycle) ?? [],
+    [field('In the folder', folder, 'Empty: in all of the bucket.'), field('Delete', what), age.field, h('p.warn', {}, 'What is older already is deleted at once.')],
+    async () => {
+      const [action, days] = what.value.split(' ');
+      return [['Rule', [['ID', `console-${Date.now()}`], ['Status', 'Enabled'], ['Filter', [['Prefix', folder.value.trim().replace(/[^/]$/, '$&/')]]], [action, [[days, await age.read()]]]]]];
+    });
+}
+
+/** @type {(caller: Caller, bucket: Bucket) => Promise<void>} */
+export const editEvents = ({webhooks}, {name, settings}) => {
+  const [title, rules] = [`Events of ${name}`, settings?.event_rules?.map(describeEvents) ?? []];
+  if (!webhooks) return edit(title, name, 'events', rules, h('p', {}, 'The store knows no receiver. Start it with ', h('code', {}, '--webhook NAME=URL'), '.'));
+  const target = select(Object.fromEntries(webhooks.map(each => [each, each])));
+  const what = select({'Created Removed': 'Uploads and deletions', Created: 'Uploads', Removed: 'Deletions'});
+  const [prefix, suffix] = ['inbox/', '.jpg'].map(placeholder => h('input', {placeholder, autocapitalize: 'none'}));
+  /** @type {(kind: string, input: HTMLInputElement) => Tree[0]} */
+  const filter = (kind, {value}) => ['FilterRule', [['Name', kind], ['Value', value]]];
+  return edit(title, name, 'events', rules, [field('Names begin with', prefix), field('Names end with', suffix), field('Send', what), field('To the webhook', target)],
+    async () => [['QueueConfiguration', [['Queue', `arn:minio:sqs::${target.value}:webhook`], ['Filter', [['S3Key', [filter('prefix', prefix), filter('suffix', suffix)]]]],
+      ...what.value.split(' ').map(kind => /** @type {Tree[0]} */ (['Event', `s3:Object${kind}:*`]))]]]);
+};

@@ -1,0 +1,67 @@
+// Asks for the versions and the lock of a bucket, and frees the space of old versions.
+
+import {h} from './dom.js';
+import {checkbox, confirm, notice} from './controls.js';
+import {counted, size} from './format.js';
+import {ask, changeFolder, url} from './api.js';
+import {changed} from './live.js';
+import {typed} from './typed.js';
+
+/** @param {number} [count] */
+const inDays = count => (count ? `${count}d` : '');
+
+/**
+ * The fields, and a function that reads what the user has changed.
+ * @type {(settings?: BucketSettings) => [fields: import('./dom.js').Child, read: () => Promise<import('./directory.js').Settings>]}
+ */
+export const versionFields = settings => {
+  const {versioning, object_lock: lock, lifecycle_rules: rules} = settings ?? {};
+  const isKept = h('input', {type: 'checkbox', defaultChecked: versioning === 'enabled', disabled: Boolean(lock)});
+  const keep = typed('days', 'Remove old versions after', `Such as 30d. Empty: ${settings ? 'this rule removes none' : 'when their lock ends, or never'}.`,
+    {defaultValue: inDays(rules?.find(rule => rule.id === 'kittenfs-keep-versions')?.noncurrent_days)});
+  const locked = typed('days', 'Lock for', 'Such as 30d. Empty: no lock.', {defaultValue: inDays(lock?.days ?? 365 * (lock?.years ?? 0))});
+  const details = h('div.stack', {hidden: !isKept.checked}, keep.field, locked.field,
+    h('small', {}, 'A lock keeps each new object for so long after it is deleted or replaced. Nobody can end it early, not even you.'));
+  isKept.addEventListener('change', () => details.toggleAttribute('hidden', !isKept.checked));
+  return [[checkbox('Keep old versions', isKept), details], async () => ({
+    versioning: isKept.checked === isKept.defaultChecked ? undefined : isKept.checked ? 'enabled' : 'suspended',
+    ...isKept.checked && {keep_versions: await keep.change('forever'), lock_days: await locked.change(lock ? 'none' : '') || undefined},
+  })];
+};
+
+/** @param {Bucket} bucket */
+export async function freeSpace({name}) {
+  const prefix = `${name}/`;
+  const {keys, bytes} = await ask('DELETE', url('/kv:versions', {prefix, dry_run: true}));
+  confirm({
+    title: `Remove the old versions of ${name}`,
+    content: `This frees up to ${size(bytes)} in ${counted(keys, 'old version')}. What was deleted or replaced can then no longer be put back. Present objects and locked versions stay.`,
+    word: 'remove',
+    label: 'Remove',
+    isDangerous: true,
+    action: async () => {
+      const {deleted, locked} = await changeFolder('DELETE', url('/kv:versions', {prefix}), 'deleted').finally(changed);
+      notice(`Removed ${counted(deleted, 'old version')}.`, undefined, locked ? `A lock still keeps ${counted(locked, 'version')}.` : undefined);
+    },
+  });
+}
+
+/**
+ * A new lock is only for what is stored later. This offers it for the rest.
+ * @param {string} name
+ */
+export async function offerLock(name) {
+  const prefix = `${name}/`;
+  const {keys} = await ask('POST', url('/kv:protect', {prefix, dry_run: true}));
+  if (keys === 0) return;
+  confirm({
+    title: 'Lock what is there, too?',
+    content: `The lock of ${name} does not cover ${counted(keys, 'object')} from before. Nobody can end a lock early.`,
+    label: 'Lock',
+    isDangerous: true,
+    action: async () => {
+      const {newly_locked: done, locked} = await changeFolder('POST', url('/kv:protect', {prefix}), 'newly_locked');
+      notice(`Locked ${counted(done, 'object')}.`, undefined, locked ? `An admin can bypass the longer lock of ${counted(locked, 'object')}.` : undefined);
+    },
+  });
+}
