@@ -146,6 +146,7 @@ class RoutesOfAMasterAreGuardedTest {
             "GET /workers",
             "GET /workers/{index}",
             "GET /workers/{index}/stats",
+            "GET /ui/read",
             "POST /ui/qr");
     String writer = token("{\"name\": \"writer\", \"rights\": [\"write\"]}");
     assertThat(others.openTo(bearer(writer)))
@@ -202,6 +203,7 @@ class RoutesOfAMasterAreGuardedTest {
             "GET /workers",
             "GET /workers/{index}",
             "GET /workers/{index}/stats",
+            "GET /ui/read",
             "POST /ui/qr",
             BATCH,
             SIGN);

@@ -2,7 +2,6 @@ package io.kittenfs.s3;
 
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Problem;
-import io.kittenfs.http.access.Access;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.Route;
 import io.kittenfs.http.server.Routes;
@@ -13,7 +12,7 @@ import io.kittenfs.s3.protocol.Signer;
 import io.kittenfs.s3.protocol.Target;
 
 /**
- * The documents of S3 for lifecycle rules and events, for the console. As with {@link
+ * The documents of S3 for lifecycle rules and events, for admins in the console. As with {@link
  * ConsoleUploads}, it cannot use S3 itself. Thread-safe.
  */
 record ConsoleRules(
@@ -22,7 +21,6 @@ record ConsoleRules(
 
   void addTo(Routes routes) {
     routes
-        .openTo(Access.KNOWN)
         .get(PATH + "lifecycle", routeOf(Operation.GET_BUCKET_LIFECYCLE))
         .put(PATH + "lifecycle", routeOf(Operation.PUT_BUCKET_LIFECYCLE))
         .delete(PATH + "lifecycle", routeOf(Operation.DELETE_BUCKET_LIFECYCLE))

@@ -28,7 +28,7 @@ public final class Readings implements CommandLine.IExecutionStrategy {
     return Stream.concat(
             Stream.of(argument.converters()),
             Explaining.class.isAssignableFrom(argument.type())
-                ? Stream.ofNullable(argument.getValue())
+                ? Stream.ofNullable(argument.<Object>getValue())
                 : Stream.empty())
         .filter(Explaining.class::isInstance)
         .map(Explaining.class::cast)

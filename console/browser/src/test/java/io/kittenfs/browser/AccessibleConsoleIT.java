@@ -1,6 +1,5 @@
 package io.kittenfs.browser;
 
-
 import io.kittenfs.http.access.GuardedRoutes;
 import java.util.List;
 import java.util.Map;

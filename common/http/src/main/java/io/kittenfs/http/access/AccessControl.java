@@ -48,7 +48,7 @@ public final class AccessControl {
    */
   private static final Pattern FOR_SESSIONS =
       Pattern.compile(
-          "\\w+ /(kv:\\w+|workers/\\d+|groups|rebalance)(/\\w[\\w.-]*){0,3}|GET /(settings:backup|tokens)|DELETE /tokens/\\w+");
+          "\\w+ /(kv:\\w+|workers/\\d+|groups|rebalance|ui/rules)(/\\w[\\w.-]*){0,3}|GET /(settings:backup|tokens)|DELETE /tokens/\\w+");
 
   /** Null without a secret. */
   private final Callers callers;
