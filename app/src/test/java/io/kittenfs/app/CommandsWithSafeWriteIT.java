@@ -120,7 +120,7 @@ class CommandsWithSafeWriteIT {
     assertThat(cluster.messages()).contains("when your token expires");
     assertThat(asAdmin("public", "kv:open/")).isZero();
     assertThat(cluster.run("share", "kv:open/key")).as(cluster::messages).isZero();
-    assertThat(cluster.messages()).startsWith("This key is public");
+    assertThat(cluster.messages()).startsWith("This object is public");
   }
 
   @Test
@@ -143,7 +143,7 @@ class CommandsWithSafeWriteIT {
     putAsJob("b/new", "more junk");
     assertThat(asAdmin("rm", THEFT, "--forever", "--yes", "kv:b/")).isZero();
     assertThat(asAdmin("undo", "kv:b/")).isZero();
-    assertThat(cluster.messages()).startsWith("Restored 1 key.");
+    assertThat(cluster.messages()).startsWith("Restored 1 object.");
     assertThat(cluster.get("b/old")).isEqualTo("original");
   }
 }

@@ -40,7 +40,7 @@ class GoingBackTest {
     JsonNode before = owner.usage("small");
     owner.run("rm --yes kv:small/");
 
-    assertThat(owner.run("undo kv:small/")).contains("Restored 30 keys");
+    assertThat(owner.run("undo kv:small/")).contains("Restored 30 objects");
     for (String figure : List.of("objects", "bytes", "versions", "version_bytes")) {
       assertThat(owner.usage("small").required(figure)).isEqualTo(before.get(figure));
     }
@@ -115,7 +115,7 @@ class GoingBackTest {
     person.isAtTerminal = true;
 
     assertThat(person.run("undo", "--at", then, "kv:asked/")).isOne();
-    assertThat(person.messages).contains("Delete 1 keys");
+    assertThat(person.messages).contains("Delete 1 objects");
     assertThat(owner.machine.get("asked/a")).isEqualTo("a");
     person.input = "y\n";
     assertThat(person.run("undo", "--at", then, "kv:asked/")).isZero();
@@ -161,7 +161,7 @@ class GoingBackTest {
 
     assertThat(owner.machine.send("DELETE", "/kv?prefix=held/&since=" + theft, "").text())
         .contains("\"not_kept\":1");
-    assertThat(owner.run("undo " + place)).contains("an older value", "--at");
+    assertThat(owner.run("undo " + place)).contains("an older version", "--at");
     assertThat(owner.run("ls -r --versions kv:held/")).contains("held  ");
     owner.run("undo --at " + theft + " kv:held/");
     assertThat(owner.machine.get("held/k")).isEqualTo("original");

@@ -122,7 +122,7 @@ class KeysOfABackupIT {
     assertThat(shell.file("p.tar")).doesNotExist();
 
     run("backup --exclude *.tmp kv:photos p.tar");
-    assertThat(shell.messages()).contains("--exclude", "keys outside kv:photos/");
+    assertThat(shell.messages()).contains("--exclude", "objects outside kv:photos/");
     machine.clear();
     machine.put("photos/a", "newer");
     run("restore p.tar");
@@ -179,7 +179,7 @@ class KeysOfABackupIT {
           throw new AssertionError(chain.request());
         });
     run("restore --check full.tar later.tar");
-    assertThat(shell.messages()).contains("2 keys checked");
+    assertThat(shell.messages()).contains("2 objects checked");
     assertThat(shell.run("restore --check later.tar")).isEqualTo(1);
 
     String whole = Files.readString(shell.file("full.tar"), StandardCharsets.ISO_8859_1);

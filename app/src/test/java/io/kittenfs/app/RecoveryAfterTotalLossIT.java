@@ -59,13 +59,14 @@ class RecoveryAfterTotalLossIT {
 
       shell.set("KITTEN_TOKEN", SECRET);
       assertThat(shell.run("backup all.tar")).as(shell::messages).isZero();
-      assertThat(shell.messages()).contains("2 held values", "Not included: the cluster's secret");
+      assertThat(shell.messages())
+          .contains("2 held versions", "Not included: the cluster's secret");
       backup = Files.readAllBytes(shell.file("all.tar"));
 
       shell.set("KITTEN_TOKEN", CHOSEN);
       assertThat(shell.run("backup keys.tar")).as(shell::messages).isZero();
       assertThat(shell.messages())
-          .contains("Not included: 2 held values", "bucket settings (they need");
+          .contains("Not included: 2 held versions", "bucket settings (they need");
       ofReader = Files.readAllBytes(shell.file("keys.tar"));
     }
   }
@@ -134,7 +135,7 @@ class RecoveryAfterTotalLossIT {
       assertThat(shell.run("restore all.tar")).as(shell::messages).isZero();
       assertThat(shell.messages())
           .contains(
-              "public folder kv:site/ (the cluster is in use",
+              "public folder kv:site/ (the store is in use",
               "token laptop (this cluster has deleted it)");
       assertThat(statusOfVisitor(machine)).isEqualTo(401);
 
@@ -150,13 +151,13 @@ class RecoveryAfterTotalLossIT {
     try (OneMachine machine = new OneMachine(data, Optional.of(other));
         Shell shell = shell(machine, other)) {
       assertThat(shell.run("restore all.tar")).isEqualTo(1);
-      assertThat(shell.messages()).contains("sealed with another secret", "2 keys restored");
+      assertThat(shell.messages()).contains("sealed with another secret", "2 objects restored");
       assertThat(statusOfLaptop(machine)).isEqualTo(401);
     }
     try (OneMachine machine = new OneMachine(data, Optional.of(SECRET));
         Shell shell = shell(machine, SECRET)) {
       assertThat(shell.run("restore all.tar")).isZero();
-      assertThat(shell.messages()).contains("token laptop, token job (the cluster is in use");
+      assertThat(shell.messages()).contains("token laptop, token job (the store is in use");
       assertThat(statusOfLaptop(machine)).isEqualTo(401);
       assertThat(shell.run("restore --settings all.tar")).as(shell::messages).isZero();
       assertThat(statusOfLaptop(machine)).isEqualTo(200);
@@ -169,7 +170,7 @@ class RecoveryAfterTotalLossIT {
             new OneMachine(data, Optional.empty(), Map.of("KITTEN_KEEP_DELETED", "0"));
         Shell shell = shell(machine, "")) {
       assertThat(shell.run("restore --no-settings all.tar")).as(shell::messages).isZero();
-      assertThat(shell.messages()).contains("bucket settings; 2 held values");
+      assertThat(shell.messages()).contains("bucket settings; 2 held versions");
       assertThat(machine.send("GET", "/settings:backup", "").text()).doesNotContain("site/");
 
       for (String consent : new String[] {"restore all.tar", "restore --yes all.tar"}) {
@@ -183,8 +184,7 @@ class RecoveryAfterTotalLossIT {
       // Of another cluster.
       assertThat(shell.run("backup other.tar")).isZero();
       assertThat(shell.run("restore all.tar other.tar")).isEqualTo(1);
-      assertThat(shell.messages())
-          .contains("other.tar is of another cluster or folder than all.tar");
+      assertThat(shell.messages()).contains("other.tar is of another store or folder than all.tar");
     }
   }
 }

@@ -45,7 +45,7 @@ class RepeatedUndoTest {
     assertThat(shell.run("undo --replaced kv:un/" + flags)).as(shell::messages).isZero();
     // With a time, that key has the value that is wanted.
     assertThat(shell.messages())
-        .contains(flags.contains("--since") ? "Restored 2 keys" : "Left as they are: 1 ");
+        .contains(flags.contains("--since") ? "Restored 2 objects" : "Left as they are: 1 ");
     assertThat(shell.run("undo --replaced kv:un/" + flags)).isEqualTo(3);
     assertThat(List.of("un/1", "un/2", "un/3")).map(machine::get).containsOnly("good");
 

@@ -59,7 +59,7 @@ class VersionCommandsTest {
       assertThat(machine.get("other/from-before")).isEqualTo("older than the setting");
 
       run(machine, "undo", flag, "--at", tuesday, "kv:box/");
-      assertThat(machine.messages()).contains("Restored 2 keys, and deleted 1");
+      assertThat(machine.messages()).contains("Restored 2 objects, and deleted 1");
       assertThat(machine.get("box/dir/large")).hasSize(100_000);
       assertThat(machine.run("stat", "kv:box/new")).isEqualTo(3);
 

@@ -29,9 +29,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "backup",
     description = {
-      "Writes all keys of the cluster or of a folder to a tar file, while clients read and write.",
-      "With the admin right also held values, tokens and bucket settings.",
-      "A key that changes meanwhile is saved with one of its values. Restore: kittenfs restore."
+      "Writes all objects of the store or of a folder to a tar file, while clients read and write.",
+      "With the admin right also held versions, tokens and bucket settings.",
+      "An object that changes meanwhile is saved with one of its versions. Restore: kittenfs restore."
     })
 public final class Backup extends ClientCommand {
   @Parameters(
@@ -45,7 +45,7 @@ public final class Backup extends ClientCommand {
       names = "--since",
       paramLabel = "BACKUP",
       description =
-          "Leave out values that this earlier backup has. To restore, name it before the new"
+          "Leave out objects that this earlier backup has. To restore, name it before the new"
               + " one.")
   private Path since;
 
@@ -67,7 +67,9 @@ public final class Backup extends ClientCommand {
         && !keys.isEmpty(folder)
         && !keys.hasAny(folder, key -> !selection.excludes(key, folder))) {
       throw new CommandFailure(
-          "--exclude leaves out every key below kv:" + printable(folder) + ". No backup was made.",
+          "--exclude leaves out every object below kv:"
+              + printable(folder)
+              + ". No backup was made.",
           CommandFailure.NOT_FOUND);
     }
     FailureLog failures = new FailureLog(messages());
@@ -81,8 +83,7 @@ public final class Backup extends ClientCommand {
             file.isPresent() ? create(run, file.get()) : write(run, new StandardOutput());
         messages().println(run.summary());
         if (manifest.settings().filter(SettingsDocument::hasTokens).isPresent()) {
-          messages()
-              .println("Keep a copy of the cluster's secret: only it opens the saved tokens.");
+          messages().println("Keep a copy of the store's secret: only it opens the saved tokens.");
         }
         messages().println(printable(manifest.notIncluded(List.of())));
       }
@@ -95,7 +96,7 @@ public final class Backup extends ClientCommand {
       return "";
     }
     if (!isRemote(places.get(0))) {
-      throw wrong("Name a folder such as kv:photos/ before the file, or none for all keys.");
+      throw wrong("Name a folder such as kv:photos/ before the file, or none for all objects.");
     }
     return RemoteKeys.folder(keyOrFolder(places.get(0)));
   }

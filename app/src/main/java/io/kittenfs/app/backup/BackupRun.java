@@ -108,7 +108,7 @@ final class BackupRun {
         }
       }
       if (hasNews) {
-        omissions.add("the last changes of keys that kept changing");
+        omissions.add("the last changes of objects that kept changing");
       }
       Optional<SettingsDocument> settings = settings();
       KeyList described = lists.register(new KeyList(NAME));
@@ -236,16 +236,17 @@ final class BackupRun {
   /** Also notes what the backup leaves out. */
   private Optional<SettingsDocument> settings() throws IOException {
     if (history.heldLeftOut() > 0) {
-      omissions.add("%,d held values (they need the admin right)".formatted(history.heldLeftOut()));
+      omissions.add(
+          "%,d held versions (they need the admin right)".formatted(history.heldLeftOut()));
     }
     if (selection.excludesAny()) {
-      omissions.add("keys that the backup's --exclude matches");
+      omissions.add("objects that the backup's --exclude matches");
     }
     Optional<SettingsDocument> settings = Optional.empty();
     if (folder.isEmpty()) {
       settings = new Settings(keys, failures, omissions).save();
     } else {
-      omissions.add("keys outside kv:" + folder);
+      omissions.add("objects outside kv:" + folder);
       omissions.add(Settings.NAME);
     }
     return settings;
@@ -274,7 +275,7 @@ final class BackupRun {
 
   /** What it has done, in words. */
   String summary() {
-    return "%,d keys %s, %,d unchanged (earlier backup: %s)%s%s"
+    return "%,d objects %s, %,d unchanged (earlier backup: %s)%s%s"
         .formatted(
             saved,
             selection.isDryRun()
@@ -283,7 +284,7 @@ final class BackupRun {
             unchanged,
             since.map(Archive::toString).orElse("none"),
             Restore.unlessZero(failures.count(), "failed"),
-            Restore.unlessZero(history.held(), "held values")
+            Restore.unlessZero(history.held(), "held versions")
                 + Restore.unlessZero(history.versions(), "old versions"));
   }
 }

@@ -91,7 +91,7 @@ record Chain(List<Archive> archives, Predicate<String> isWanted) {
   private static void requireOrder(Archive earlier, Archive later) throws CommandFailure {
     if (later.manifest().flatMap(it -> earlier.manifest().filter(it::isUnrelatedTo)).isPresent()) {
       throw new CommandFailure(
-          ("%s is of another cluster or folder than %s. Nothing was restored. Give each a command"
+          ("%s is of another store or folder than %s. Nothing was restored. Give each a command"
                   + " of its own.")
               .formatted(later, earlier));
     }

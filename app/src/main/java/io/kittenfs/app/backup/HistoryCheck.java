@@ -183,7 +183,7 @@ final class HistoryCheck {
             "kv:"
                 + there.key()
                 + " has an older version here that is locked or stays present, so the saved history has no place above it.",
-            "Restore into an empty store, or leave the key out with --exclude");
+            "Restore into an empty store, or leave the object out with --exclude");
       }
     }
   }

@@ -102,7 +102,7 @@ final class KeyList implements Closeable {
             : Optional.of(Line.of(JSON.readValue(line, Line.Json.class)));
       } catch (CharacterCodingException | JsonProcessingException | KittenException e) {
 
-        throw new CommandFailure("The list of keys in " + backup + " is damaged.");
+        throw new CommandFailure("The list of objects in " + backup + " is damaged.");
       }
     }
 

@@ -40,7 +40,7 @@ record Manifest(
           List.of(),
           false,
           Optional.empty(),
-          List.of(Settings.NAME + ", and held values (an earlier release made the backup)"),
+          List.of(Settings.NAME + ", and held versions (an earlier release made the backup)"),
           Map.of());
 
   /** Stands for one that cannot be read. */
@@ -106,6 +106,6 @@ record Manifest(
     return "Not included: "
         + String.join("; ", Stream.concat(omissions.stream(), further.stream()).toList())
         + (omissions.isEmpty() && further.isEmpty() ? "" : "; ")
-        + "the cluster's secret and certificates; node-local keys; what undo keeps without holding it.";
+        + "the store's secret and certificates; node-local keys; what undo keeps without holding it.";
   }
 }

@@ -4,9 +4,9 @@ package io.kittenfs.app.backup;
 enum Part {
   PRESENT("kittenfs-keys", "", "keys"),
   /** One held value for each key, in the backups of 1.0.0, and of clusters that ran it. */
-  HELD("kittenfs-held-keys", "held", "held values"),
+  HELD("kittenfs-held-keys", "held", "held versions"),
   /** Old versions, delete markers and held values, with their ids. */
-  HISTORY("kittenfs-history-keys", "history-", "former values");
+  HISTORY("kittenfs-history-keys", "history-", "former versions");
 
   private final String list;
   private final String runs;

@@ -40,8 +40,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "restore",
     description = {
-      "Stores the keys of a backup in a cluster of any size, with the values of that time.",
-      "Other keys in the cluster do not change. An empty cluster also gets the tokens and the settings of buckets."
+      "Puts the objects of a backup into a store of any size, as they were at that time.",
+      "Other objects in the store do not change. An empty store also gets the tokens and the settings of buckets."
     })
 public final class Restore extends ClientCommand {
   @Parameters(
@@ -54,23 +54,23 @@ public final class Restore extends ClientCommand {
 
   @Option(
       names = "--missing",
-      description = "Only restore keys that the cluster lacks; those that it has do not change.")
+      description = "Only restore objects that the store lacks; those that it has do not change.")
   private boolean isOnlyMissing;
 
   @Option(
       names = "--only",
       paramLabel = "kv:KEY",
-      description = "Only this key, or the keys of this folder.")
+      description = "Only this object, or the objects of this folder.")
   private String only;
 
-  @Option(names = "--check", description = "Only compare all digests. Needs no cluster.")
+  @Option(names = "--check", description = "Only compare all digests. Needs no store.")
   private boolean isCheck;
 
   @Option(
       names = "--settings",
       negatable = true,
       description =
-          "Add the tokens and bucket settings also to a cluster in use. --no-settings"
+          "Add the tokens and bucket settings also to a store in use. --no-settings"
               + " never restores them.")
   private Boolean wantsSettings;
 
@@ -81,7 +81,7 @@ public final class Restore extends ClientCommand {
 
   @Option(
       names = {"-y", "--yes"},
-      description = "Do not ask before replacing values that undo cannot bring back.")
+      description = "Do not ask before replacing objects that undo cannot bring back.")
   private boolean isSure;
 
   @Option(
@@ -266,14 +266,14 @@ public final class Restore extends ClientCommand {
             chain.last() + " has nothing under kv:" + printable(key(only)) + ".",
             CommandFailure.NOT_FOUND);
       }
-      omissions.add("keys outside kv:" + key(only));
+      omissions.add("objects outside kv:" + key(only));
     } else {
       for (Archive unused : contents.unused()) {
-        messages().printf("%s is not used: %s needs none of its values.%n", unused, chain.last());
+        messages().printf("%s is not used: %s needs none of its versions.%n", unused, chain.last());
       }
     }
     if (selection.excludesAny()) {
-      omissions.add("keys that --exclude matches");
+      omissions.add("objects that --exclude matches");
     }
     for (Archive archive : isCheck ? chain.archives() : List.of(chain.last())) {
       if (archive.manifest().isEmpty()) {
@@ -306,9 +306,9 @@ public final class Restore extends ClientCommand {
     }
     messages()
         .printf(
-            "%,d keys checked%s%s%n",
+            "%,d objects checked%s%s%n",
             contents.keys(),
-            unlessZero(contents.held(), "held values")
+            unlessZero(contents.held(), "held versions")
                 + unlessZero(contents.versions(), "old versions"),
             unlessZero(failures.count(), "failed"));
   }
@@ -365,30 +365,30 @@ public final class Restore extends ClientCommand {
             target::addFormer);
     messages()
         .printf(
-            "%,d keys %s%s%s%s%s%s%n",
+            "%,d objects %s%s%s%s%s%s%n",
             present.count(Outcome.RESTORED),
             isDryRun ? "would be restored" : "restored",
             unlessZero(present.count(Outcome.THERE), "were there"),
             unlessZero(present.count(Outcome.EXPIRED), "have expired"),
             unlessZero(failures.count(), "failed"),
-            unlessZero(held.count(Outcome.RESTORED), "held values")
+            unlessZero(held.count(Outcome.RESTORED), "held versions")
                 + unlessZero(versions.count(Outcome.RESTORED), "old versions"),
             run.isStopped() ? "; any others were not tried" : "");
     int leftOut = versions.count(Outcome.LEFT_OUT) + markers.count(Outcome.LEFT_OUT);
     if (leftOut > 0) {
       failures.add(
           "%,d old versions and deletions".formatted(leftOut),
-          "their keys have other versions in their place. Restore into an empty store.");
+          "their objects have other versions in their place. Restore into an empty store.");
     }
     if (target.hasLostIds()) {
-      omissions.add("the ids of present versions (their keys have other values here)");
+      omissions.add("the ids of present versions (their objects have other versions here)");
     }
     if (target.hasLostOrigins()) {
       omissions.add("who stored each version (all machines must be upgraded)");
     }
     if (held.contains(Outcome.LEFT_OUT)) {
       omissions.add(
-          "%,d held values (they need the admin right, undo, and keys that are not in use)"
+          "%,d held versions (they need the admin right, undo, and objects that are not in use)"
               .formatted(held.count(Outcome.LEFT_OUT)));
     }
     return !isWithoutVersions

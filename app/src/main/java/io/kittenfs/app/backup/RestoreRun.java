@@ -53,7 +53,7 @@ final class RestoreRun {
   static String name(Line line, Part part) {
     boolean isHeld = part == Part.HELD || line.is(GivenVersion.Kind.HELD);
     return (isHeld
-            ? "The held value of kv:"
+            ? "The held version of kv:"
             : part == Part.HISTORY ? "Version " + line.id() + " of kv:" : "kv:")
         + line.key().text();
   }

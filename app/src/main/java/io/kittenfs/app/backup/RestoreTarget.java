@@ -243,13 +243,13 @@ final class RestoreTarget {
     return versions
         .keptFor(key)
         .filter(former -> !KeyVersions.isHeld(former))
-        .map(former -> "it cannot be read, and would displace the earlier value that undo keeps");
+        .map(former -> "it cannot be read, and would displace the earlier version that undo keeps");
   }
 
   /** Why undo could not bring back the present value of a key after it was replaced. */
   private Optional<String> loss(Value present) throws IOException {
     return present.header(KvProtocol.VERSION_ID).isEmpty() && isUndoOff()
-        ? Optional.of("the cluster keeps nothing for undo")
+        ? Optional.of("the store keeps nothing for undo")
         : Optional.empty();
   }
 

@@ -140,7 +140,7 @@ record SavedValue(
   }
 
   private static CommandFailure damaged() {
-    return new CommandFailure("its value is damaged in the backup");
+    return new CommandFailure("its version is damaged in the backup");
   }
 
   boolean hasContentOf(ListingEntry listed) {

@@ -91,7 +91,7 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
       }
       if (isForced || !isNotOffered(e)) {
         messages.println(
-            "No key was restored, because " + NAME + " come first. --no-settings skips them.");
+            "No object was restored, because " + NAME + " come first. --no-settings skips them.");
         throw e;
       }
       omissions.add(NAME + " (" + remedy(e) + "; then add --settings)");
@@ -172,7 +172,7 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
     }
     List<String> waiting = report.needsForce();
     if (!waiting.isEmpty()) {
-      omissions.add(String.join(", ", waiting) + " (the cluster is in use; --settings adds them)");
+      omissions.add(String.join(", ", waiting) + " (the store is in use; --settings adds them)");
     }
     omissions.addAll(report.leftOut());
     for (RestoreSettings.Failure failure : report.failed()) {

@@ -107,9 +107,9 @@ final class BucketText {
 
   private static String lock(LockRule rule) {
     if (rule.mode() == null) {
-      return "for the values that ask for one";
+      return "for the objects that ask for one";
     }
-    return "%s, for %,d days after a value is %s"
+    return "%s, for %,d days after an object is %s"
         .formatted(
             rule.mode().wireName(),
             rule.length().toDays(),
@@ -122,7 +122,7 @@ final class BucketText {
             ? ", with " + Status.size(usage.uploadBytes()) + " of unfinished uploads"
             : "")
         + (usage.heldBytes() > 0
-            ? ", with " + Status.size(usage.heldBytes()) + " of held values"
+            ? ", with " + Status.size(usage.heldBytes()) + " of held versions"
             : "")
         + (usage.versionBytes() > 0
             ? ", with " + Status.size(usage.versionBytes()) + " of old versions"

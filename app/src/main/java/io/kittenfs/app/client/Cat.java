@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Prints values. */
-@Command(name = "cat", description = "Prints the values of keys, one after another.")
+@Command(name = "cat", description = "Prints objects, one after another.")
 public final class Cat extends ClientCommand {
   @Parameters(arity = "1..*", paramLabel = "kv:KEY", description = "Such as kv:notes.txt.")
   private List<String> places;
@@ -17,7 +17,7 @@ public final class Cat extends ClientCommand {
   @Option(
       names = "--version-id",
       paramLabel = "ID",
-      description = "Print this version of one key; ls --versions shows the ids.")
+      description = "Print this version of one object; ls --versions shows the ids.")
   private String version;
 
   public Cat(CommandContext context) {
@@ -27,7 +27,7 @@ public final class Cat extends ClientCommand {
   @Override
   protected int run(RemoteKeys keys) throws IOException {
     if (version != null && places.size() > 1) {
-      throw wrong("--version-id is for one key.");
+      throw wrong("--version-id is for one object.");
     }
     FailureLog failures = new FailureLog(messages());
     for (String key : places.stream().map(this::keyOrFolder).toList()) {

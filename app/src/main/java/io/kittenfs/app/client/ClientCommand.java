@@ -39,14 +39,14 @@ import picocli.CommandLine.TypeConversionException;
       "3:not found",
       "4:a condition failed",
       "5:unavailable; nothing was stored",
-      "6:unknown; the value may have been stored"
+      "6:unknown; the object may have been stored"
     },
     footerHeading = "%n",
     footer = {
-      "kv: stands for the cluster, as in kv:photos/cat.jpg. Choose the cluster with",
+      "kv: stands for the store, as in kv:photos/cat.jpg. Choose the store with",
       "these variables, or with the same lines in ~/.config/kittenfs/config:",
       "  KITTEN_URL      http://localhost:3000 by default; several with commas",
-      "  KITTEN_TOKEN    token, if the cluster has a secret",
+      "  KITTEN_TOKEN    token, if the store has a secret",
       "  KITTEN_TLS_CA   certificate file of its authority, if Java does not trust it"
     })
 public abstract class ClientCommand implements Callable<Integer> {
@@ -146,7 +146,7 @@ public abstract class ClientCommand implements Callable<Integer> {
     }
     if (!isRemote(place) && LocalPath.looksRemote(place)) {
       throw wrong(
-          printable(place) + " is not a key. Write kv:KEY, and name the cluster in KITTEN_URL.");
+          printable(place) + " is not a key. Write kv:KEY, and name the store in KITTEN_URL.");
     }
     return key(place);
   }
@@ -243,7 +243,7 @@ public abstract class ClientCommand implements Callable<Integer> {
     }
     if (!own.containsKey("KITTEN_URL")) {
       throw wrong(
-          "Set KITTEN_TO_URL to the second cluster, and KITTEN_TO_TOKEN and KITTEN_TO_TLS_CA if it needs them.");
+          "Set KITTEN_TO_URL to the second store, and KITTEN_TO_TOKEN and KITTEN_TO_TLS_CA if it needs them.");
     }
     return new RemoteKeys(context.with(own));
   }

@@ -88,7 +88,7 @@ public final class ClusterCommands {
 
     @Option(
         names = "--discard",
-        description = "For a lost worker: give up the keys that have no other copy.")
+        description = "For a lost worker: give up the objects that have no other copy.")
     private boolean discards;
 
     @Option(
@@ -134,7 +134,7 @@ public final class ClusterCommands {
     }
   }
 
-  @Command(name = "copies", description = "Sets the number of copies of each value.")
+  @Command(name = "copies", description = "Sets the number of copies of each object.")
   private static final class Copies extends ClientCommand {
     @Parameters(paramLabel = "N", description = "1, or 3 with at least three workers.")
     private int copies;
@@ -150,7 +150,7 @@ public final class ClusterCommands {
         throw wrong("A cluster keeps 1 copy, or 3.");
       }
       new ClusterWork(keys, messages()).setCopies(copies);
-      messages().println("Each value has " + (copies == 1 ? "one copy." : "three copies."));
+      messages().println("Each object has " + (copies == 1 ? "one copy." : "three copies."));
       return ExitCode.OK;
     }
   }
@@ -218,7 +218,7 @@ public final class ClusterCommands {
             + index
             + " is from a backup, or from before an earlier recovery. It lacks all later changes.";
       }
-      return "The copy on worker %d has %d keys with %s, and lacks %d large values. It last changed at %s, and is %s changes behind."
+      return "The copy on worker %d has %d objects with %s, and lacks %d large objects. It last changed at %s, and is %s changes behind."
           .formatted(
               index,
               copy.keys(),

@@ -31,7 +31,7 @@ record ClusterVariables(Addresses addresses, Optional<Path> authorities) {
               CertificateDates.problem(failure)
                   .map(dates -> "its certificate " + dates + ". " + CertificateDates.remedy())
                   .orElse(
-                      "its certificate is not trusted. Set KITTEN_TLS_CA to the ca.pem of the cluster."));
+                      "its certificate is not trusted. Set KITTEN_TLS_CA to the ca.pem of the store."));
 
   /** Attempts for a request that is refused as unavailable, and so has no effect. */
   private static final int ATTEMPTS = 10;

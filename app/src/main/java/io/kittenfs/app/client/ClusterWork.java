@@ -52,7 +52,7 @@ record ClusterWork(RemoteKeys cluster, PrintWriter messages) {
                       change.add(),
                       change.group(),
                       change.missingBlobs() != null && change.missingBlobs() > 1
-                          ? ", and lacks " + change.missingBlobs() + " large values"
+                          ? ", and lacks " + change.missingBlobs() + " large objects"
                           : "")
               : "Worker %s is leaving group %s.".formatted(change.remove(), change.group()));
     }
@@ -87,11 +87,11 @@ record ClusterWork(RemoteKeys cluster, PrintWriter messages) {
             .anyMatch(group -> group.members().get(0).worker() == worker.index());
     long keys = worker.keys() + (hasOnlyCopy ? worker.clusterKeys() : 0);
     if (worker.lastSeen() == null) {
-      return "Its keys that have no other copy are lost; their number is unknown.";
+      return "Its objects that have no other copy are lost; their number is unknown.";
     }
     return keys == 0 && !hasOnlyCopy
-        ? "By its last report, all its keys have other copies."
-        : "Its keys that have no other copy are lost: " + keys + " by its last report.";
+        ? "By its last report, all its objects have other copies."
+        : "Its objects that have no other copy are lost: " + keys + " by its last report.";
   }
 
   private void await(Goal goal) throws IOException {

@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "du",
     description =
-        "Shows the size and the number of keys of each folder in a folder, and of all together.")
+        "Shows the size and the number of objects of each folder in a folder, and of all together.")
 public final class Du extends ClientCommand {
   @Parameters(
       arity = "0..1",

@@ -100,7 +100,7 @@ public record KeyVersions(RemoteKeys keys) {
     } catch (CommandFailure e) {
       throw e.is(ErrorCode.NOT_FOUND)
           ? new CommandFailure(
-              "The cluster of KITTEN_URL has no list of versions. If it runs a release before 1.1.0, upgrade it, or use the kittenfs of that release.")
+              "The store of KITTEN_URL has no list of versions. If it runs a release before 1.1.0, upgrade it, or use the kittenfs of that release.")
           : e;
     }
   }

@@ -30,7 +30,7 @@ public record LocalPath(FileSystem files) implements ITypeConverter<Path> {
     if (looksRemote(argument) || (ON_HOST.matcher(argument).lookingAt() && !isFile(argument))) {
       throw new TypeConversionException(
           ClientCommand.printable(argument)
-              + " is not a local path. Write kv:KEY for the cluster of KITTEN_URL, or begin a"
+              + " is not a local path. Write kv:KEY for the store of KITTEN_URL, or begin a"
               + " local name with ./");
     }
     try {

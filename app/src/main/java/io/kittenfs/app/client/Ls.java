@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Lists keys. */
-@Command(name = "ls", description = "Lists the keys of one level with their sizes.")
+@Command(name = "ls", description = "Lists the objects of one level with their sizes.")
 public final class Ls extends ClientCommand {
   @Parameters(
       arity = "0..1",
@@ -39,29 +39,29 @@ public final class Ls extends ClientCommand {
 
   @Option(
       names = {"-l", "--long"},
-      description = "Also show when each value was stored, and when it expires.")
+      description = "Also show when each object was stored, and when it expires.")
   private boolean isLong;
 
   @Option(
       names = "--deleted",
       description =
-          "List the deleted keys that undo can bring back; with -l, when they were deleted.")
+          "List the deleted objects that undo can bring back; with -l, when they were deleted.")
   private boolean isOfDeleted;
 
   @Option(
       names = "--versions",
       description =
-          "List the history of each key, the newest first: old versions, deletions, and what undo keeps. An admin also sees the tokens.")
+          "List the history of each object, the newest first: old versions, deletions, and what undo keeps. An admin also sees the tokens.")
   private boolean isOfVersions;
 
   @Option(
       names = "--at",
       paramLabel = "TIME",
       description =
-          "List the keys as they were at this time, such as Tuesday, '2026-03-01 12:00' or '2d ago'.")
+          "List the objects as they were at this time, such as Tuesday, '2026-03-01 12:00' or '2d ago'.")
   private Since at;
 
-  @Option(names = "--json", description = "Print a line of JSON for each key or folder.")
+  @Option(names = "--json", description = "Print a line of JSON for each object or folder.")
   private boolean isJson;
 
   @Mixin private HumanSizes sizes;

@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.LongAdder;
  * thread-safe.
  */
 public final class PastKeys {
-  static final String LOST = "its value of that time is no longer kept";
+  static final String LOST = "its version of that time is no longer kept";
 
   private final KeyVersions versions;
   private final Map<String, String> parameters;
@@ -137,7 +137,7 @@ public final class PastKeys {
                     isUnknown(key)
                         ? unknown(key)
                         : new CommandFailure(
-                            "This key had no value at that time.", CommandFailure.NOT_FOUND));
+                            "This object did not exist at that time.", CommandFailure.NOT_FOUND));
     if (then.value() == null) {
       throw new CommandFailure("kv:" + ClientCommand.printable(key) + ": " + LOST);
     }

@@ -48,7 +48,8 @@ final class ProgressLines {
 
   static CommandFailure brokenOff() {
     return new CommandFailure(
-        "The answer broke off. Repeat the command for the remaining keys.", CommandFailure.UNKNOWN);
+        "The answer broke off. Repeat the command for the remaining objects.",
+        CommandFailure.UNKNOWN);
   }
 
   /** The failure of a change that an answer reports after its status. */

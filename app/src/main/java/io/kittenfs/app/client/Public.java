@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "public",
     description =
-        "Lets anyone read the keys below a folder, without a token and from any web site. Replaces"
+        "Lets anyone read the objects below a folder, without a token and from any web site. Replaces"
             + " what was set for folders below it. Without a folder, lists the public ones.")
 public final class Public extends ClientCommand {
   private static final String PATH = "/kv:public";
@@ -23,7 +23,7 @@ public final class Public extends ClientCommand {
   @Parameters(arity = "0..1", paramLabel = "kv:FOLDER/", description = "Such as kv:photos/.")
   private String place;
 
-  @Option(names = "--list", description = "Let anyone list its keys, too.")
+  @Option(names = "--list", description = "Let anyone list its objects, too.")
   private boolean isListed;
 
   @Option(names = "--off", description = "Make it private again.")
@@ -58,7 +58,8 @@ public final class Public extends ClientCommand {
     } else {
       warnIfNoBucket(keys, folder, "");
       keys.ask(call.with("list", isListed));
-      messages().println("Anyone can read the keys below " + keys.liveUrl(KeyPath.target(folder)));
+      messages()
+          .println("Anyone can read the objects below " + keys.liveUrl(KeyPath.target(folder)));
     }
     return ExitCode.OK;
   }

@@ -379,7 +379,7 @@ public final class RemoteKeys {
       throw CommandFailure.of(e);
     } catch (IOException e) {
       throw new CommandFailure(
-          "the value broke off ("
+          "the object broke off ("
               + e.getMessage()
               + "). kittenfs status shows whether it is damaged.");
     }

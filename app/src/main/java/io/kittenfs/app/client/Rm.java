@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "rm",
     description =
-        "Deletes keys. If one ends in a slash, deletes all keys below it after confirmation."
+        "Deletes objects. If one ends in a slash, deletes all objects below it after confirmation."
             + " kittenfs undo brings them back for a day.")
 public final class Rm extends ClientCommand {
   @Parameters(
@@ -48,7 +48,7 @@ public final class Rm extends ClientCommand {
 
   @Option(
       names = {"-r", "-R", "--recursive"},
-      description = "Also delete all keys below a name that does not end in a slash.")
+      description = "Also delete all objects below a name that does not end in a slash.")
   private boolean isRecursive;
 
   @Option(
@@ -60,14 +60,14 @@ public final class Rm extends ClientCommand {
       names = "--since",
       paramLabel = "TIME",
       description =
-          "Only values below a folder that were stored in this time, such as 10m, or since one such"
+          "Only versions below a folder that were stored in this time, such as 10m, or since one such"
               + " as 2026-03-01T12:00:00Z.")
   private Since since;
 
   @Option(
       names = "--held",
       description =
-          "Delete no keys, but the values below a folder that tokens with safe_write have deleted or"
+          "Delete no objects, but the versions below a folder that tokens with safe_write have deleted or"
               + " replaced. This cannot be undone.")
   private boolean isOnlyHeld;
 
@@ -117,7 +117,7 @@ public final class Rm extends ClientCommand {
     String key = keyOrFolder(place);
     if (!isRemote(place) && isLocalFile(place)) {
       throw wrong(
-          "%1$s is a local file, and kittenfs rm deletes only keys. For the key, write kv:%1$s"
+          "%1$s is a local file, and kittenfs rm deletes only objects. For the key, write kv:%1$s"
               .formatted(printable(place)));
     }
     return key;
@@ -285,9 +285,9 @@ public final class Rm extends ClientCommand {
     }
     boolean isFinal = isForever || isOnlyHeld || new KeyVersions(keys).isUndoOff().orElse(false);
     String question =
-        "Delete %s%,d keys with %,d bytes below kv:%s?%s"
+        "Delete %s%,d objects with %,d bytes below kv:%s?%s"
             .formatted(
-                isOnlyHeld ? "the held values of " : "",
+                isOnlyHeld ? "the held versions of " : "",
                 count,
                 bytes,
                 folder,
@@ -306,7 +306,7 @@ public final class Rm extends ClientCommand {
       return isRecursive
           ? CommandFailure.nothingUnder(key)
           : new CommandFailure(
-              "There is no value under this key. To delete all keys below it: kv:" + key + "/",
+              "There is no object under this key. To delete all objects below it: kv:" + key + "/",
               CommandFailure.NOT_FOUND);
     }
     return new CommandFailure(

@@ -14,7 +14,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Prints a URL with which one key can be read without a token. */
-@Command(name = "share", description = "Prints a URL that lets anyone read a key for some time.")
+@Command(
+    name = "share",
+    description = "Prints a URL that lets anyone read an object for some time.")
 public final class Share extends ClientCommand {
   private static final Duration CLOCKS_APART = Duration.ofMinutes(1);
 
@@ -38,7 +40,7 @@ public final class Share extends ClientCommand {
   protected int run(RemoteKeys keys) throws IOException {
     String key = keyOrFolder(place);
     if (key.endsWith("/")) {
-      throw wrong("A folder has no URL. Share its keys one by one.");
+      throw wrong("A folder has no URL. Share its objects one by one.");
     }
     // Fails if the key is missing, because its URL would be useless.
     keys.send("HEAD", key).close();
@@ -55,8 +57,8 @@ public final class Share extends ClientCommand {
       messages()
           .println(
               isPublic
-                  ? "This key is public: the URL works as long as it is. For one that expires, set KITTEN_TOKEN."
-                  : "This cluster has no secret: the URL never expires, and works wherever the cluster can be reached.");
+                  ? "This object is public: the URL works as long as it is. For one that expires, set KITTEN_TOKEN."
+                  : "This store has no secret: the URL never expires, and works wherever the store can be reached.");
       return ExitCode.OK;
     }
     out().println(signed.url());

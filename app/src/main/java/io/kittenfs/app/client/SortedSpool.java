@@ -81,7 +81,7 @@ public final class SortedSpool<T extends Record> implements Sequence<T>, Closeab
     } catch (IOException e) {
       throw new UncheckedIOException(
           new CommandFailure(
-              "The list of keys cannot be written to %s (%s). Name another folder: JAVA_OPTS=-Djava.io.tmpdir=FOLDER"
+              "The list of objects cannot be written to %s (%s). Name another folder: JAVA_OPTS=-Djava.io.tmpdir=FOLDER"
                   .formatted(
                       System.getProperty("java.io.tmpdir"), CommandFailure.of(e).getMessage())));
     }

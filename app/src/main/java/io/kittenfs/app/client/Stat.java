@@ -15,7 +15,8 @@ import picocli.CommandLine.Parameters;
 /** Shows the properties of a key. */
 @Command(
     name = "stat",
-    description = "Shows the size, times, digest and fields of a key, and what undo keeps for it.")
+    description =
+        "Shows the size, times, digest and fields of an object, and what undo keeps for it.")
 public final class Stat extends ClientCommand {
   @Parameters(paramLabel = "kv:KEY", description = "Such as kv:photos/cat.jpg.")
   private String place;
@@ -46,7 +47,7 @@ public final class Stat extends ClientCommand {
         value
             .header("Repr-Digest")
             .orElseThrow(
-                () -> new CommandFailure("The answer is not that of a cluster. Check KITTEN_URL."));
+                () -> new CommandFailure("The answer is not that of a store. Check KITTEN_URL."));
     print("Key", key);
     print("Size", Long.toString(value.size()));
     print("Modified", Ls.seconds(value.modifiedAt()));

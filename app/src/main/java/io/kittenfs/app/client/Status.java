@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
 /** Shows the state of a cluster. */
 @Command(
     name = "status",
-    description = "Shows whether all keys can be read and written, and the state of the disks.")
+    description = "Shows whether all objects can be read and written, and the state of the disks.")
 public final class Status extends ClientCommand {
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
@@ -139,9 +139,9 @@ public final class Status extends ClientCommand {
       out().println(WireJson.text(now));
       return;
     }
-    out().println("Cluster at " + keys.liveUrl("/"));
+    out().println("Store at " + keys.liveUrl("/"));
     if (isReady(now)) {
-      out().println("All keys can be read and written.");
+      out().println("All objects can be read and written.");
     }
     printCopies(now);
     now.problems().forEach(this::printProblem);
@@ -212,10 +212,10 @@ public final class Status extends ClientCommand {
     out()
         .println(
             (now.workers().size() < copies
-                    ? "The cluster has too few disks to keep "
-                    : "The cluster keeps ")
+                    ? "The store has too few disks to keep "
+                    : "The store keeps ")
                 + (copies == 1 ? "one copy" : copies + " copies")
-                + " of each value.");
+                + " of each object.");
     if (copies == 1 && hosts(now.workers()) >= 3) {
       out().println("So that any machine may fail, run `kittenfs cluster copies 3`.");
     } else if (copies == 1 && now.workers().size() > 1 && hosts(now.workers()) == 1) {
@@ -258,7 +258,7 @@ public final class Status extends ClientCommand {
       if (space != null) {
         out()
             .printf(
-                "%sDisk %d: %s values, %s kept for undo, %s logs, %s being freed, %s other%n",
+                "%sDisk %d: %s objects, %s kept for undo, %s logs, %s being freed, %s other%n",
                 separator,
                 worker.index(),
                 size(space.values()),

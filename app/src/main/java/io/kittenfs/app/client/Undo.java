@@ -22,8 +22,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "undo",
     description =
-        "Brings back the value that a key had before it was last deleted or replaced. If the key"
-            + " ends in a slash, brings back all deleted keys below it.")
+        "Brings back the version that an object had before it was last deleted or replaced. If the key"
+            + " ends in a slash, brings back all deleted objects below it.")
 public final class Undo extends ClientCommand {
   @Parameters(
       arity = "0..1",
@@ -41,33 +41,33 @@ public final class Undo extends ClientCommand {
       names = "--since",
       paramLabel = "TIME",
       description =
-          "Only keys below a folder that were deleted in this time, such as 10m, or since one"
+          "Only objects below a folder that were deleted in this time, such as 10m, or since one"
               + " such as 2026-03-01T12:00:00Z.")
   private Since since;
 
   @Option(
       names = "--replaced",
       description =
-          "Also replaced values below a folder, if they are older than the present ones. With"
-              + " --since, only values from before that time.")
+          "Also replaced versions below a folder, if they are older than the present ones. With"
+              + " --since, only versions from before that time.")
   private boolean withReplaced;
 
   @Option(
       names = "--at",
       paramLabel = "TIME",
       description =
-          "Put a key or all of a folder back to how it was at this time, such as Tuesday, '2026-03-01 12:00' or '2d ago'. Keys that did not exist then are deleted.")
+          "Put an object or all of a folder back to how it was at this time, such as Tuesday, '2026-03-01 12:00' or '2d ago'. Objects that did not exist then are deleted.")
   private Since at;
 
   @Option(
       names = "--version-id",
       paramLabel = "ID",
-      description = "Bring back this version of a key; ls --versions shows the ids.")
+      description = "Bring back this version of an object; ls --versions shows the ids.")
   private String version;
 
   @Option(
       names = {"-y", "--yes"},
-      description = "With --at or --by: do not ask before keys are deleted.")
+      description = "With --at or --by: do not ask before objects are deleted.")
   private boolean isSure;
 
   @Mixin private Selection selection;
@@ -102,7 +102,7 @@ public final class Undo extends ClientCommand {
       throw wrong("Give only one of --at, --version-id, and --since or --replaced.");
     }
     if (version != null && key.endsWith("/")) {
-      throw wrong("--version-id is for one key. For a folder, use --at.");
+      throw wrong("--version-id is for one object. For a folder, use --at.");
     }
     if (at != null) {
       return new UndoToTime(this, keys, selection, at).run(key, isSure);
@@ -135,14 +135,15 @@ public final class Undo extends ClientCommand {
   private void restoreKey(RemoteKeys keys, String key) throws IOException {
     if (selection.isDryRun()) {
       if (!isKept(new KeyVersions(keys), key)) {
-        throw new CommandFailure("No value is kept for kv:" + key + ".", CommandFailure.NOT_FOUND);
+        throw new CommandFailure(
+            "No version is kept for kv:" + key + ".", CommandFailure.NOT_FOUND);
       }
       Selection.would(this, "restore", "kv:" + key);
       return;
     }
     try {
       if (keys.undo(key, Optional.ofNullable(version))) {
-        reportOlderHeld("This key holds", key);
+        reportOlderHeld("This object holds", key);
       }
     } catch (CommandFailure e) {
       if (e.exitCode() != CommandFailure.UNKNOWN || version != null) {
@@ -159,7 +160,7 @@ public final class Undo extends ClientCommand {
   private void reportOlderHeld(String subject, String key) {
     messages()
         .printf(
-            "%s an older value, which a token with safe_write has deleted or replaced. `kittenfs ls -r --versions %s` lists it, and --at brings it back.%n",
+            "%s an older version, which a token with safe_write has deleted or replaced. `kittenfs ls -r --versions %s` lists it, and --at brings it back.%n",
             subject, printable(ThisProgram.quoted("kv:" + key)));
   }
 
@@ -179,32 +180,34 @@ public final class Undo extends ClientCommand {
     Totals totals = selection.needsNames() ? byName(keys, folder) : atOnce(keys, folder);
     if (totals.restored() > 0 && !selection.isDryRun()) {
       messages()
-          .printf("Restored %,d %s.%n", totals.restored(), totals.restored() == 1 ? "key" : "keys");
+          .printf(
+              "Restored %,d %s.%n",
+              totals.restored(), totals.restored() == 1 ? "object" : "objects");
     }
     if (totals.notOlder() > 0) {
       messages()
           .printf(
-              "Left as they are: %,d whose kept value is newer than the present one, as after an"
+              "Left as they are: %,d whose kept version is newer than the present one, as after an"
                   + " earlier undo. kittenfs undo kv:KEY exchanges the two.%n",
               totals.notOlder());
     }
     if (totals.lost() > 0) {
       messages()
           .printf(
-              "Left as they are: %,d whose value from before that time is no longer kept.%n",
+              "Left as they are: %,d whose version from before that time is no longer kept.%n",
               totals.lost());
     }
     if (totals.olderHeld() > 0) {
-      reportOlderHeld("%,d of the keys also hold".formatted(totals.olderHeld()), folder);
+      reportOlderHeld("%,d of the objects also hold".formatted(totals.olderHeld()), folder);
     }
     PastKeys.report(totals.gaps(), new FailureLog(messages()));
     if (totals.restored() == 0) {
       throw new CommandFailure(
           withReplaced
-              ? "No such values are kept below kv:" + folder + "."
-              : "No deleted keys are kept below kv:"
+              ? "No such versions are kept below kv:" + folder + "."
+              : "No deleted objects are kept below kv:"
                   + folder
-                  + ". For replaced values, add --replaced.",
+                  + ". For replaced versions, add --replaced.",
           CommandFailure.NOT_FOUND);
     }
   }

@@ -93,7 +93,7 @@ record UndoToTime(ClientCommand command, RemoteKeys keys, Selection selection, S
     if (isUndoOff) {
       question =
           Optional.of(
-              "Undo is off, so in a bucket without versions this deletes newer keys for good. Go on?");
+              "Undo is off, so in a bucket without versions this deletes newer objects for good. Go on?");
     } else if (place.endsWith("/") && command.context().isAtTerminal().getAsBoolean()) {
       PastKeys past = new PastKeys(keys, time());
       LongSummaryStatistics sizes = new LongSummaryStatistics();
@@ -102,7 +102,7 @@ record UndoToTime(ClientCommand command, RemoteKeys keys, Selection selection, S
           .forEach(key -> sizes.accept(key.present().size()));
       question =
           Optional.of(
-                  "Delete %,d keys with %,d bytes below kv:%s that did not exist then?"
+                  "Delete %,d objects with %,d bytes below kv:%s that did not exist then?"
                       .formatted(sizes.getCount(), sizes.getSum(), ClientCommand.printable(place)))
               .filter(any -> sizes.getCount() > 0);
     }
@@ -116,7 +116,7 @@ record UndoToTime(ClientCommand command, RemoteKeys keys, Selection selection, S
       command
           .messages()
           .printf(
-              "Restored %,d keys, and deleted %,d that did not exist then.%n",
+              "Restored %,d objects, and deleted %,d that did not exist then.%n",
               totals.restored(), totals.deleted());
     }
     if (totals.lost() > 0) {

@@ -14,7 +14,7 @@ final class VersionFlags {
       names = "--versions",
       negatable = true,
       description =
-          "Keep each value that is deleted or replaced, as an old version; or keep no further ones.")
+          "Keep each object that is deleted or replaced, as an old version; or keep no further ones.")
   private Boolean isEnabled;
 
   @Option(
@@ -30,7 +30,7 @@ final class VersionFlags {
       paramLabel = "DAYS",
       converter = LockDays.class,
       description =
-          "Lock each value that is stored from now on, until so many days after it is deleted or replaced. Nobody can end that early, not even an admin. With none, new values get no lock.")
+          "Lock each object that is stored from now on, until so many days after it is deleted or replaced. Nobody can end that early, not even an admin. With none, new objects get no lock.")
   private String lockDays;
 
   /** Turns a number of days into a parameter. */

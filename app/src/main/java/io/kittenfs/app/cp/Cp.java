@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "cp",
     description = {
-      "Copies a file or folder to the cluster, back, or within it: kittenfs cp photos kv:photos",
+      "Copies a file or folder to the store, back, or within it: kittenfs cp photos kv:photos",
       "Skips files that are there already, so it can continue an interrupted copy.",
       "Leaves out empty folders, and does not keep the times of files."
     })
@@ -39,7 +39,7 @@ public final class Cp extends ClientCommand {
         "FROM: files and folders, kv:KEY, or a dash for standard input.",
         "TO: kv:KEY, a file or a folder. A folder's files go below it. A file"
             + " keeps its name if TO ends in a slash. Several files need that slash. A dash prints"
-            + " the value."
+            + " the object."
       })
   private List<String> places;
 
@@ -52,7 +52,7 @@ public final class Cp extends ClientCommand {
       names = "--at",
       paramLabel = "TIME",
       description =
-          "Copy the keys as they were at this time, such as Tuesday, '2026-03-01 12:00' or '2d ago'.")
+          "Copy the objects as they were at this time, such as Tuesday, '2026-03-01 12:00' or '2d ago'.")
   private Since at;
 
   @Mixin private CopyFlags flags;
@@ -75,7 +75,7 @@ public final class Cp extends ClientCommand {
                 ? sources
                 : Stream.concat(sources.stream(), Stream.of(to)).toList());
     if (at != null && !sources.stream().allMatch(ClientCommand::isRemote)) {
-      throw wrong("--at is for copies from the cluster.");
+      throw wrong("--at is for copies from the store.");
     }
     if (places.stream().allMatch(ClientCommand::isRemote)) {
       FailureLog failures = new FailureLog(messages());
@@ -85,12 +85,12 @@ public final class Cp extends ClientCommand {
     if (sources.stream().anyMatch(from -> isRemote(from) == isRemote(to))) {
       throw wrong(
           isRemote(to)
-              ? "Copy either files or keys, not both at once."
-              : "Either FROM or TO must be in the cluster, such as kv:photos.");
+              ? "Copy either files or objects, not both at once."
+              : "Either FROM or TO must be in the store, such as kv:photos.");
     }
     if (!isRemote(to)) {
       if (sources.size() > 1) {
-        throw wrong("Copy one key or folder at a time from the cluster.");
+        throw wrong("Copy one object or folder at a time from the store.");
       }
       return download(keys, sources.get(0), to);
     }

@@ -15,16 +15,17 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "mv",
     description = {
-      "Moves a key or folder within the cluster: kittenfs mv kv:dump.part kv:dump",
-      "Copies each value with its times, and then deletes it, unless it has changed meanwhile.",
-      "A value gets the time of the move if it replaces a newer one, or with the right safe_write."
+      "Moves an object or folder within the store: kittenfs mv kv:dump.part kv:dump",
+      "Copies each object with its times, and then deletes it, unless it has changed meanwhile.",
+      "An object gets the time of the move if it replaces a newer one, or with the right safe_write."
     })
 public final class Mv extends ClientCommand {
   @Parameters(
       arity = "2..*",
       paramLabel = "kv:FROM... kv:TO",
       hideParamSyntax = true,
-      description = "A folder's keys go below TO. A key keeps its name if TO ends in a slash.")
+      description =
+          "A folder's objects go below TO. An object keeps its name if TO ends in a slash.")
   private List<String> places;
 
   @Mixin private CopyFlags flags;

@@ -32,11 +32,11 @@ record RemoteCopies(ClientCommand command, RemoteKeys keys, CopyFlags flags, boo
         places.subList(0, places.size() - 1).stream().map(command::keyOrFolder).toList();
     TargetKeys target = TargetKeys.of(command, keys, Iterables.getLast(places), flags.isSure());
     if (sources.size() > 1 && !target.isFolder()) {
-      throw command.wrong("For several keys, end TO with a slash: kv:" + target.to() + "/");
+      throw command.wrong("For several objects, end TO with a slash: kv:" + target.to() + "/");
     }
     if (isMove && target.to().isEmpty() && !flags.isSure()) {
       throw command.wrong(
-          "kv: is the top of the cluster; is a variable empty? If you mean it, add --yes.");
+          "kv: is the top of the store; is a variable empty? If you mean it, add --yes.");
     }
     try (SortedSpool<Planned> plan =
         new SortedSpool<>(Planned.class, Comparator.comparing(Planned::target, KeyLookup.ORDER))) {
@@ -163,7 +163,7 @@ record RemoteCopies(ClientCommand command, RemoteKeys keys, CopyFlags flags, boo
       command
           .messages()
           .println(
-              "Moved values keep their times, the oldest "
+              "Moved objects keep their times, the oldest "
                   + oldest.get()
                   + ". A lifecycle rule of the target counts from then, and may delete them at once.");
     }

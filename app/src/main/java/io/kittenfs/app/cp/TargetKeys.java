@@ -47,7 +47,7 @@ record TargetKeys(ClientCommand command, RemoteKeys keys, String to, boolean isS
     try {
       if (!isFolder() && !isSure && !keys.isEmpty(to + "/") && keys.find(to).isEmpty()) {
         throw command.wrong(
-            "kv:%1$s is a folder. Write kv:%1$s/ to put the value into it, or add --yes for a key beside it."
+            "kv:%1$s is a folder. Write kv:%1$s/ to put the object into it, or add --yes for a key beside it."
                 .formatted(ClientCommand.printable(to)));
       }
     } catch (CommandFailure e) {
@@ -72,7 +72,7 @@ record TargetKeys(ClientCommand command, RemoteKeys keys, String to, boolean isS
     Losses losses = losses(transfers, target);
     if (losses.positions.isEmpty()
         || command.isConfirmed(
-            "Overwrite %,d values that undo cannot bring back, such as kv:%s?"
+            "Overwrite %,d objects that undo cannot bring back, such as kv:%s?"
                 .formatted(
                     losses.positions.cardinality(), ClientCommand.printable(losses.first)))) {
       return transfers;

@@ -52,7 +52,7 @@ record DiskChoice(
       if (found.size() > 1 && (disk.isRemoved() || isRemoved(disk.index().orElse(null), found))) {
         warnings.add(
             disk.path()
-                + " was removed from the cluster, and is not used. Take it out of the command, or"
+                + " was removed from the store, and is not used. Take it out of the command, or"
                 + " empty it to use it as a new disk.");
       } else if (known.isPresent() && (!disk.isEmpty() || known.get().worker() == null)) {
         missing.remove(known.get());
@@ -97,7 +97,7 @@ record DiskChoice(
   }
 
   private static void requireTogether(List<FoundDisk> found) {
-    requireOne(found, FoundDisk::cluster, "belong to different clusters. Serve each by itself.");
+    requireOne(found, FoundDisk::cluster, "belong to different stores. Serve each by itself.");
     requireOne(
         found,
         disk -> disk.list().map(DiskList::server),

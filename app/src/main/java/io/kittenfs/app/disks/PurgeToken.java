@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "purge-token",
     description = {
-      "Destroys what a stolen token has stored in the whole cluster, locked or not.",
+      "Destroys what a stolen token has stored in the whole store, locked or not.",
       "Run it on one of the machines while that serves, as a user who may write its data directory."
     },
     mixinStandardHelpOptions = true)

@@ -74,7 +74,7 @@ public final class MinioDrives {
     }
     if (!given.equals(needed)) {
       throw new CommandFailure(
-          "This MinIO has %d drives, and %d are given. Name all; for a cluster, use mc mirror."
+          "This MinIO has %d drives, and %d are given. Name all; for a store, use mc mirror."
               .formatted(needed.size(), given.size()));
     }
     this.drivesOfSet = smallest;

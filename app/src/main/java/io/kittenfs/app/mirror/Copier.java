@@ -125,7 +125,7 @@ final class Copier implements AutoCloseable {
     }
     if (moreFailed.get() > 0) {
       messages.printf(
-          "%,d more keys cannot be copied. Rename them, or leave them out with --exclude.%n",
+          "%,d more objects cannot be copied. Rename them, or leave them out with --exclude.%n",
           moreFailed.get());
     }
   }

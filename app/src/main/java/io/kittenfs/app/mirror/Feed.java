@@ -42,7 +42,7 @@ record Feed(RemoteKeys keys, String prefix) {
     } catch (CommandFailure e) {
       throw e.is(ErrorCode.NOT_FOUND)
           ? new CommandFailure(
-              "The cluster of KITTEN_URL has no feed of changes. If it runs an earlier release, upgrade it; kittenfs cp works without the feed.")
+              "The store of KITTEN_URL has no feed of changes. If it runs an earlier release, upgrade it; kittenfs cp works without the feed.")
           : e;
     }
     return new Page(

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "mirror",
     description = {
-      "Keeps a local folder, or one of a second cluster, equal to a folder of this one.",
+      "Keeps a local folder, or one of a second store, equal to a folder of this one.",
       "It continues where it stopped, and does not notice changes that others make to the copy."
     })
 public final class Mirror extends ClientCommand {
@@ -31,14 +31,14 @@ public final class Mirror extends ClientCommand {
   @Parameters(
       index = "0",
       paramLabel = "kv:FROM",
-      description = "Such as kv:photos/; kv: for all keys.")
+      description = "Such as kv:photos/; kv: for all objects.")
   private String from;
 
   @Parameters(
       index = "1",
       paramLabel = "TO",
       description =
-          "A local folder, or kv:FOLDER in the cluster of KITTEN_TO_URL, KITTEN_TO_TOKEN and KITTEN_TO_TLS_CA.")
+          "A local folder, or kv:FOLDER in the store of KITTEN_TO_URL, KITTEN_TO_TOKEN and KITTEN_TO_TLS_CA.")
   private String to;
 
   @Option(
@@ -52,7 +52,7 @@ public final class Mirror extends ClientCommand {
   @Option(
       names = "--reset",
       description =
-          "Compare all keys, and take the source as right even if it is new or has lost data.")
+          "Compare all objects, and take the source as right even if it is new or has lost data.")
   private boolean resets;
 
   @Option(
@@ -70,7 +70,7 @@ public final class Mirror extends ClientCommand {
   protected int run(RemoteKeys keys) throws IOException {
     if (!isRemote(from) || to.isEmpty()) {
       throw wrong(
-          "Name a folder of the cluster and a place for its copy, as in: kittenfs mirror kv:photos/ photos");
+          "Name a folder of the store and a place for its copy, as in: kittenfs mirror kv:photos/ photos");
     }
     if (follows && selection.isDryRun()) {
       throw wrong("--dry-run and --follow exclude each other.");
@@ -100,7 +100,7 @@ public final class Mirror extends ClientCommand {
       if (!follows) {
         throw nothing;
       }
-      messages().println(nothing.getMessage() + " Waiting for keys.");
+      messages().println(nothing.getMessage() + " Waiting for objects.");
     }
     if (isSure || selection.isDryRun()) {
       return;
@@ -132,7 +132,7 @@ public final class Mirror extends ClientCommand {
     }
     if ((prefix.startsWith(source.prefix()) || source.prefix().startsWith(prefix))
         && Objects.equals(id, source.keys().about().cluster())) {
-      throw wrong("KITTEN_TO_URL names the same cluster, and one folder is inside the other.");
+      throw wrong("KITTEN_TO_URL names the same store, and one folder is inside the other.");
     }
     return new ClusterTarget(source.keys(), second, prefix);
   }

@@ -152,14 +152,14 @@ final class MirrorSteps {
         throw e;
       }
       messages.println(
-          "The source does not know all changes since the last run, so all keys must be compared.");
+          "The source does not know all changes since the last run, so all objects must be compared.");
       extras = Extras.MAYBE_LOST;
       spared = 0;
       cursor = Feed.START;
       page = read(false);
     }
     if (!scope.selection().patterns().containsAll(excluded)) {
-      messages.println("Less is excluded than before, so all keys must be compared.");
+      messages.println("Less is excluded than before, so all objects must be compared.");
       expectExtras();
       cursor = Feed.START;
       page = read(false);
@@ -173,7 +173,7 @@ final class MirrorSteps {
     Feed.Page page = feed.next(cursor, waits);
     if (!cluster.isEmpty() && !cluster.equals(page.cluster())) {
       throw new CommandFailure(
-          "This is the copy of another cluster, so it stays as it is. If the source was lost, fill the new one from the copy first. Then add --reset.");
+          "This is the copy of another store, so it stays as it is. If the source was lost, fill the new one from the copy first. Then add --reset.");
     }
     cluster = page.cluster();
     if (!cursor.equals(Feed.START)) {
@@ -213,7 +213,7 @@ final class MirrorSteps {
     extras = spared == 0 ? Extras.NONE : Extras.MAYBE_LOST;
     if (spared > 0) {
       messages.printf(
-          "%,d keys are only in the copy. They stay, because the source is empty or may have lost them. If it has all that it should, add --reset.%n",
+          "%,d objects are only in the copy. They stay, because the source is empty or may have lost them. If it has all that it should, add --reset.%n",
           spared);
     }
   }

@@ -29,14 +29,14 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "watch",
     description = {
-      "Prints the keys with a prefix as they are stored, deleted or expire, until Ctrl-C.",
-      "Each change comes at least once; quick changes of one key may come as one."
+      "Prints the objects with a prefix as they are stored, deleted or expire, until Ctrl-C.",
+      "Each change comes at least once; quick changes of one object may come as one."
     })
 public final class Watch extends ClientCommand {
   @Parameters(paramLabel = "kv:PREFIX", description = "Such as kv:photos/.")
   private String place;
 
-  @Option(names = "--all", description = "Without a saved cursor, begin with all present keys.")
+  @Option(names = "--all", description = "Without a saved cursor, begin with all present objects.")
   private boolean wantsAll;
 
   @Option(names = "--json", description = "Print a line of JSON for each change.")

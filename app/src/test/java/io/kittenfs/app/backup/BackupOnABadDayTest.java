@@ -73,7 +73,7 @@ class BackupOnABadDayTest {
 
     assertThat(cluster.run("restore", backup.toString())).isEqualTo(CommandFailure.FAILED);
     assertThat(cluster.messages())
-        .contains("kv:a: its value is damaged", "1 keys restored, 1 failed");
+        .contains("kv:a: its version is damaged", "1 objects restored, 1 failed");
     assertThat(keys()).containsExactly("b");
   }
 
@@ -90,7 +90,7 @@ class BackupOnABadDayTest {
     String partial = directory.resolve("partial.tar").toString();
 
     assertThat(cluster.run("backup", partial)).isNotZero();
-    assertThat(cluster.messages()).contains("kv:a: ", "1 keys saved", "1 failed");
+    assertThat(cluster.messages()).contains("kv:a: ", "1 objects saved", "1 failed");
     assertThat(cluster.run("restore", whole.toString())).isZero();
     assertThat(cluster.get("a").equals(LARGE)).as("repaired").isTrue();
 
@@ -140,7 +140,7 @@ class BackupOnABadDayTest {
     cluster.clear();
 
     assertThat(cluster.run("restore", backup.toString())).isZero();
-    assertThat(cluster.messages()).contains("0 keys restored, 1 have expired");
+    assertThat(cluster.messages()).contains("0 objects restored, 1 have expired");
   }
 
   @Test
@@ -192,7 +192,7 @@ class BackupOnABadDayTest {
 
     try (OneMachine damaged = new OneMachine(store)) {
       assertThat(damaged.run("backup", backup)).isEqualTo(CommandFailure.FAILED);
-      assertThat(damaged.messages()).contains("kv:key3: ", "9 keys saved");
+      assertThat(damaged.messages()).contains("kv:key3: ", "9 objects saved");
     }
     assertThat(cluster.run("restore", backup)).isEqualTo(CommandFailure.FAILED);
     assertThat(keys()).hasSize(9).doesNotContain("key3");

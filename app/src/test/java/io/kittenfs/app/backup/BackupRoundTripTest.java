@@ -145,7 +145,7 @@ class BackupRoundTripTest {
 
           assertThat(contents(target)).isNotEmpty().containsExactlyEntriesOf(contents(source));
           assertThat(target.run("restore", full, later)).isZero();
-          assertThat(target.messages()).startsWith("0 keys restored");
+          assertThat(target.messages()).startsWith("0 objects restored");
         });
   }
 }

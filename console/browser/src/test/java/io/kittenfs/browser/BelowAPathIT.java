@@ -98,7 +98,7 @@ class BelowAPathIT {
         .atMost(Duration.ofMinutes(5))
         .pollInterval(Duration.ofMillis(500))
         .until(() -> page.texts("#uploads progress").isEmpty());
-    page.awaitText("Stored 1 file.");
+    page.awaitText("Stored 1 object.");
     assertThat(listed("prefix=" + key, "digest"))
         .containsExactly("sha-256:" + MoreFiles.asByteSource(file).hash(Hashing.sha256()));
   }
@@ -140,7 +140,7 @@ class BelowAPathIT {
     cluster.put("small/only", "text", WithAndWithoutSecret.ADMIN);
     page.open("keys/small/");
     Path file = upload("file.bin", 20);
-    page.awaitText("1 of 1 file failed");
+    page.awaitText("1 of 1 object failed");
     assertThat(page.texts("#uploads pre").get(0)).contains("quota");
     cluster
         .master()

@@ -78,7 +78,7 @@ class BucketsIT extends WithAndWithoutSecret {
             "4 B",
             "8 objects (12 % used)",
             "None",
-            "In settled/, delete files after 7 days, unfinished uploads after 1 day (turned off)",
+            "In settled/, delete objects after 7 days, unfinished uploads after 1 day (turned off)",
             "PUT from https://<b>.test; may send *; may read ETag; cached for 0 seconds",
             "team=cats");
     assertThat(page.texts("dialog .row > button"))

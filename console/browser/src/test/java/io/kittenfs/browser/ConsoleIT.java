@@ -63,7 +63,7 @@ class ConsoleIT {
     page.press("Overview");
     page.awaitText("All is well");
     page.find(".plot canvas");
-    page.press("Workers");
+    page.press("Disks");
     page.awaitText("Worker 0");
   }
 
@@ -73,7 +73,7 @@ class ConsoleIT {
     write("albums/list.txt", "purr!");
     page.open("keys/box/");
     page.find("#folder").sendKeys(directory.resolve("albums").toString());
-    page.awaitText("Stored 2 files.");
+    page.awaitText("Stored 2 objects.");
     page.press("Measure albums");
     page.awaitText("9 B");
     page.press("Select all");
@@ -82,7 +82,7 @@ class ConsoleIT {
     page.press("Delete");
     page.awaitText("This folder is empty");
     page.press("Undo");
-    page.awaitText("Restored 2 files.");
+    page.awaitText("Restored 2 objects.");
     assertThat(stored("box/albums/2026/cat.txt")).isEqualTo("meow");
   }
 
@@ -111,11 +111,11 @@ class ConsoleIT {
     page.press("Select all");
     page.find("input[type=search]").sendKeys("OSL");
     page.press("Delete");
-    page.awaitText("Deleted 1 file.");
+    page.awaitText("Deleted 1 object.");
     page.open("deleted/trips/");
     page.press("Select oslo");
     page.press("Restore");
-    page.awaitText("No deleted files");
+    page.awaitText("No deleted objects");
     assertThat(stored("trips/oslo")).isEqualTo("cc");
   }
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 @NeedsChromium
 class DeletedBucketsIT extends WithAndWithoutSecret {
   private static final String WARNING =
-      "The settings of a bucket, such as public access and quota, are removed. Undo brings back only the files.";
+      "The settings of a bucket, such as public access and quota, are removed. Undo brings back only the objects.";
 
   /** Gives a bucket settings and files, without creating it. */
   private void fill(String bucket, String... files) {
@@ -53,7 +53,7 @@ class DeletedBucketsIT extends WithAndWithoutSecret {
     fill("media", "a");
     start("Delete", "media");
     page.press("Delete");
-    page.awaitText("Deleted 1 file.");
+    page.awaitText("Deleted 1 object.");
     assertGone("media");
     page.press("Buckets");
     page.press("New bucket");
@@ -63,7 +63,7 @@ class DeletedBucketsIT extends WithAndWithoutSecret {
     assertThat(cluster.master().send("GET", "/kv/media/new").status())
         .isEqualTo(hasSecret ? 401 : 200);
     page.press("Undo");
-    page.awaitText("Restored 1 file.");
+    page.awaitText("Restored 1 object.");
     assertOnlyFiles("media", 2);
   }
 
@@ -73,12 +73,12 @@ class DeletedBucketsIT extends WithAndWithoutSecret {
     fill("before", "a");
     start("Rename", "before");
     enter("after");
-    page.awaitText("Moved 1 file.");
+    page.awaitText("Moved 1 object.");
     assertGone("before");
     assertOnlyFiles("after", 1);
     fill("after");
     page.press("Undo");
-    page.awaitText("Moved 1 file back.");
+    page.awaitText("Moved 1 object back.");
     assertGone("after");
     assertOnlyFiles("before", 1);
   }
@@ -89,10 +89,10 @@ class DeletedBucketsIT extends WithAndWithoutSecret {
     cluster.put(folder + "moving/b", "in the way", ADMIN);
     start("Move", "moving");
     enter(folder);
-    page.awaitText("The file exists already");
+    page.awaitText("The object exists already");
     assertHasSettings("moving");
     page.press("Replace");
-    page.awaitText("Moved 1 file.");
+    page.awaitText("Moved 1 object.");
     assertGone("moving");
   }
 
@@ -138,15 +138,15 @@ class DeletedBucketsIT extends WithAndWithoutSecret {
     start("Delete", "staying");
     page.press("Delete");
     if (!hasSecret) {
-      page.awaitText("Deleted 1 file.");
+      page.awaitText("Deleted 1 object.");
       assertGone("staying");
       return;
     }
-    page.awaitText(trouble.formatted("staying", "Deleted 1 file."));
+    page.awaitText(trouble.formatted("staying", "Deleted 1 object."));
     fill("remaining", "a");
     start("Rename", "remaining");
     enter("elsewhere");
-    page.awaitText(trouble.formatted("remaining", "Moved 1 file."));
+    page.awaitText(trouble.formatted("remaining", "Moved 1 object."));
     assertHasSettings("remaining");
 
     start("Delete", "staying");

@@ -37,7 +37,7 @@ class LoginIT {
 
     page.logIn(shown.get(0));
     page.awaitNames("config");
-    assertThat(page.texts("nav a")).containsExactly("Files", "Deleted", "Buckets", "Overview");
+    assertThat(page.texts("nav a")).containsExactly("Objects", "Deleted", "Buckets", "Overview");
     String id =
         cluster
             .master()
@@ -121,7 +121,7 @@ class LoginIT {
             .asText());
     page.find("#files")
         .sendKeys(Files.write(directory.resolve("scan"), new byte[100_000]).toString());
-    page.awaitText("Stored 1 file.");
+    page.awaitText("Stored 1 object.");
     assertThat(
             cluster
                 .master()

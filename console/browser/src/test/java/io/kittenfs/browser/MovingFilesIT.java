@@ -19,11 +19,11 @@ class MovingFilesIT extends WithAndWithoutSecret {
       page.press("cat.jpg");
       page.press("Move");
       enter(target);
-      page.awaitText("Moved 1 file.");
+      page.awaitText("Moved 1 object.");
       assertThat(stored()).containsExactly("album/cat.jpg=cat.jpg", "album/dog.jpg=album/dog.jpg");
       assertThat(get("/kv?deleted=true&prefix=" + folder).json().path("keys")).isEmpty();
       page.press("Undo");
-      page.awaitText("Moved 1 file back.");
+      page.awaitText("Moved 1 object back.");
       page.awaitNames("album", "cat.jpg");
     }
   }
@@ -36,13 +36,13 @@ class MovingFilesIT extends WithAndWithoutSecret {
     enter("a");
     page.awaitText("is there already");
     enter("b");
-    page.awaitText("The file exists already");
+    page.awaitText("The object exists already");
     assertThat(stored()).containsExactly("a=a", "b=b");
     page.press("Replace");
-    page.awaitText("Moved 1 file.");
+    page.awaitText("Moved 1 object.");
     assertThat(stored()).containsExactly("b=a");
     page.press("Undo");
-    page.awaitText("Moved 1 file back.");
+    page.awaitText("Moved 1 object back.");
     assertThat(stored()).containsExactly("a=a", "b=b");
   }
 
@@ -56,11 +56,11 @@ class MovingFilesIT extends WithAndWithoutSecret {
     page.awaitText("A folder cannot go into itself.");
     page.press("target");
     page.press("Move");
-    page.awaitText("Moved 3 files.");
+    page.awaitText("Moved 3 objects.");
     page.press("Select target");
     page.press("Rename");
     enter("new");
-    page.awaitText("Moved 4 files.");
+    page.awaitText("Moved 4 objects.");
     assertThat(stored())
         .containsExactly(
             "new/a=a", "new/d=target/d", "new/old/b=old/b", "new/old/deep/c=old/deep/c");
@@ -74,7 +74,7 @@ class MovingFilesIT extends WithAndWithoutSecret {
     page.find("dialog input");
     cluster.master().sendText("PUT", "/kv/" + folder + "a", "newer", ADMIN);
     enter("b");
-    page.awaitText("The file was changed meanwhile.");
+    page.awaitText("The object was changed meanwhile.");
     assertThat(stored()).containsExactly("a=newer");
     browser.letPass(Duration.ofMinutes(2));
     assertThat(page.texts(".notice")).hasSize(1);
@@ -86,11 +86,11 @@ class MovingFilesIT extends WithAndWithoutSecret {
     openWith("gone");
     page.press("gone");
     page.press("Delete");
-    page.awaitText("Deleted 1 file.");
+    page.awaitText("Deleted 1 object.");
     page.press("Deleted");
     page.awaitText(folder + "gone");
     page.press("Undo");
-    page.awaitText("Restored 1 file.");
+    page.awaitText("Restored 1 object.");
     await().untilAsserted(() -> assertThat(page.texts(".item")).doesNotContain(folder + "gone"));
   }
 }

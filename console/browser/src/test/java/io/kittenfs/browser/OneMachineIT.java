@@ -14,7 +14,7 @@ class OneMachineIT extends WithAndWithoutSecret {
     page.open("overview");
     page.awaitText("All is well");
     assertThat(page.find("main").getText()).contains("Version").doesNotContain("slot", "Worker");
-    page.press("Workers");
+    page.press("Disks");
     page.awaitText("For three copies");
     // Other tests may have left node-local keys in this cluster.
     boolean hasOwnKeys = get("/workers/0").json().required("keys").asLong() > 0;

@@ -62,7 +62,7 @@ class PreviewsIT extends WithAndWithoutSecret {
     openWith();
     page.press("a.yaml");
     page.awaitText("cats: 3");
-    page.press("Next file");
+    page.press("Next object");
     page.find("dialog pre + small");
     assertThat(page.texts("dialog[open] pre").get(0)).hasSize(256_000);
     page.type(Keys.ARROW_RIGHT);
@@ -97,7 +97,7 @@ class PreviewsIT extends WithAndWithoutSecret {
     openWith();
     page.press("a.webm");
     awaitTrue("video", "videoWidth === 64");
-    page.press("Next file");
+    page.press("Next object");
     awaitTrue("audio", "duration === 1");
   }
 
@@ -125,12 +125,12 @@ class PreviewsIT extends WithAndWithoutSecret {
     openWith();
     page.press("a.html");
     page.awaitText(script);
-    page.press("Next file");
+    page.press("Next object");
     awaitTrue("dialog img", "naturalWidth === 7");
     String picture = page.find("dialog img").getDomProperty("src");
-    page.press("Next file");
+    page.press("Next object");
     awaitTrue("iframe", "contentDocument?.contentType === 'application/pdf'");
-    page.press("Next file");
+    page.press("Next object");
     awaitTrue("iframe", "contentDocument?.body?.textContent === 'loaded'");
     browser.get(picture);
     assertThat(browser.executeScript("return localStorage.getItem('stolen')")).isNull();

@@ -112,7 +112,7 @@ class QuotasIT extends WithAndWithoutSecret {
 
     change("PUT", "/kv:buckets/refusing/quota?quota_bytes=none");
     page.press("Try again");
-    page.awaitText("Stored 1 file.");
+    page.awaitText("Stored 1 object.");
   }
 
   @Test
@@ -125,7 +125,7 @@ class QuotasIT extends WithAndWithoutSecret {
     files.add(Files.write(directory.resolve("small"), new byte[1]).toString());
     page.open("keys/crowded/");
     page.find("#files").sendKeys(String.join("\n", files));
-    page.awaitText("20 of 21 files failed");
+    page.awaitText("20 of 21 objects failed");
     page.awaitText("crowded/large-19: not sent, since it would exceed the quota, too");
     page.awaitNames("small");
     // That many are sent at a time.

@@ -13,11 +13,11 @@ class SearchIT extends WithAndWithoutSecret {
   void inAnyCase() {
     openWith("docs/2026/Invoice.pdf", "invoices/other", "my-invoice");
     page.find("input[type=search]").sendKeys("invoice", Keys.ENTER);
-    page.awaitText("2 found in 3 files.");
+    page.awaitText("2 found in 3 objects.");
     page.awaitNames("docs/2026/Invoice.pdf", "my-invoice");
     page.press("my-invoice");
     page.press("Delete");
-    page.awaitText("1 found in 2 files.");
+    page.awaitText("1 found in 2 objects.");
   }
 
   @Test

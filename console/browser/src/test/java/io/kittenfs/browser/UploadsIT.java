@@ -78,7 +78,7 @@ class UploadsIT {
       write("many/" + i % 10 + "/" + i, random.nextInt(10_000), 1);
     }
     upload(SETUP.cluster(), "folder", directory.resolve("many"));
-    awaitText(String.format(Locale.ROOT, "Stored %,d files.", FILES));
+    awaitText(String.format(Locale.ROOT, "Stored %,d objects.", FILES));
     for (int i = 0; i < FILES; i++) {
       String name = "many/" + i % 10 + "/" + i;
       assertStored(SETUP.cluster(), directory.resolve(name), name);
@@ -90,7 +90,7 @@ class UploadsIT {
   void aLargeFile() throws IOException {
     Path file = write("large", MEBIBYTE, Effort.share(2_048));
     upload(SETUP.cluster(), "files", file);
-    awaitText("Stored 1 file.");
+    awaitText("Stored 1 object.");
     assertStored(SETUP.cluster(), file, "large");
   }
 
@@ -121,7 +121,7 @@ class UploadsIT {
       await().until(() -> bytes(data) < before + MEBIBYTE);
       assertThat(cluster.master().send("GET", "/kv").text()).contains("\"keys\":[]");
       upload(cluster, "files", file);
-      awaitText("Stored 1 file.");
+      awaitText("Stored 1 object.");
       assertStored(cluster, file, "half");
     }
   }
@@ -143,7 +143,7 @@ class UploadsIT {
   @Test
   void textInUtf8IsShownAsItWasWritten() throws IOException {
     upload(SETUP.cluster(), "files", Files.writeString(directory.resolve("gruss.txt"), "Grüße"));
-    awaitText("Stored 1 file.");
+    awaitText("Stored 1 object.");
 
     browser.get("http://127.0.0.1:" + SETUP.cluster().master().port() + "/kv/gruss.txt");
     assertThat(browser.findElement(By.tagName("body")).getText()).isEqualTo("Grüße");

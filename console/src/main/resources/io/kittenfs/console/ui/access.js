@@ -56,13 +56,13 @@ const create = (tokens, caller, draw) => {
   const name = h('input', {required: true, pattern: '[A-Za-z0-9._@\\-]{1,64}', title: 'Letters, digits and . _ @ -', placeholder: 'laptop'});
   const folder = h('input', {placeholder: 'backups'});
   const rights = select({
-    'read,write': 'Read and write', read: 'Only read', write: 'Only write', 'read,safe_write': 'Read and write, but destroy nothing', admin: 'Administer the cluster',
+    'read,write': 'Read and write', read: 'Only read', write: 'Only write', 'read,safe_write': 'Read and write, but destroy nothing', admin: 'Administer the store',
   });
   const ttl = select({'': 'Never', '1d': 'After a day', '30d': 'After 30 days', '365d': 'After a year'});
   let warned = '';
   confirm({
     title: 'New token',
-    content: [field('Name', name), field('Bucket or folder', folder, 'Leave it empty for all files.'), field('Permissions', rights), field('Expires', ttl), own.field],
+    content: [field('Name', name), field('Bucket or folder', folder, 'Leave it empty for all objects.'), field('Permissions', rights), field('Expires', ttl), own.field],
     label: 'Create',
     action: async () => {
       if (tokens.some(token => token.name === name.value)) throw new Error('A token has this name already. Choose another one.');
@@ -85,7 +85,7 @@ const create = (tokens, caller, draw) => {
 };
 
 /** @type {(tokens: Token[], caller: Caller, draw: () => Promise<void>) => HTMLElement} */
-const list = (tokens, caller, draw) => table([['Name', 'name'], ['Access key'], ['Permissions'], ['Files'], ['Created'], ['Last used'], ['Expires'], ['Actions', 'actions']], tokens.map(token => [
+const list = (tokens, caller, draw) => table([['Name', 'name'], ['Access key'], ['Permissions'], ['Objects'], ['Created'], ['Last used'], ['Expires'], ['Actions', 'actions']], tokens.map(token => [
   h('div.row', {}, h('strong', {}, token.name), token.id === caller.id && badge('info', 'this login'),
     token.account?.flags?.filter(flag => flag === 'disabled' || flag === 'rotated').map(flag => badge('warn', flag))),
   h('code', {}, token.access_key ?? token.id),
@@ -99,7 +99,7 @@ const list = (tokens, caller, draw) => table([['Name', 'name'], ['Access key'], 
     && button('Password', () => changePassword(token.id, caller), {'aria-label': `Password of ${token.name}`}),
   button('Delete', () => confirm({
     title: `Delete the token ${token.name}`,
-    content: [token.id === caller.id && h('strong.bad', {}, 'You are logged in with this token. To log in again, you will need another token or the cluster’s secret.'),
+    content: [token.id === caller.id && h('strong.bad', {}, 'You are logged in with this token. To log in again, you will need another token or the store’s secret.'),
       h('p', {}, 'Programs that use it will be refused, and the links that it signed stop working.')],
     word: token.id === caller.id && 'delete',
     label: 'Delete',
@@ -122,7 +122,7 @@ export async function access({page, caller}) {
       heading('Access', button('Add a person', () => addPerson(tokens, caller, draw)),
         button([icon('plus'), 'New token'], () => create(tokens, caller, draw), {className: 'primary'})),
       tokens.length ? list(tokens, caller, draw) : empty('key', 'No tokens yet', h('p', {}, 'Give each program a token of its own. It comes with keys for S3.')),
-      caller.has_ca && card('Certificate', h('p', {}, 'This cluster has its own certificate authority. Programs need its certificate to connect.'), h('div', {}, certificate())));
+      caller.has_ca && card('Certificate', h('p', {}, 'This store has its own certificate authority. Programs need its certificate to connect.'), h('div', {}, certificate())));
   }
   await draw();
 }

@@ -9,11 +9,11 @@ const UNKNOWN = 'A change may or may not have been made.';
 
 /** @type {Record<number, string>} for people who manage files: the store's own messages are written for programmers */
 const PLAIN = {
-  404: 'The file is no longer there.',
-  412: 'The file was changed meanwhile. Look at it again.',
+  404: 'The object is no longer there.',
+  412: 'The object was changed meanwhile. Look at it again.',
   503: 'The store cannot do this at the moment. Try again later.',
   504: `The store did not confirm it. ${UNKNOWN}`,
-  507: 'The disk is full. Delete files or old versions, or add space.',
+  507: 'The disk is full. Delete objects or old versions, or add space.',
 };
 
 /** A refused request; the message says what to do. */
@@ -24,7 +24,7 @@ export class Refusal extends Error {
    * @param {boolean} isAboutFiles
    */
   constructor(status, body, isAboutFiles = true) {
-    super(status === 413 ? 'The file is larger than the proxy allows.' : `KittenFS ${status ? 'has failed' : 'does not answer'}. ${UNKNOWN}`);
+    super(status === 413 ? 'The object is larger than the proxy allows.' : `KittenFS ${status ? 'has failed' : 'does not answer'}. ${UNKNOWN}`);
     this.status = status;
     this.exceedsQuota = false;
     try {
@@ -115,7 +115,7 @@ export async function ask(method, path, document, options = {}) {
 export const changeFolder = async (method, path, done) => {
   const lines = await (await send(method, path)).text().catch(() => '{}');
   const last = JSON.parse(lines.trim().split('\n').at(-1) || '{}');
-  if (!(done in last)) throw new Error(`Only some files may have been ${done.replace('_', ' ')}. ${last.status ? new Refusal(last.status, JSON.stringify(last)).message : 'Try again.'}`);
+  if (!(done in last)) throw new Error(`Only some objects may have been ${done.replace('_', ' ')}. ${last.status ? new Refusal(last.status, JSON.stringify(last)).message : 'Try again.'}`);
   return last;
 };
 

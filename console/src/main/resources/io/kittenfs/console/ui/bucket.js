@@ -87,7 +87,7 @@ const describeCors = ({methods, origins, headers, exposed, max_age_seconds: age}
 /** @param {BucketUsage} usage */
 const describeSize = usage => [size(usage.bytes), ...nonZero([
   [usage.upload_bytes, bytes => `${size(bytes)} of unfinished uploads`],
-  [usage.held_bytes, bytes => `${size(bytes)} of held values`],
+  [usage.held_bytes, bytes => `${size(bytes)} of held versions`],
   [usage.version_bytes, bytes => `${size(bytes)} of old versions`],
 ])].join(', with ');
 
@@ -114,7 +114,7 @@ export const showBucket = async (caller, name) => {
       Size: usage ? describeSize(usage) : 'counting',
       Quota: quotaOf(bucket),
       Versions: versioning === 'enabled' ? 'Kept' : versioning ? 'No new ones are kept' : 'Not kept',
-      ...(lock && {Lock: lock.mode ? `${number(lock.days ?? lock.years ?? 0)} ${lock.days ? 'days' : 'years'} after a file is ${lock.renews ? 'deleted or replaced' : 'stored'}` : 'For files that ask for one'}),
+      ...(lock && {Lock: lock.mode ? `${number(lock.days ?? lock.years ?? 0)} ${lock.days ? 'days' : 'years'} after an object is ${lock.renews ? 'deleted or replaced' : 'stored'}` : 'For objects that ask for one'}),
       Public: lines(open && [...[...open.read, ...open.patterns ?? []].map(prefix => `Read ${prefix}`), ...open.list.map(prefix => `List ${prefix}`)]),
       Lifecycle: lines(rules?.map(describeLifecycle)),
       Events: lines(events?.map(describeEvents)),

@@ -22,7 +22,7 @@ export const visibility = (folder, open, changed) => {
   const now = isBelow(open.list, folder) ? 'list' : isBelow(open.read, folder) ? 'read' : 'private';
   const isPartly = allOf(open).some(prefix => prefix.startsWith(folder) || (prefix.includes('*') && folder.startsWith(prefix.split('*')[0])));
   return button(now !== 'private' ? [icon('globe'), 'Public'] : isPartly ? [icon('globe'), 'Partly public'] : 'Private', () => {
-    const choice = select({private: 'Private: only with a token', read: 'Public: anyone can read its files', list: 'Public: anyone can read and list its files'}, now);
+    const choice = select({private: 'Private: only with a token', read: 'Public: anyone can read its objects', list: 'Public: anyone can read and list its objects'}, now);
     confirm({
       title: `Who can read ${visible(folder)}`,
       content: field('Access', choice, 'This replaces what was set for the folders inside it.'),
@@ -38,7 +38,7 @@ const allOf = open => [...new Set([...open.read, ...open.list, ...open.patterns 
 
 /** @param {string[]} folders */
 const publicFolders = folders => card('Public folders',
-  h('p', {}, folders.length ? 'These need no token. Open one to change that.' : 'All files are private. To publish a folder, open it under Files.'),
+  h('p', {}, folders.length ? 'These need no token. Open one to change that.' : 'All objects are private. To publish a folder, open it under Objects.'),
   h('div.row', {}, folders.map(folder => h('a.button', {href: linkTo(folder.replace(/[^/]*\*.*/s, ''))}, icon('globe'), visible(folder)))));
 
 /** @param {LifecycleRule[]} rules */

@@ -26,12 +26,12 @@ import {access, changePassword} from './access.js';
 
 /** @type {{name: string, label?: string, icon: import('./icons.js').Icon, right: string, draw: (visit: Visit) => Promise<void>}[]} */
 const PAGES = [
-  {name: 'keys', label: 'Files', icon: 'folder', right: 'read', draw: files},
+  {name: 'keys', label: 'Objects', icon: 'folder', right: 'read', draw: files},
   {name: 'past', icon: 'folder', right: 'read', draw: past},
   {name: 'deleted', label: 'Deleted', icon: 'trash', right: 'read', draw: deletedFiles},
   {name: 'buckets', label: 'Buckets', icon: 'archive', right: 'read', draw: buckets},
   {name: 'overview', label: 'Overview', icon: 'overview', right: 'read', draw: overview},
-  {name: 'workers', label: 'Workers', icon: 'machine', right: 'admin', draw: workers},
+  {name: 'workers', label: 'Disks', icon: 'machine', right: 'admin', draw: workers},
   {name: 'access', label: 'Access', icon: 'key', right: 'admin', draw: access},
 ];
 
@@ -62,7 +62,7 @@ const drawFrame = (caller, current) => show(byId('frame'),
     h('a', {href: `#/${page.name}`, 'aria-current': page.name === current && 'page'}, icon(page.icon), page.label))),
   h('div.account', {}, seesHealth(caller) && health,
     h('div.row', {}, h('a', {href: `${ROOT}/ui/manual`, target: '_blank'}, 'Manual'), h('small', {}, `Version ${caller.version}`)), session.get('authorization')
-    && h('div.row.apart.top', {}, h('small', {}, caller.session?.kind === 'secret' ? 'Cluster secret' : caller.name), caller.user && iconButton('key', 'Change password', () => changePassword(caller.id ?? '', caller)), iconButton('logout', 'Log out', logOut))));
+    && h('div.row.apart.top', {}, h('small', {}, caller.session?.kind === 'secret' ? 'Store secret' : caller.name), caller.user && iconButton('key', 'Change password', () => changePassword(caller.id ?? '', caller)), iconButton('logout', 'Log out', logOut))));
 
 async function open() {
   leaving.abort();

@@ -20,13 +20,13 @@ const changeAll = async (items, verb, action) => {
     const count = await action(item);
     done += count;
   }).catch(failure => {
-    throw new Error(`${reason(failure)}${done ? ` Before that, ${verb} ${counted(done, 'file')}.` : ''}`);
+    throw new Error(`${reason(failure)}${done ? ` Before that, ${verb} ${counted(done, 'object')}.` : ''}`);
   });
   return done;
 };
 
 /** @type {(count: number, items: Item[]) => string} */
-const amount = (count, items) => (count === 0 && items.every(isWholeBucket) ? counted(items.length, 'empty bucket') : counted(count, 'file'));
+const amount = (count, items) => (count === 0 && items.every(isWholeBucket) ? counted(items.length, 'empty bucket') : counted(count, 'object'));
 
 /** @type {(request: Promise<unknown>, ...skipped: number[]) => Promise<number>} */
 const countOne = (request, ...skipped) => request.then(() => 1, failure => {
@@ -43,8 +43,8 @@ export async function restore(items, expected = items.length, deletedAt = 0) {
   const done = await changeAll(items, 'restored', ({key, value}) => (value
     ? countOne(send('POST', url('/kv:undo', {key}), {headers: {'If-None-Match': '*'}}), 404, 412)
     : changeMany('POST', url('/kv:undo', {prefix: key, since: `${Date.now() - deletedAt + 1000}ms`}), 'restored'))).finally(changed);
-  if (done >= expected) notice(`Restored ${counted(done, 'file')}.`);
-  else showFailure(`Restored only ${done} of ${counted(expected, 'file')}. The others exist again, or are no longer kept.`);
+  if (done >= expected) notice(`Restored ${counted(done, 'object')}.`);
+  else showFailure(`Restored only ${done} of ${counted(expected, 'object')}. The others exist again, or are no longer kept.`);
 }
 
 /** @type {(items: Item[]) => Promise<boolean>} whether all are known to be in buckets with versions */

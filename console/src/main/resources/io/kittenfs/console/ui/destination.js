@@ -69,7 +69,7 @@ export const askWhereTo = (caller, verb, items) => {
   };
   confirm({
     title: `${verb} ${items.length === 1 ? visible(nameOf(items[0].key)) : counted(items.length, 'item')}`,
-    content: [field(isOneFile ? 'To this folder, or this new name' : 'To this folder', target, 'End a new folder with a slash. Files are as public as the folder that they go to.'),
+    content: [field(isOneFile ? 'To this folder, or this new name' : 'To this folder', target, 'End a new folder with a slash. Objects are as public as the folder that they go to.'),
       folderPicker(caller, target, items), verb === 'Move' && items.some(isWholeBucket) && h('p', {}, SETTINGS_GO)],
     label: verb,
     action,

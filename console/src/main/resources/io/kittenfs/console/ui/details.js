@@ -73,7 +73,7 @@ export function viewer({caller, left}, files, isPublic) {
   const open = (value, pressed) => {
     const all = files();
     const position = all.findIndex(other => other.key === value.key);
-    const steps = ['Previous file', 'Next file'].map((label, side) => {
+    const steps = ['Previous object', 'Next object'].map((label, side) => {
       const neighbour = all[position + 2 * side - 1];
       return button(label, () => open(neighbour, side), {disabled: !neighbour});
     });

@@ -105,11 +105,11 @@ export async function files(visit) {
     search: text => {
       location.hash = `${linkTo(path)}?find=${encodeURIComponent(text)}`;
     },
-    nothing: () => (find ? empty('file', 'Nothing found') : empty('folder', path ? 'This folder is empty' : 'No files yet', mayWrite
+    nothing: () => (find ? empty('file', 'Nothing found') : empty('folder', path ? 'This folder is empty' : 'No objects yet', mayWrite
       && h('p', {}, 'Drop files or folders here, or copy them with ', h('code', {}, 'kittenfs cp'), ' or any S3 program.'))),
   }, left);
-  show(page, find ? heading(`“${visible(find)}” in ${visible(path) || 'all files'}`, h('a.button', {href: linkTo(path)}, 'End the search'))
-    : heading(breadcrumbs(path, 'Files', 'keys'), whole && iconButton('download', 'Download this folder', () => download(caller, folder, whole), {className: 'plain desktop'}), access,
+  show(page, find ? heading(`“${visible(find)}” in ${visible(path) || 'all objects'}`, h('a.button', {href: linkTo(path)}, 'End the search'))
+    : heading(breadcrumbs(path, 'Objects', 'keys'), whole && iconButton('download', 'Download this folder', () => download(caller, folder, whole), {className: 'plain desktop'}), access,
       whole && folder && [button('Share', () => share(caller, whole[0], false), {'aria-label': 'Share this folder'}), button('As it was', () => askWhen(folder))],
       mayWrite && [button('New folder', () => newFolder(folder)), uploadControls(folder, page, changed)]), listing.element);
   const read = find ? searcher(listing, visit, find) : reader(listing, visit, false);
@@ -136,7 +136,7 @@ export async function deletedFiles(visit) {
     actions: may(caller, 'write') && (items => button([icon('undo'), 'Restore'], () => restore(items), {className: 'primary'})),
     shortcuts: {},
     author: may(caller, 'admin') ? deleters(left) : undefined,
-    nothing: () => empty('trash', 'No deleted files', h('p', {}, 'Deleted files wait here for a while. To get a replaced version back, open its file.')),
+    nothing: () => empty('trash', 'No deleted objects', h('p', {}, 'Deleted objects wait here for a while. To get a replaced version back, open its object.')),
   }, left);
   const read = reader(listing, visit, true);
   show(page, heading(breadcrumbs(path, 'Deleted', 'deleted')), listing.element);
@@ -148,6 +148,6 @@ export async function deletedFiles(visit) {
 export async function dropBox({page, caller, path}) {
   const folder = covers(caller, path) ? path : caller.prefixes[0];
   show(page, heading('Send files', caller.prefixes.filter(other => other !== folder).map(other => h('a.button', {href: linkTo(other, 'send')}, visible(other)))),
-    empty('upload', 'Drop files or folders here', h('p', {}, folder && `They go to ${visible(folder)}. `, 'Your token can store files, but cannot show them.'),
+    empty('upload', 'Drop files or folders here', h('p', {}, folder && `They go to ${visible(folder)}. `, 'Your token can store objects, but cannot show them.'),
       h('div.row', {}, uploadControls(folder, page, changed))));
 }

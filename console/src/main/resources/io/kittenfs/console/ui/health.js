@@ -12,9 +12,9 @@ import {icon} from './icons.js';
 export const verdict = problems => {
   /** @param {string[]} types */
   const has = (...types) => problems.some(problem => types.includes(problem.type));
-  if (has('not-ready')) return {tone: 'bad', label: 'Unavailable', title: 'Some files cannot be read or written'};
-  if (has('values-damaged')) return {tone: 'bad', label: 'Damaged files', title: 'Some files are damaged'};
-  if (problems.some(problem => !problem.planned)) return {tone: 'warn', label: 'Needs attention', title: 'The cluster needs attention'};
+  if (has('not-ready')) return {tone: 'bad', label: 'Unavailable', title: 'Some objects cannot be read or written'};
+  if (has('values-damaged')) return {tone: 'bad', label: 'Damaged objects', title: 'Some objects are damaged'};
+  if (problems.some(problem => !problem.planned)) return {tone: 'warn', label: 'Needs attention', title: 'The store needs attention'};
   return problems.length ? {tone: 'info', label: 'Copying', title: 'Making copies'} : {tone: 'good', label: 'Healthy', title: 'All is well'};
 };
 
@@ -25,11 +25,11 @@ const banner = (tone, title, ...text) => h(`section.banner.${tone}`, {}, icon(to
 export function health({problems, replicas}) {
   const {tone, title} = verdict(problems);
   return banner(tone, title,
-    tone === 'good' && h('p', {}, 'All files can be read and written. ', replicas === 1
-      ? message('Each has one copy, so a lost disk loses files: keep a backup with `kittenfs backup`.')
-      : 'Each has three copies, so any one worker may fail.'),
-    tone === 'warn' && h('p', {}, 'All files can still be read.'),
-    tone === 'info' ? h('p', {}, 'All files can be read and written meanwhile. Until that is done, some have one copy.')
+    tone === 'good' && h('p', {}, 'All objects can be read and written. ', replicas === 1
+      ? message('Each has one copy, so a lost disk loses objects: keep a backup with `kittenfs backup`.')
+      : 'Each has three copies, so any one disk may fail.'),
+    tone === 'warn' && h('p', {}, 'All objects can still be read.'),
+    tone === 'info' ? h('p', {}, 'All objects can be read and written meanwhile. Until that is done, some have one copy.')
       : problems.map(problem => h('p', {}, h('strong', {}, message(problem.text)), ' ', message(problem.remedy))));
 }
 
@@ -40,7 +40,7 @@ export function progress(rebalance) {
     state === 'running' && [
       h('progress', {max: total || 1, value: done, 'aria-label': 'Slots that have moved'}),
       h('p.quiet', {}, `${number(done)} of ${number(total)} slots, ${size(rebalance.bytes_per_second)} a second`, seconds !== null && `, about ${duration(seconds)} left`)],
-    members.map(({add, remove}) => h('p.quiet', {}, add === undefined ? `Worker ${remove} is giving up a copy.` : `Worker ${add} is getting a copy.`)),
+    members.map(({add, remove}) => h('p.quiet', {}, add === undefined ? `Disk ${remove} is giving up a copy.` : `Disk ${add} is getting a copy.`)),
     rebalance.waiting_for && h('p', {}, message(rebalance.waiting_for)));
 }
 

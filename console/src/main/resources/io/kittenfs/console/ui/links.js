@@ -50,7 +50,7 @@ export const download = async (caller, folder, items) => {
   if (href.length > MAX_URL_LENGTH) throw new Error('That is too many names for one download. Select fewer, or download the whole folder.');
   // The browser would report a refusal without its reason.
   const {ok, status} = await fetch(href, {method: 'HEAD', headers: {'Kitten-Console': 'true'}});
-  if (!ok) throw new Error(status === 404 ? 'A folder is empty, or a file is no longer there.' : 'The download cannot begin now. Try again later.');
+  if (!ok) throw new Error(status === 404 ? 'A folder is empty, or an object is no longer there.' : 'The download cannot begin now. Try again later.');
   h('a', {href, download: ''}).click();
 };
 

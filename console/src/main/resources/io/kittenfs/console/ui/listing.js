@@ -196,7 +196,7 @@ export class Listing {
     if (item.value) return size(item.value.size);
     const label = item.usage ? size(item.usage.bytes) : 'Measure';
     return button(label, () => this.#measure(item.key),
-      {className: item.usage ? 'text' : 'text dotted', title: item.usage && counted(item.usage.keys, 'file'), 'aria-label': `Measure ${this.#name(item)}`, 'aria-description': item.usage && label});
+      {className: item.usage ? 'text' : 'text dotted', title: item.usage && counted(item.usage.keys, 'object'), 'aria-label': `Measure ${this.#name(item)}`, 'aria-description': item.usage && label});
   }
 
   /** @param {Item[]} shown */

@@ -24,19 +24,19 @@ const sum = (workers, part) => workers.reduce((all, worker) => all + part(worker
 /** @type {(status: ClusterStatus, workers: WorkerStatus[]) => string} */
 function limitingDisk(status, workers) {
   const worker = workers.find(it => it.index === status.fills_first);
-  return worker && workers.length > 1 ? `; ${worker.directory ?? 'the disk'} of worker ${worker.index} fills first` : '';
+  return worker && workers.length > 1 ? `; disk ${worker.index} fills first` : '';
 }
 
 /** @type {(status: ClusterStatus, workers: WorkerStatus[], version: string) => HTMLElement} */
 const figures = (status, workers, version) => h('dl.figures', {}, [
   // Only the leader of a group counts its files.
-  status.problems.some(problem => problem.type === 'not-ready') ? ['Stored', 'unknown', 'until all files can be read']
-    : ['Stored', size(sum(workers, worker => worker.cluster_bytes)), `in ${counted(sum(workers, worker => worker.cluster_keys), 'file')}`],
+  status.problems.some(problem => problem.type === 'not-ready') ? ['Stored', 'unknown', 'until all objects can be read']
+    : ['Stored', size(sum(workers, worker => worker.cluster_bytes)), `in ${counted(sum(workers, worker => worker.cluster_keys), 'object')}`],
   ['Room left', status.usable_bytes === undefined ? 'unknown' : size(status.usable_bytes),
     (status.replicas === 1 ? 'with one copy' : 'with three copies') + limitingDisk(status, workers)],
   workers.length === 1 ? ['Version', version.split('+')[0], 'on one machine']
-    : ['Workers up', `${workers.filter(isUp).length} of ${workers.length}`, `on ${counted(new Set(workers.map(worker => new URL(worker.url).hostname)).size, 'machine')}`],
-  ['Undo', status.keep_deleted_seconds ? duration(status.keep_deleted_seconds) : 'off', 'for deleted files'],
+    : ['Disks up', `${workers.filter(isUp).length} of ${workers.length}`, `on ${counted(new Set(workers.map(worker => new URL(worker.url).hostname)).size, 'machine')}`],
+  ['Undo', status.keep_deleted_seconds ? duration(status.keep_deleted_seconds) : 'off', 'for deleted objects'],
 ].map(([name, value, remark]) => h('div.card', {}, h('dt', {}, name), h('dd.figure', {}, value), h('dd', {}, remark))));
 
 /** @param {WorkerStatus[]} workers */
@@ -74,7 +74,7 @@ const showLargest = async (place, left, keys, limit) => {
   const inside = buckets.map(({name, usage: used}) => [`${name}/`, {keys: used?.objects ?? 0, bytes: used?.bytes ?? 0}]);
   const isComplete = inside.reduce((rest, [, each]) => rest - each.keys, keys) <= limit;
   const all = [...inside, ...isComplete ? await outsideBuckets(left) : []].filter(([, each]) => each.keys + each.bytes > 0);
-  show(place, all.length > 0 ? ranking(all) : isComplete && h('p.quiet', {}, 'Nothing is stored yet. ', h('a', {href: linkTo('')}, 'Upload files')),
+  show(place, all.length > 0 ? ranking(all) : isComplete && h('p.quiet', {}, 'Nothing is stored yet. ', h('a', {href: linkTo('')}, 'Upload objects')),
     !isComplete && h('div', {}, button('Add the folders that are no buckets', () => showLargest(place, left, keys, Infinity))));
 };
 
@@ -82,13 +82,13 @@ const showLargest = async (place, left, keys, limit) => {
 function ranking(folders) {
   const largest = folders.sort(([, one], [, other]) => other.bytes - one.bytes).slice(0, 5);
   return h('ul.ranking', {}, largest.map(([folder, {bytes, keys}]) => h('li', {},
-    h('a', {href: linkTo(folder), title: `${number(keys)} files`}, visible(folder) || 'In no folder'),
+    h('a', {href: linkTo(folder), title: `${number(keys)} objects`}, visible(folder) || 'In no folder'),
     bar([[bytes / largest[0][1].bytes, 'var(--orange)']]), h('span.number', {}, size(bytes)))));
 }
 
 /** @param {WorkerStatus[]} workers */
 const machines = workers => h('ul.machines', {}, workers.map(worker => h('li', {},
-  h('div', {}, h('strong', {}, new URL(worker.url).hostname), workers.length > 1 && h('small', {}, `Worker ${worker.index}`)), disk(worker), state(worker))));
+  h('div', {}, h('strong', {}, new URL(worker.url).hostname), workers.length > 1 && h('small', {}, `Disk ${worker.index}`)), disk(worker), state(worker))));
 
 /** @param {ClusterEvent} event */
 const mattersOnOneMachine = ({type, level}) => !type.startsWith('slots-') && (level === 'warn' || !/^(worker|master)-/.test(type));

@@ -34,8 +34,8 @@ export const preview = async (value, caller) => {
   const kind = kindOf({key: value.key, value});
   const place = h('div.preview');
   const link = () => linkToFile(caller, value.key, '12h');
-  const onerror = () => show(place, noPreview('This browser cannot read the format. Download the file.'));
-  if (value.size === 0) return noPreview('The file is empty.');
+  const onerror = () => show(place, noPreview('This browser cannot read the format. Download the object.'));
+  if (value.size === 0) return noPreview('The object is empty.');
   if (isPicture(value)) show(place, await picture(value, 1400));
   else if (kind === 'image') show(place, h('img', {alt: 'The picture', onerror, src: await link()}));
   else if (kind === 'video' || kind === 'audio') show(place, h(kind, {controls: true, preload: 'metadata', onerror, src: await link()}));

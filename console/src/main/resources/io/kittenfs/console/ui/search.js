@@ -23,7 +23,7 @@ export const searcher = (listing, {caller, path, left}, text) => {
     const found = [];
     let seen = 0;
     let end = '';
-    const figures = () => `${number(found.length)} found in ${counted(seen, 'file')}`;
+    const figures = () => `${number(found.length)} found in ${counted(seen, 'object')}`;
     show(remark, progress, button('Stop', () => own.abort()));
     try {
       for (const prefix of prefixesWithin(caller, path)) {

@@ -22,8 +22,8 @@ const plan = async (caller, pairs) => {
   /** @type {(value: Value, wanted: string, buckets?: Buckets) => void} */
   const add = (value, wanted, buckets) => {
     const target = isMarker(value) && !steps.has(markerOf(wanted)) ? markerOf(wanted) : wanted;
-    if (steps.has(target)) throw new Error(`Two files would be named ${visible(target)}. Nothing was changed.`);
-    if (steps.size === MAX_ITEMS) throw new Error(`That is more than ${number(MAX_ITEMS)} files. Use \`kittenfs mv\`. Nothing was changed.`);
+    if (steps.has(target)) throw new Error(`Two objects would be named ${visible(target)}. Nothing was changed.`);
+    if (steps.size === MAX_ITEMS) throw new Error(`That is more than ${number(MAX_ITEMS)} objects. Use \`kittenfs mv\`. Nothing was changed.`);
     steps.set(target, {value, target, ...buckets});
   };
   for (const [item, target] of pairs) {
@@ -39,7 +39,7 @@ const plan = async (caller, pairs) => {
     const marker = buckets.ends && covers(caller, '') && await lookUp(markerOf(key));
     if (marker) add(marker, target, buckets);
     for await (const page of pages({prefix: key})) page.keys.forEach(each => add(each, target + each.key.slice(key.length), buckets));
-    if (buckets.ends && steps.size === before) throw new Error(`The bucket ${key.slice(0, -1)} has no files to move. Nothing was changed.`);
+    if (buckets.ends && steps.size === before) throw new Error(`The bucket ${key.slice(0, -1)} has no objects to move. Nothing was changed.`);
   }
   const clash = [...steps.values()].find(({value}) => steps.has(value.key));
   if (clash) throw new Error(`${visible(clash.value.key)} would be replaced before it has moved. Rename it first.`);
@@ -73,7 +73,7 @@ const vacate = async (caller, key, etag) => {
 /** @type {(steps: Step[]) => string} */
 const amount = steps => {
   const files = steps.filter(({value}) => !isMarker(value)).length;
-  return files ? counted(files, 'file') : counted(steps.length, 'folder');
+  return files ? counted(files, 'object') : counted(steps.length, 'folder');
 };
 
 /**
@@ -84,7 +84,7 @@ const amount = steps => {
  */
 async function withProgress(steps, action) {
   const stop = new AbortController();
-  const bar = h('progress', {max: steps.length, value: 0, 'aria-label': 'Files that are done'});
+  const bar = h('progress', {max: steps.length, value: 0, 'aria-label': 'Objects that are done'});
   const place = h('div.card.stack', {}, h('div.row.apart', {}, `Working on ${amount(steps)}…`, button('Stop', () => stop.abort(new Error('Stopped.')))), bar);
   byId('uploads').append(place);
   addEventListener('beforeunload', event => event.preventDefault(), {signal: stop.signal});
@@ -109,12 +109,12 @@ const moveBack = async (caller, moved) => {
   const steps = [...moved];
   const trouble = await withProgress(steps, async step => {
     const {value, target, etag, existed} = step;
-    if (!await copy({value: {...value, key: target, etag}, target: value.key}, mayDestroy(caller), false)) throw new Error('Another file has this name now.');
+    if (!await copy({value: {...value, key: target, etag}, target: value.key}, mayDestroy(caller), false)) throw new Error('Another object has this name now.');
     moved.delete(step);
     if (!existed) await vacate(caller, target, etag);
     else if (!isMarker(value)) {
       await ask('POST', url('/kv:undo', {key: target}), undefined, {headers: {'If-Match': etag}})
-        .catch(() => Promise.reject(new Error('It is back, but the file that it replaced could not be restored.')));
+        .catch(() => Promise.reject(new Error('It is back, but the object that it replaced could not be restored.')));
     }
   }).then(() => deleteVacated(steps, [], 'begins')).finally(changed);
   notice(`Moved ${amount(steps)} back.`, undefined, trouble);
@@ -140,7 +140,7 @@ const run = async (caller, verb, steps, replaces) => {
   if (trouble || result) notice(result, verb === 'Move' && done.size ? () => moveBack(caller, done) : undefined, trouble);
   if (failure || blocked.length === 0) return;
   confirm({
-    title: blocked.length === 1 ? 'The file exists already' : `${amount(blocked)} exist already`,
+    title: blocked.length === 1 ? 'The object exists already' : `${amount(blocked)} exist already`,
     content: h('pre.preview', {tabIndex: 0}, blocked.slice(0, 100).map(({target}) => visible(target)).join('\n'), blocked.length > 100 && '\n…'),
     label: 'Replace',
     isDangerous: true,
@@ -154,6 +154,6 @@ const run = async (caller, verb, steps, replaces) => {
  */
 export const transfer = async (caller, verb, pairs) => {
   const steps = await plan(caller, pairs);
-  if (steps.length === 0) throw new Error('The folder has no files.');
+  if (steps.length === 0) throw new Error('The folder has no objects.');
   void run(caller, verb, steps, false);
 };

@@ -80,7 +80,7 @@ const run = async (uploads, stored) => {
   let [done, bytes] = [0, 0];
   const drawing = setInterval(() => {
     bar.value = total ? bytes : done + failures.length;
-    text.textContent = `${number(done)} of ${counted(uploads.length, 'file')}, ${size(bytes)}${total ? ` of ${size(total)}` : ''}`;
+    text.textContent = `${number(done)} of ${counted(uploads.length, 'object')}, ${size(bytes)}${total ? ` of ${size(total)}` : ''}`;
   }, 250);
   addEventListener('beforeunload', event => event.preventDefault(), {signal: stop.signal});
   /** @type {Map<string, number>} the size of the smallest file that the quota of each bucket has refused */
@@ -114,9 +114,9 @@ const run = async (uploads, stored) => {
   };
   if (failures.length === 0) {
     place.remove();
-    notice(`Stored ${counted(done, 'file')}.`);
+    notice(`Stored ${counted(done, 'object')}.`);
   } else {
-    show(place, h('strong.bad', {role: 'alert'}, `${number(failures.length)} of ${counted(uploads.length, 'file')} failed`),
+    show(place, h('strong.bad', {role: 'alert'}, `${number(failures.length)} of ${counted(uploads.length, 'object')} failed`),
       h('pre.preview', {tabIndex: 0}, describe(failures)),
       h('div.row.end', {}, button('Dismiss', dismiss), button('Try again', () => retry(false)),
         failures.some(({cause}) => hasStatus(cause, 412)) && button('Replace', () => retry(true), {className: 'primary'})));

@@ -18,14 +18,14 @@ const remove = async (worker, change) => {
   /** @type {Group[]} */
   const groups = await ask('GET', '/groups');
   if (groups.some(group => group.kind === 'replicated' && group.slots > 0 && group.members.some(member => member.worker === worker.index))) {
-    throw new Error(`Worker ${worker.index} has copies of files. Drain it first, so that other workers get them.`);
+    throw new Error(`Disk ${worker.index} has copies of objects. Drain it first, so that other disks get them.`);
   }
   const holds = worker.slots > 0 || worker.keys > 0 || worker.cluster_keys > 0;
   const discards = holds || !isUp(worker);
   confirm({
-    title: `Remove worker ${worker.index}`,
+    title: `Remove disk ${worker.index}`,
     content: holds
-      ? `It has ${counted(worker.cluster_keys + worker.keys, 'file')} with ${size(worker.cluster_bytes + worker.bytes)}, which will be lost. To keep them, drain it first.`
+      ? `It has ${counted(worker.cluster_keys + worker.keys, 'object')} with ${size(worker.cluster_bytes + worker.bytes)}, which will be lost. To keep them, drain it first.`
       : `It ${discards ? 'is down, and is not known to hold any' : 'holds no'} data. It cannot come back.`,
     word: discards && String(worker.index),
     label: holds ? 'Remove it and lose its data' : 'Remove',
@@ -38,11 +38,11 @@ const remove = async (worker, change) => {
 const actions = (worker, isAlone, change) => {
   const path = `/workers/${worker.index}`;
   /** @type {(label: string, action: () => unknown) => HTMLElement} */
-  const control = (label, action) => button(label, action, {'aria-label': `${label}: worker ${worker.index}`});
+  const control = (label, action) => button(label, action, {'aria-label': `${label}: disk ${worker.index}`});
   return h('div.row.end', {},
     worker.keys > 0 && control('Adopt node-local keys', async () => {
       const {adopted, conflicts} = await ask('POST', `${path}/adopt`);
-      notice(`Adopted ${counted(adopted, 'key')}. ${conflicts} stayed, because the cluster has another value for them.`);
+      notice(`Adopted ${counted(adopted, 'key')}. ${conflicts} stayed, because the store has another value for them.`);
     }),
     (!isAlone || worker.draining) && control(worker.draining ? 'Cancel draining' : 'Drain', () => change(worker.draining ? 'DELETE' : 'POST', `${path}/drain`)),
     !isAlone && control('Remove', () => remove(worker, change)));
@@ -54,11 +54,11 @@ const copies = (status, all, change) => {
   const lacking = 3 - all.filter(isUp).length;
   const title = hasOne ? 'Keep three copies' : 'Keep one copy';
   return card('Copies',
-    h('p', {}, hasOne ? 'The cluster keeps one copy of each file. With three, any one worker may fail.' : 'The cluster keeps three copies of each file, on different workers.'),
+    h('p', {}, hasOne ? 'The store keeps one copy of each object. With three, any one disk may fail.' : 'The store keeps three copies of each object, on different disks.'),
     hasOne && lacking > 0 ? h('p.quiet', {}, `For three copies, add ${counted(lacking, 'machine')} first.`)
       : h('div', {}, button(title, () => confirm({
         title,
-        content: `All files are copied once, while clients keep working. ${hasOne ? 'They need three times the space.' : 'After that, a lost disk loses files.'}`,
+        content: `All objects are copied once, while clients keep working. ${hasOne ? 'They need three times the space.' : 'After that, a lost disk loses files.'}`,
         label: 'Start',
         isDangerous: !hasOne,
         action: () => change('PUT', `/replicas?n=${hasOne ? 3 : 1}`),
@@ -79,12 +79,12 @@ async function planRebalance(change) {
 
 /** @type {(owners: (number | null)[], rebalance: Rebalance, change: Change) => HTMLElement} */
 const slots = (owners, rebalance, change) => card('Slots',
-  h('p', {}, 'Files are spread over 1,024 slots. The colour shows the worker that answers for each.'),
-  h('div.slots', {role: 'img', 'aria-label': 'The worker that answers for each slot'},
+  h('p', {}, 'Objects are spread over 1,024 slots. The colour shows the disk that answers for each.'),
+  h('div.slots', {role: 'img', 'aria-label': 'The disk that answers for each slot'},
     owners.map(owner => h('i', {style: owner !== null && {background: colour(owner)}}))),
   h('div.row.apart', {},
     legend([...new Set(owners)].filter(owner => owner !== null).sort((one, other) => one - other).map(worker =>
-      [`Worker ${worker}: ${number(owners.filter(owner => owner === worker).length)}`, colour(worker)])),
+      [`Disk ${worker}: ${number(owners.filter(owner => owner === worker).length)}`, colour(worker)])),
     rebalance.state === 'running' ? button('Stop moving', () => change('DELETE', '/rebalance')) : button('Rebalance', () => planRebalance(change))));
 
 /** @param {Caller} caller */
@@ -104,11 +104,11 @@ export async function workers({page, caller, left}) {
     await released();
     show(verdict, status.problems.length > 0 && health(status));
     show(body, progress(rebalance),
-      table([['Worker', 'name'], ['State'], ['Since'], ['Data', 'number'], ['Disk'], ['Actions', 'actions']], all.map(worker => [
-        [h('strong', {}, `Worker ${worker.index}`), h('small', {}, new URL(worker.url).host)], state(worker), time(worker.since),
+      table([['Disk', 'name'], ['State'], ['Since'], ['Data', 'number'], ['Disk'], ['Actions', 'actions']], all.map(worker => [
+        [h('strong', {}, `Disk ${worker.index}`), h('small', {}, new URL(worker.url).host)], state(worker), time(worker.since),
         size(worker.space?.values ?? worker.cluster_bytes), disk(worker), actions(worker, all.length === 1, change)])),
       h('div.columns', {}, copies(status, all, change), all.length > 1 && slots(map.slots, rebalance, change)));
   }
   await keepDrawing(verdict, left, draw);
-  show(page, heading('Workers', button([icon('plus'), 'Add a machine'], () => explainJoining(caller), {className: 'primary'})), verdict, body);
+  show(page, heading('Disks', button([icon('plus'), 'Add a machine'], () => explainJoining(caller), {className: 'primary'})), verdict, body);
 }

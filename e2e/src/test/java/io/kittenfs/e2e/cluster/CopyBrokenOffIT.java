@@ -110,7 +110,7 @@ class CopyBrokenOffIT {
       MoreFiles.deleteRecursively(
           worker.data().resolve("cluster"), RecursiveDeleteOption.ALLOW_INSECURE);
       worker.start();
-      await("a third of the values has arrived")
+      await("a third of the objects has arrived")
           .atMost(TIMEOUT)
           .pollInterval(Duration.ofMillis(5))
           .until(() -> files(worker).size() > VALUES / 3);

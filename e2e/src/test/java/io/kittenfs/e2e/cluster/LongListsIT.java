@@ -45,7 +45,8 @@ class LongListsIT {
       assertThat(run(node, "cp", "--dry-run", "kv:big/", "copy").lines()).hasSize(KEYS + 2);
       assertThat(run(node, "mv", "--dry-run", "kv:big/", "kv:moved/").lines()).hasSize(KEYS + 2);
       assertThat(run(node, "rm", "--yes", "--exclude=*.txt", "kv:big/")).isEmpty();
-      assertThat(run(node, "undo", "--exclude=*.tmp", "kv:big/")).contains("Restored 20,000 keys");
+      assertThat(run(node, "undo", "--exclude=*.tmp", "kv:big/"))
+          .contains("Restored 20,000 objects");
     }
   }
 

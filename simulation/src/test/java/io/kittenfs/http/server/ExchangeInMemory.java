@@ -2,6 +2,7 @@ package io.kittenfs.http.server;
 
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Query;
+import io.kittenfs.http.RequestNotes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,6 +25,7 @@ import org.eclipse.jetty.util.BufferUtil;
 public final class ExchangeInMemory implements ServedExchange {
   private static final int SMALL_BYTES = 64 << 10;
 
+  private final RequestNotes notes = RequestNotes.ofSender();
   private final Head head;
   private final Client client;
   private final Query query;
@@ -257,5 +259,10 @@ public final class ExchangeInMemory implements ServedExchange {
       client.reply(
           new Reply(status, fields, method().equals("HEAD") ? new byte[0] : output.toByteArray()));
     }
+  }
+
+  @Override
+  public RequestNotes notes() {
+    return notes;
   }
 }
