@@ -80,6 +80,7 @@ class FirstDayIT {
                   .send("GET", "/kv/anna/holiday/plan.txt", GuardedRoutes.bearer(token))
                   .text())
           .isEqualTo("meow");
+      store.put("anna/holiday/plan.txt", "purr", GuardedRoutes.bearer(token));
       freeSpace();
     }
   }

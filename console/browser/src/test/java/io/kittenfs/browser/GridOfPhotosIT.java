@@ -27,7 +27,7 @@ class GridOfPhotosIT {
     ConsolePage page = new ConsolePage(SETUP);
     List<Long> widths = new ArrayList<>();
     for (int i = 0; i < PHOTOS; i++) {
-      store.send(
+      store.sendBody(
           "PUT",
           "/kv/camera/" + i + ".jpg",
           Photos.of(BYTES, i % 8 + 1, i % 3 == 0 ? ByteOrder.BIG_ENDIAN : ByteOrder.LITTLE_ENDIAN),
@@ -35,7 +35,7 @@ class GridOfPhotosIT {
       widths.add(i % 8 < 4 ? 160L : 120L);
     }
     for (String type : List.of("jpeg", "png")) {
-      store.send(
+      store.sendBody(
           "PUT",
           "/kv/camera/0-without-preview." + type,
           Arrays.copyOf(Photos.jpeg(800, 600), BYTES),

@@ -85,7 +85,7 @@ class PastBucketIT {
 
   mc rm --versions --force s/box/files/large
   fails rclone lsf k:$past/files
-  fails mc cat s/$past/files/large 2>said
+  fails kittenfs cat kv:$past/files/large 2>said
   grep incomplete said
   mc cat "s/$past/files/in/ü 1"
   """,

@@ -1,5 +1,6 @@
 package io.kittenfs.master.notify;
 
+import com.google.common.base.CharMatcher;
 import io.kittenfs.api.ClusterProblem;
 import io.kittenfs.http.LogText;
 
@@ -20,7 +21,7 @@ final class EventProblems {
             + ", which did not take kv:"
             + LogText.visible(key)
             + ": "
-            + LogText.visible(why),
+            + CharMatcher.javaIsoControl().replaceFrom(why, '?'),
         "Start or mend that receiver within seven days; it then gets all that it has missed.");
   }
 
