@@ -18,7 +18,7 @@ mount --make-rshared /
 ln -s /dev/null /dev/kmsg
 ip address add $node/32 dev lo
 
-mkdir -p /etc/cni/net.d ~/.kube /srv/volume-{0,1,2}
+mkdir -p /etc/cni/net.d ~/.kube /srv/volume-{0,1,2,3}
 cat >/etc/cni/net.d/pods.conf <<END
 {"cniVersion": "0.4.0", "name": "pods", "type": "bridge", "isDefaultGateway": true, "hairpinMode": true,
  "ipam": {"type": "host-local", "subnet": "$pods"}}

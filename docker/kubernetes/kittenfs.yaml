@@ -1,22 +1,4 @@
-# Three pods with three copies of each value, tokens and TLS. docs/docker.md has the steps.
-apiVersion: v1
-kind: Service
-metadata:
-  name: kittenfs
-spec:
-  selector: {app: kittenfs}
-  ports:
-    - {name: https, port: 3000}
----
-# Gives each pod a name. They must find each other before any of them is ready.
-apiVersion: v1
-kind: Service
-metadata:
-  name: kittenfs-pods
-spec:
-  selector: {app: kittenfs}
-  clusterIP: None
-  publishNotReadyAddresses: true
+# Written by docker/helm/render.sh. docs/docker.md has the steps.
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -25,7 +7,25 @@ metadata:
 spec:
   maxUnavailable: 1
   selector:
-    matchLabels: {app: kittenfs}
+    matchLabels: {app: "kittenfs"}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: kittenfs
+spec:
+  selector: {app: "kittenfs"}
+  ports:
+    - {name: https, port: 3000}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: kittenfs-pods
+spec:
+  selector: {app: "kittenfs"}
+  clusterIP: None
+  publishNotReadyAddresses: true
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -34,14 +34,13 @@ metadata:
 spec:
   serviceName: kittenfs-pods
   replicas: 3
-  # The pods found the cluster together.
   podManagementPolicy: Parallel
   minReadySeconds: 10
   selector:
-    matchLabels: {app: kittenfs}
+    matchLabels: {app: "kittenfs"}
   template:
     metadata:
-      labels: {app: kittenfs}
+      labels: {app: "kittenfs"}
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -50,7 +49,7 @@ spec:
           maxSkew: 1
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
-            matchLabels: {app: kittenfs}
+            matchLabels: {app: "kittenfs"}
       securityContext:
         runAsNonRoot: true
         runAsUser: 10001
@@ -65,7 +64,6 @@ spec:
           env:
             - name: NAMESPACE
               valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
-            # With the whole domain, a pod finds its own name without DNS.
             - name: PODS
               value: kittenfs-pods.$(NAMESPACE).svc.cluster.local
             - name: KITTEN_JOIN
@@ -80,19 +78,17 @@ spec:
             - {name: https, containerPort: 3000}
             - {name: worker, containerPort: 3001}
             - {name: raft, containerPort: 3002}
-          # The certificate names localhost, but not the address of the pod.
           livenessProbe:
             httpGet: {scheme: HTTPS, port: 3000, path: /health, httpHeaders: [{name: Host, value: localhost}]}
             timeoutSeconds: 5
             failureThreshold: 12
-          # That of the worker, which also waits for its copies, so that an update stops one pod at a time.
           readinessProbe:
             httpGet: {scheme: HTTPS, port: 3001, path: /ready/here, httpHeaders: [{name: Host, value: localhost}]}
             periodSeconds: 5
             timeoutSeconds: 5
           resources:
-            requests: {cpu: 250m, memory: 1Gi}
-            limits: {memory: 1Gi}
+            requests: {cpu: 250m, memory: "1Gi"}
+            limits: {memory: "1Gi"}
           securityContext:
             readOnlyRootFilesystem: true
             allowPrivilegeEscalation: false
@@ -102,11 +98,11 @@ spec:
             - {name: secret, mountPath: /secret, readOnly: true}
       volumes:
         - name: secret
-          secret: {secretName: kittenfs, defaultMode: 0440}
+          secret: {secretName: "kittenfs", defaultMode: 0440}
   volumeClaimTemplates:
     - metadata:
         name: data
       spec:
         accessModes: [ReadWriteOnce]
         resources:
-          requests: {storage: 10Gi}
+          requests: {storage: "10Gi"}

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# kubernetes/kittenfs.yaml, applied by the commands of the manual to a real Kubernetes with one node.
+# The Helm chart, installed by the commands of the manual in a real Kubernetes with one node.
 # micromamba installs Kubernetes in ~/.cache/kittenfs.
 set -euo pipefail
 self=$(readlink -f "${BASH_SOURCE[0]}")
@@ -16,22 +16,24 @@ remove_cluster() {
   docker rmi "$sandbox" "$image"
 }
 
-if [ ! -x "$programs/bin/kubelet" ]; then
+if [ ! -x "$programs/bin/helm" ]; then
   if [ "$(uname -s)" != Linux ] || ! command -v micromamba >/dev/null; then
     say "NOT tested: Kubernetes needs Linux and micromamba"
     exit 0
   fi
-  micromamba create -y -q -p "$programs" --override-channels -c conda-forge kubernetes-{client,node,server} coredns
+  micromamba create -y -q -p "$programs" --override-channels -c conda-forge kubernetes-{client,node,server,helm} coredns
 fi
+
+is_rendered() { PATH=$programs/bin:$PATH "$ROOT/docker/helm/render.sh" | diff - "$ROOT/docker/kubernetes/kittenfs.yaml"; }
+check "the manifest is what the chart gives" is_rendered
 
 boots() {
   quietly docker build -f "$ROOT/docker/Dockerfile" -t "$image" \
     --build-arg KITTEN_BUILD_IMAGE --build-arg KITTEN_RUNTIME_IMAGE "$ROOT"
   printf 'FROM %s\nENTRYPOINT ["sleep", "infinity"]\n' "$image" | quietly docker build -t "$sandbox" -
   docker save -o "$machine_files/images.tar" "$image" "$sandbox"
-  mkdir -p "$machine_files/docker/kubernetes"
-  sed "s/image: kittenfs:/image: $image:/" "$ROOT/docker/kubernetes/kittenfs.yaml" \
-    >"$machine_files/docker/kubernetes/kittenfs.yaml"
+  mkdir -p "$machine_files/docker"
+  cp -r "$ROOT/docker/helm" "$machine_files/docker"
   cp "$ROOT/docker/kubernetes-node.sh" "$machine_files"
   boot_machine "containerd containernetworking-plugins etcd-server iproute2 iptables openssl" \
     --network none --cap-add NET_ADMIN \
@@ -53,7 +55,7 @@ has_value() { [ "$(client /kv/mood 2>&1)" = happy ]; }
 founds() {
   local commands
   commands=$(block_of docker Kubernetes)
-  on_machine "$commands" >"$scratch/shown" || fail_with_log "a command of the manual failed" "$scratch/shown"
+  on_machine "image=$image; $commands" >"$scratch/shown" || fail_with_log "a command of the manual failed" "$scratch/shown"
   grep -o -m 1 'kfs_[^ ]*' "$scratch/shown" >"$scratch/token" || fail_with_log "no pod shows a token" "$scratch/shown"
   await "a cluster with three copies" is_complete
   client /kv/mood -X PUT -d happy
@@ -68,5 +70,19 @@ restarts() {
   await "three copies again" is_complete
 }
 check "it keeps its values through a rolling update" restarts
+
+runs_alone() {
+  local secret=0123456789abcdef0123456789abcdef ask
+  ask="kubectl exec single-0 -- curl -fsS --cacert /data/tls/ca.pem -u :$secret https://single:3000/kv/mood"
+  contains "$(on_machine 'helm upgrade kittenfs docker/helm --set machines=1' 2>&1)" "machines cannot change"
+  quietly on_machine "kubectl create secret generic single --from-literal=cluster-secret=$secret
+    helm install single docker/helm --set image=$image,machines=1
+    kubectl rollout status statefulset single --timeout 5m
+    $ask -X PUT -d alone
+    kubectl rollout restart statefulset single
+    kubectl rollout status statefulset single --timeout 5m"
+  contains "$(on_machine "$ask")" alone
+}
+check "one machine keeps its objects in a new pod" runs_alone
 
 finish
