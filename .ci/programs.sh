@@ -8,6 +8,7 @@ is_installed() { # PROGRAM
   case $1 in
     boto3) /usr/bin/python3 -c 'import boto3' 2>/dev/null ;;
     terraform-provider-aws) [ -d "$CACHE/programs/plugins/registry.terraform.io/hashicorp/aws" ] ;;
+    ruby-aws-sdk-s3) /usr/bin/ruby -r aws-sdk-s3 -e "" 2>/dev/null ;;
     faketime) ls /usr/lib/*/faketime >/dev/null 2>&1 ;;
     *) type -P "$1" >/dev/null ;;
   esac
@@ -19,6 +20,7 @@ packages_of() { # PROGRAM
     aws) echo apt awscli ;;
     boto3) echo apt python3-boto3 ;;
     chromedriver) echo apt chromium chromium-driver ;;
+    htpasswd) echo apt apache2-utils ;;
     ip) echo apt iproute2 ;;
     mkfs.btrfs) echo apt btrfs-progs ;;
     nginx) echo apt nginx-light ;;
@@ -28,7 +30,8 @@ packages_of() { # PROGRAM
     promtool) echo apt prometheus ;;
     wine) echo apt wine wine64 ;;
     duckdb) echo conda duckdb-cli duckdb-extension-httpfs ;;
-    gitea | litestream | s5cmd | terraform-provider-aws) echo conda "$1" ;;
+    docker-buildx | gh | gitea | litestream | s5cmd | terraform-provider-aws | traefik) echo conda "$1" ;;
+    helm) echo conda kubernetes-helm ;;
     mc) echo conda minio-client ;;
     minio) echo conda minio-server ;;
     minio-2023) ;;

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds all files of a release from the last commit, for this processor: the archive, the Debian package, the image,
+# Builds all files of a release from the last commit, for this processor: the archive, the Debian package, the images,
 # the Maven artifacts, the list of dependencies, and checksums. Publishes nothing.
 # usage: release.sh [DIRECTORY]     (target/release by default; it must be new or empty)
 # Needs Debian or Ubuntu, and Docker. The Debian package gets the Java of JAVA_HOME; releases use Java 25.
@@ -31,9 +31,13 @@ cp app/target/generated-sources/license/THIRD-PARTY.txt "$target"
 
 scripts/package.sh "$target"
 
-docker build -q -f docker/Dockerfile -t "kittenfs:$version" --build-arg KITTEN_COMMIT="$(git rev-parse --short=8 HEAD)" \
-  --build-arg KITTEN_BUILD_IMAGE --build-arg KITTEN_RUNTIME_IMAGE .
-docker save "kittenfs:$version" | gzip -1 >"$target/kittenfs-$version-image-$(dpkg --print-architecture).tar.gz"
+build_image() { # OPTION...
+  docker build -q -f docker/Dockerfile --build-arg KITTEN_COMMIT="$(git rev-parse --short=8 HEAD)" \
+    --build-arg KITTEN_BUILD_IMAGE --build-arg KITTEN_RUNTIME_IMAGE "$@" .
+}
+build_image -t "kittenfs:$version"
+build_image -t "kittenfs:$version-minio" --target minio
+docker save "kittenfs:$version"{,-minio} | gzip -1 >"$target/kittenfs-$version-image-$(dpkg --print-architecture).tar.gz"
 
 cd "$target"
 sha256sum kittenfs* THIRD-PARTY.txt | tee SHA256SUMS

@@ -1,13 +1,11 @@
-# Before the first tag, a maintainer must:
-# 1. Register the namespace io.kittenfs at Maven Central, and add the project's url, its developers, and the url and
-#    connection of scm to pom.xml.
-# 2. Set the repository variables IMAGE (registry host and name), REGISTRY_USER, and MAVEN_PUBLISHER (the URL of
-#    Central's publisher API, up to /publisher).
-# 3. Set the secrets REGISTRY_PASSWORD, MAVEN_TOKEN (Central's user:password in base64), and SIGNING_KEY (an armored
-#    GPG key without a passphrase, whose public part is on a key server).
-# 4. Afterwards, add the download addresses to the README and docs/install.md.
+# Publishes the release of a tag such as v1.2.0, with nothing but the repository's own token.
+# Each extra runs if its secret exists:
+# - SIGNING_KEY, an armored GPG key without a passphrase, signs the checksums.
+# - REGISTRY_PASSWORD also pushes the images to the variable IMAGE (registry host and name), as REGISTRY_USER.
+# - MAVEN_TOKEN (user:password in base64) publishes the Java libraries at Maven Central. That needs SIGNING_KEY with its
+#   public part on a key server, the variable MAVEN_PUBLISHER (Central's API, up to /publisher), the namespace
+#   io.kittenfs, and the url, developers and scm of the project in pom.xml.
 name: release
-# Publishes the release of a tag such as v1.0.0. CONTRIBUTING.md lists the variables and secrets.
 on:
   push:
     tags: ["v*"]
@@ -15,14 +13,20 @@ permissions:
   contents: read
 jobs:
   check:
-    name: Check the pom
+    name: Check the version
     runs-on: ubuntu-24.04
     timeout-minutes: 5
     steps:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:
           persist-credentials: false
-      - run: .github/central.sh check "${GITHUB_REF_NAME#v}"
+      - env:
+          WITH_CENTRAL: ${{ secrets.MAVEN_TOKEN != '' }}
+        run: |
+          version=${GITHUB_REF_NAME#v}
+          grep -xF "  <version>$version</version>" pom.xml
+          grep -xF "## $version" CHANGELOG.md
+          [ "$WITH_CENTRAL" = false ] || .github/central.sh check "$version"
 
   test:
     name: All suites
@@ -44,7 +48,7 @@ jobs:
     needs: check
     uses: ./.github/workflows/build.yml
 
-  # Nothing is public before Maven Central has validated its part. After a failure, run this job again.
+  # After a failure, run this job again.
   publish:
     name: Publish
     needs: [test, build]
@@ -53,55 +57,18 @@ jobs:
     permissions:
       actions: read
       contents: write
-    defaults:
-      run:
-        shell: bash
-    env:
-      GH_TOKEN: ${{ github.token }}
-      IMAGE: ${{ vars.IMAGE }}
-      MAVEN_PUBLISHER: ${{ vars.MAVEN_PUBLISHER }}
+      packages: write
     steps:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:
           persist-credentials: false
-      - name: Collect and sign the files
+      - run: .github/publish.sh
         env:
+          GH_TOKEN: ${{ github.token }}
+          REGISTRY: ghcr.io
           SIGNING_KEY: ${{ secrets.SIGNING_KEY }}
-        run: |
-          : "${IMAGE:?}" "${MAVEN_PUBLISHER:?}" "${SIGNING_KEY:?}"
-          gh run download "$GITHUB_RUN_ID" --name X64 --dir release
-          gh run download "$GITHUB_RUN_ID" --name ARM64 --dir arm64
-          mv arm64/*arm64.* release
-          (cd release && sha256sum kittenfs* THIRD-PARTY.txt >SHA256SUMS)
-          gpg --batch --import <<<"$SIGNING_KEY"
-          tar -xzf release/*-maven.tar.gz
-          for file in release/SHA256SUMS io/kittenfs/*/*/*.{jar,pom}; do gpg --batch --armor --detach-sign "$file"; done
-          zip -qr bundle.zip io
-      - name: Have Maven Central validate its artifacts
-        env:
-          MAVEN_TOKEN: ${{ secrets.MAVEN_TOKEN }}
-        run: .github/central.sh validate "${GITHUB_REF_NAME#v}" bundle.zip >deployment
-      - name: Maven artifacts
-        env:
-          MAVEN_TOKEN: ${{ secrets.MAVEN_TOKEN }}
-        run: '[ ! -s deployment ] || .github/central.sh publish "$(cat deployment)"'
-      - name: Images
-        env:
-          REGISTRY_USER: ${{ vars.REGISTRY_USER }}
           REGISTRY_PASSWORD: ${{ secrets.REGISTRY_PASSWORD }}
-        run: |
-          version=${GITHUB_REF_NAME#v}
-          docker login --username "$REGISTRY_USER" --password-stdin "${IMAGE%%/*}" <<<"$REGISTRY_PASSWORD"
-          for processor in amd64 arm64; do
-            docker load -i "release/kittenfs-$version-image-$processor.tar.gz"
-            docker tag "kittenfs:$version" "$IMAGE:$version-$processor"
-            docker push "$IMAGE:$version-$processor"
-          done
-          docker buildx imagetools create --tag "$IMAGE:$version" --tag "$IMAGE:latest" "$IMAGE:$version"-{amd64,arm64}
-      - name: Release page
-        run: |
-          awk -v version="${GITHUB_REF_NAME#v}" '$1 == "##" { wanted = $2 == version; next } wanted' CHANGELOG.md >notes.md
-          gh release view "$GITHUB_REF_NAME" >/dev/null 2>&1 ||
-            gh release create "$GITHUB_REF_NAME" --verify-tag --draft --notes-file notes.md
-          gh release upload "$GITHUB_REF_NAME" --clobber release/*
-          gh release edit "$GITHUB_REF_NAME" --draft=false
+          REGISTRY_USER: ${{ vars.REGISTRY_USER }}
+          IMAGE: ${{ vars.IMAGE }}
+          MAVEN_TOKEN: ${{ secrets.MAVEN_TOKEN }}
+          MAVEN_PUBLISHER: ${{ vars.MAVEN_PUBLISHER }}

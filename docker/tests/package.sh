@@ -4,10 +4,12 @@ set -euo pipefail
 self=$(readlink -f "${BASH_SOURCE[0]}")
 # shellcheck source=docker/test-lib.sh
 . "${self%/*}/../test-lib.sh"
+# shellcheck source=docker/publish-test.sh
+. "$ROOT/docker/publish-test.sh"
 
 debian=$cluster-debian
 release=$scratch/release
-remove_cluster() { docker rm -f -v "$debian" "$cluster-image" "$cluster-archive"; }
+remove_cluster() { docker rm -f -v "$debian" "$cluster"-{image,archive,published,minio}; }
 
 builds() {
   quietly "$ROOT/scripts/release.sh" "$release"
@@ -68,7 +70,7 @@ compose_file_works() {
   compose_file=$(realpath --relative-to="$ROOT/docker" "$scratch/compose.yml")
   # shellcheck disable=SC2016
   sed -n '/^```yaml compose.yml/,/^```$/p' "$ROOT/docs/docker.md" |
-    sed -e '/^```/d' -e "s/image: kittenfs/&:$version/" -e "s/:3000:/:$base:/" >"$scratch/compose.yml"
+    sed -e '/^```/d' -e "s/build: .*/image: kittenfs:$version/" -e "s/:3000:/:$base:/" >"$scratch/compose.yml"
   trap 'quietly compose down --volumes' EXIT
   quietly compose up -d
   await "that it stores a value" put "http://admin:choose-a-password@127.0.0.1:$base/kv/mood" happy 2>/dev/null
@@ -84,5 +86,7 @@ example_builds() {
   AWS_EC2_METADATA_DISABLED=true quietly mvn -B -f "$scratch/example" -Dmaven.repo.local="$scratch/repository" test
 }
 check "the example project builds with the Maven artifacts" example_builds
+
+check "a tag publishes all with one token, also when repeated, and the published images start" publishes
 
 finish
