@@ -31,7 +31,7 @@ record ConsoleUploads(
   private static final String PART = "partNumber";
   private static final String SIZE = "x-amz-mp-object-size";
 
-  /** Others could ask for a copy or a lock, which only the routes of S3 check. */
+  /** The allowed headers. One for a copy or a lock would bypass the checks of S3. */
   private static final Set<String> AWS_HEADERS = Set.of("x-amz-content-sha256", SIZE);
 
   void addTo(Routes routes) {

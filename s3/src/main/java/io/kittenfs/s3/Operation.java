@@ -75,12 +75,13 @@ public enum Operation {
       "GET", BUCKET, "notification", Action.GET_BUCKET_NOTIFICATION, on -> on.rules::events),
   PUT_BUCKET_NOTIFICATION(
       "PUT", BUCKET, "notification", Action.PUT_BUCKET_NOTIFICATION, on -> on.rules::events),
+  /** {@link S3Routes} answers it without a thread. Its handler gets only a name with escapes. */
   LISTEN_BUCKET_NOTIFICATION(
       "GET",
       BUCKET,
       BucketListener.EVENTS,
       Action.LISTEN_BUCKET_NOTIFICATION,
-      on -> BucketListener::refuse),
+      on -> Operation::refuse),
   GET_BUCKET_ENCRYPTION(
       "GET",
       BUCKET,

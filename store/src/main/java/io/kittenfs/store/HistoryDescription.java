@@ -32,7 +32,7 @@ record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioni
   Stream<Described> below(long id, Set<Layer> layers) {
     return history
         .below(id, layers)
-        .filter(this::exists)
+        .filter(this::isVisible)
         .map(
             entry ->
                 new Described(
@@ -62,7 +62,7 @@ record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioni
   }
 
   /** A version that has expired is about to become an old one. Any other such value is gone. */
-  boolean exists(HistoryEntry entry) {
+  boolean isVisible(HistoryEntry entry) {
     return !time.isOver(entry.record())
         || (entry.layer() == Layer.VALUES
             && (entry.metadata().hasId() || versioning.get() == Versioning.ENABLED));
@@ -102,7 +102,7 @@ record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioni
   }
 
   private VersionEntry describeAt(HistoryEntry entry, long moment) {
-    if (!exists(entry)) {
+    if (!isVisible(entry)) {
       return lost(entry);
     }
     HistoryEntry then =

@@ -111,7 +111,7 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
           wanted.get(),
           options,
           content,
-          id.isPresent() ? options.condition() : narrowed(options.condition(), present),
+          id.isPresent() ? options.condition() : orUnchanged(options.condition(), present),
           isAlone);
     }
 
@@ -139,7 +139,7 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
   }
 
   /** The newest former version is the right one only while the key is as it was read. */
-  private static Precondition narrowed(Precondition condition, Optional<Metadata> present) {
+  private static Precondition orUnchanged(Precondition condition, Optional<Metadata> present) {
     if (!(condition instanceof Precondition.None)) {
       return condition;
     }

@@ -136,7 +136,8 @@ final class StoreReader {
             (id.isPresent()
                     ? history.find(id.get(), layers)
                     : history.newest(layers).filter(entry -> !time.isOver(entry.record())))
-                .filter(new HistoryDescription(history, time, () -> view.versioning(key))::exists));
+                .filter(
+                    new HistoryDescription(history, time, () -> view.versioning(key))::isVisible));
   }
 
   private Optional<OpenValue> getFormer(Key key, Choice choice) {

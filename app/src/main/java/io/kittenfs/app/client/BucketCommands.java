@@ -67,11 +67,8 @@ public final class BucketCommands {
 
   @Command(
       name = "create",
-      description = {
-        "Creates a bucket. An application then needs only its token:",
-        "kittenfs bucket create photos --quota 50GB",
-        "kittenfs token create gallery --bucket photos"
-      })
+      description =
+          "Creates a bucket. Then give its application a token: kittenfs token create gallery --bucket photos")
   private static final class Create extends ForOne {
     @Mixin private QuotaFlags quota;
     @Mixin private VersionFlags versions;
@@ -132,7 +129,7 @@ public final class BucketCommands {
   @Command(
       name = "set",
       description =
-          "Changes the quota, the versions or the lock of a bucket. A lower quota deletes nothing.")
+          "Changes the quota, the versions or the lock of a bucket. It has the flags of create. A lower quota deletes nothing.")
   private static final class Change extends ForOne {
     @Mixin private QuotaFlags quota;
     @Mixin private VersionFlags versions;

@@ -18,7 +18,7 @@ public record KeyVersions(RemoteKeys keys) {
 
   /** A question about keys, which must be asked in ascending order. */
   @FunctionalInterface
-  public interface Question {
+  public interface KeyPredicate {
     boolean holdsFor(String key) throws IOException;
   }
 
@@ -143,7 +143,7 @@ public record KeyVersions(RemoteKeys keys) {
     return kept.held() != null && kept.held();
   }
 
-  /** Finds some of the present values. */
+  /** Looks up present values in key order. */
   public KeyLookup lookUpPresent(String prefix) {
     return new KeyLookup(keys, prefix, Map.of());
   }
@@ -152,7 +152,7 @@ public record KeyVersions(RemoteKeys keys) {
    * Whether a key has a value that undo would not keep; in doubt, whether it has any. A token that
    * may not list finds none.
    */
-  public Question isUnprotected(String prefix) throws IOException {
+  public KeyPredicate isUnprotected(String prefix) throws IOException {
     KeyLookup present = lookUpPresent(prefix);
     return isUndoOff().orElse(true)
         ? key ->

@@ -198,7 +198,7 @@ public final class Ls extends ClientCommand {
   }
 
   private static String tokens(VersionEntry entry) {
-    // The entry above a version names the token that ended it.
+    // Only undo entries show who ended them; a version has the next entry for that.
     boolean showsEnd = entry.endedBy() != null && entry.kind() == VersionEntry.Kind.UNDO;
     return (entry.storedBy() == null ? "" : "  by " + entry.storedBy())
         + (showsEnd ? "  deleted or replaced by " + entry.endedBy() : "");

@@ -59,7 +59,7 @@ public final class PastKeys {
   }
 
   /** Whether a key of a folder has no entry. It reads the list once. */
-  KeyVersions.Question isMissingBelow(String folder) {
+  KeyVersions.KeyPredicate isMissingBelow(String folder) {
     AtomicReference<HistoryPage> page = new AtomicReference<>();
     return key -> {
       while (page.get() == null

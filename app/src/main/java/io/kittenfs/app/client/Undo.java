@@ -257,7 +257,7 @@ public final class Undo extends ClientCommand {
   }
 
   private Totals undoLast(
-      RemoteKeys keys, String folder, FolderUndo undo, KeyVersions.Question isWanted)
+      RemoteKeys keys, String folder, FolderUndo undo, KeyVersions.KeyPredicate isWanted)
       throws IOException {
     KeyVersions versions = new KeyVersions(keys);
     KeyLookup present = versions.lookUpPresent(folder);

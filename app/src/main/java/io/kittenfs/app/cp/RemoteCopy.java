@@ -108,7 +108,7 @@ record RemoteCopy(RemoteKeys keys, RemoteKeys.Entry source, String target, boole
         && (!isMove || isListed());
   }
 
-  /** The source is deleted on this evidence, and a HEAD may have come from the cache of a proxy. */
+  /** Confirms the copy by a list before its source is deleted; a proxy may cache a HEAD. */
   private boolean isListed() throws IOException {
     return keys.find(target)
         .filter(it -> it.digest().equals(source.digest()))

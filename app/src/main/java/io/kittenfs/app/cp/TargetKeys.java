@@ -107,7 +107,7 @@ record TargetKeys(ClientCommand command, RemoteKeys keys, String to, boolean isS
     if (prefix.get() == null) {
       return losses;
     }
-    KeyVersions.Question isUnprotected = new KeyVersions(keys).isUnprotected(prefix.get());
+    KeyVersions.KeyPredicate isUnprotected = new KeyVersions(keys).isUnprotected(prefix.get());
     AtomicInteger next = new AtomicInteger();
     transfers.forEach(
         transfer -> {

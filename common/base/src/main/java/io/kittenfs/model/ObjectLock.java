@@ -164,7 +164,7 @@ public record ObjectLock(Optional<Period> period, Optional<Boolean> legalHold, i
   }
 
   /**
-   * The same with a change.
+   * Replaces the legal hold or the period.
    *
    * @param change has a legal hold, or else the new period, which may be none
    */

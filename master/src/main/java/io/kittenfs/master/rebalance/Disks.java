@@ -64,7 +64,7 @@ final class Disks {
   }
 
   /** Whether the size of this worker's disk is known, and it may have a share. */
-  boolean has(int worker) {
+  boolean hasKnownSize(int worker) {
     return sizes.containsKey(worker);
   }
 
@@ -105,7 +105,7 @@ final class Disks {
         facts.members().keySet().stream()
             .filter(
                 it ->
-                    (it == worker || !has(it))
+                    (it == worker || !hasKnownSize(it))
                         && facts.slotsOn(it) > 0
                         && !rooms.containsKey(fileSystem(it)))
             .mapToDouble(this::used)
@@ -176,7 +176,7 @@ final class Disks {
    */
   boolean unblocks(int worker, Group group) {
     boolean hasZones = facts.snapshot().zones(group.members()).size() == group.copies();
-    return has(worker)
+    return hasKnownSize(worker)
         && room(worker) > bytesOf(group)
         && !(hasZones && facts.snapshot().zones(group.members()).contains(zone(worker)))
         && sizes.keySet().stream()
@@ -223,7 +223,7 @@ final class Disks {
             .filter(it -> !it.member().draining() && !facts.snapshot().isReplaced(it.index()))
             .map(MemberFacts::index)
             .toList();
-    return (!has(worker)
+    return (!hasKnownSize(worker)
             || group.members().contains(worker)
             || used(worker) + joining + mostBytesOf(group) <= sizes.get(worker))
         && (facts.snapshot().zones(remaining).size() < group.copies()
@@ -247,7 +247,7 @@ final class Disks {
 
   /** Whether a group has a drained member whose place no worker can take. */
   boolean lacksSuccessor(Group group) {
-    List<Integer> staying = group.members().stream().filter(this::has).toList();
+    List<Integer> staying = group.members().stream().filter(this::hasKnownSize).toList();
     return group.change() == null
         && group.members().stream()
             .flatMap(worker -> facts.member(worker).stream())

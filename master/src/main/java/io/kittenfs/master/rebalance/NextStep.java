@@ -88,7 +88,7 @@ sealed interface NextStep {
     boolean due =
         rebalance.isRunning()
             ? isPlanSpent(facts, automatic)
-            : rebalance.state() == Rebalance.State.IDLE && (automatic || isToBeDrained(facts));
+            : rebalance.state() == Rebalance.State.IDLE && (automatic || hasSlotsToDrain(facts));
     return due ? new Plan() : new Wait();
   }
 
@@ -266,7 +266,7 @@ sealed interface NextStep {
    * Whether a worker that is being drained still has slots. These move even if automatic moves are
    * off.
    */
-  static boolean isToBeDrained(ClusterFacts facts) {
+  static boolean hasSlotsToDrain(ClusterFacts facts) {
     return facts.members().values().stream()
         .filter(worker -> worker.member().draining())
         .anyMatch(worker -> facts.table().count(Group.solo(worker.index()).id()) > 0);
@@ -280,7 +280,7 @@ sealed interface NextStep {
         || (automatic && !rebalance.groups().containsAll(SlotPlan.groups(facts)))
         || left.stream().anyMatch(move -> isGone(facts, move.to()))
         || isOutgrown(new Disks(facts), rebalance, left)
-        || (isToBeDrained(facts) && left.stream().anyMatch(move -> isDown(facts, move.to())));
+        || (hasSlotsToDrain(facts) && left.stream().anyMatch(move -> isDown(facts, move.to())));
   }
 
   /** Whether the disks no longer have the room that a plan has assumed. */

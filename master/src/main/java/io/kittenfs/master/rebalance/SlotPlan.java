@@ -67,7 +67,7 @@ record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom,
       this.groups = groups(facts);
       this.table = facts.table();
       facts.active().stream().filter(group -> !groups.contains(group)).forEach(this::leaveOut);
-      if (NextStep.isToBeDrained(facts)) {
+      if (NextStep.hasSlotsToDrain(facts)) {
         // A drain must not wait for workers that may never come back.
         leaveOutWorkersThatAreDown();
       }
@@ -161,7 +161,7 @@ record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom,
       SortedSet<Integer> known = new TreeSet<>();
       for (int id : groups) {
         Group group = facts.snapshot().view().group(id).orElseThrow();
-        if (group.members().stream().allMatch(disks::has)
+        if (group.members().stream().allMatch(disks::hasKnownSize)
             && group.change() == null
             && (!group.isReplicated() || group.members().size() == group.copies())) {
           known.add(id);
@@ -205,7 +205,7 @@ record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom,
     private List<Integer> candidates() {
       return facts.voters().stream()
           .filter(worker -> facts.isReplicated() && facts.snapshot().everyWorkerReported())
-          .filter(worker -> facts.isUp(worker) && disks.has(worker))
+          .filter(worker -> facts.isUp(worker) && disks.hasKnownSize(worker))
           .toList();
     }
 
@@ -232,7 +232,7 @@ record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom,
 
     /** Not while the workers of a zone are down. */
     private boolean isSpread(List<Integer> members) {
-      List<Integer> all = facts.members().keySet().stream().filter(disks::has).toList();
+      List<Integer> all = facts.members().keySet().stream().filter(disks::hasKnownSize).toList();
       return facts.snapshot().zones(members).size()
           >= Math.min(members.size(), facts.snapshot().zones(all).size());
     }

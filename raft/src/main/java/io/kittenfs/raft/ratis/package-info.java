@@ -64,5 +64,9 @@
  *       EndedLeaders}: its shaded gRPC: interceptors, resolvers of names, reconnects. Check {@code
  *       MembersOnlyIT}, {@code MemberThatWasAwayIT}, {@code EndedLeadersIT}.
  * </ul>
+ *
+ * <p>Ratis bundles Netty 4.1.136, which serves only the Raft port. CVE-2026-62243 (OpenSSL
+ * clients), CVE-2026-62380 (SOCKS) and CVE-2026-59903 (CORS) concern parts of it that KittenFS does
+ * not use. Netty has later advisories, too, so open that port only to the cluster's machines.
  */
 package io.kittenfs.raft.ratis;

@@ -84,11 +84,6 @@ public final class BucketListener implements Subscriber {
     return !query.isEmpty() && exchange.method().equals("GET") && QUERY.matcher(query).find();
   }
 
-  /** Answers one that did not look like it. */
-  public static void refuse(S3Request request, Target bucket) {
-    throw S3Error.invalid("Write the name of ?" + EVENTS + " without escapes.");
-  }
-
   /** Sends events from now on, and completes when the client or the node leaves. */
   public CompletableFuture<?> serve(Subscriptions subscriptions) {
     return subscriptions.serve(

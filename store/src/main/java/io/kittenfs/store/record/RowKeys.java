@@ -255,7 +255,7 @@ public final class RowKeys {
     return prefixed('o', utf8);
   }
 
-  /** The same in the index of uploads. */
+  /** The row key of an upload's name. */
   public static byte[] uploadName(byte[] utf8) {
     return prefixed('u', utf8);
   }

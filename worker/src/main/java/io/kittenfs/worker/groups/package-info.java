@@ -10,5 +10,9 @@
  * clock. It does not ask again before it has caught up with the last answer; otherwise a copy that
  * is always slightly behind would never catch up. A leader that writes a tick each second was
  * rejected: it adds the skew of two clocks, and writes to three disks.
+ *
+ * <p>A worker has one {@code Replica} for each of its groups: a store with a log, local for a solo
+ * group and Raft for a replicated one. {@code ReplicaState} lists the states of a copy, and {@code
+ * ReplicaSupervisor} moves it between them.
  */
 package io.kittenfs.worker.groups;

@@ -76,7 +76,7 @@ public final class PageFiles {
     exchange.output().write(content);
   }
 
-  /** Links are relative, for proxies. Without a final slash, they begin one level higher. */
+  /** Fixes the relative links of a page whose URL has no final slash. */
   private byte[] fromParent(byte[] page) {
     return new String(page, StandardCharsets.UTF_8)
         .replace("=\"./", "=\"." + path + "/")
