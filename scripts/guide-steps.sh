@@ -56,8 +56,7 @@ before_recipes_a_cache_for_compilers() {
 }
 before_s3() { make_photos && export RESTIC_PASSWORD=a-password; }
 before_s3_end() { kittenfs cat kv:photos/cat.jpg | cmp - cat.jpg; }
-before_python() { serve "kittenfs serve --plain-http"; }
-before_javascript() { ln -s "$ROOT/node_modules" . && serve "kittenfs serve --plain-http"; }
+before_sdks() { ln -s "$ROOT/node_modules" . && serve "kittenfs serve --plain-http"; }
 before_monitoring() { cp "$ROOT/docs/monitoring/alerts.yaml" . && serve "kittenfs serve"; }
 before_monitoring_end() { promtool check config prometheus.yml; }
 
@@ -103,7 +102,7 @@ before_security_a_token_that_cannot_destroy() {
   curl -u ":$thief" -X PUT -d bad 'localhost:3000/kv/backups/{old,new,hidden}'
   curl -u ":$thief" -X DELETE localhost:3000/kv/backups/hidden
 }
-before_security_end() { kittenfs cat kv:backups/old | cmp - good; }
+before_security_end() { kittenfs cat kv:backups/old | cmp - good && ! kittenfs stat kv:backups/new; }
 
 before_changes() {
   machines=(10.0.0.2)
@@ -169,6 +168,17 @@ before_applications() {
   echo 'resource "terraform_data" "kitten" {}' >resource.tf
   echo "<configuration/>" >core-site.xml
   serve "kittenfs serve --plain-http --strict-buckets"
+}
+
+# Uploads as Mastodon does, through the SDK for Ruby, in one piece and in parts.
+before_applications_kopia() {
+  head -c 20M /dev/urandom >video
+  # shellcheck disable=SC2016 # for the other shell
+  xargs -a .env.production sh -c 'env "$@" /usr/bin/ruby -r aws-sdk-s3 -e "$0"' '
+    bucket = Aws::S3::Resource.new(endpoint: ENV["S3_ENDPOINT"], force_path_style: true, region: "us-east-1").bucket(ENV["S3_BUCKET"])
+    %w[cat.jpg video].each { bucket.object("media/#{_1}").upload_file(_1, multipart_threshold: 15 << 20, cache_control: "public") }'
+  curl 'localhost:3000/apps/media/{cat.jpg,video}' | cmp - <(cat cat.jpg video)
+  kittenfs public kv:apps/ --off
 }
 
 before_applications_pgbackrest() {
@@ -238,10 +248,22 @@ check_renewal() { # PORT
   await has_latest_certificate "$1"
 }
 
-before_domain_nginx() {
+traefik() {
+  echo $BASHPID >traefik.pid
+  LEGO_CA_CERTIFICATES=pebble.pem exec "$(type -P traefik)" "$@" --certificatesresolvers.acme.acme.caserver=$ACME \
+    --global.checknewversion=false --global.sendanonymoususage=false
+}
+
+before_domain_traefik() {
   check_address https://files.example.org
   kill "$caddy"
   wait "$caddy"
+}
+
+before_domain_nginx() {
+  check_address https://files.example.org
+  kill "$(cat traefik.pid)"
+  await test ! -d "/proc/$(cat traefik.pid)"
   nginx
 }
 

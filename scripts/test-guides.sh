@@ -13,8 +13,8 @@ self=$(readlink -f "${BASH_SOURCE[0]}")
 
 help_if_asked "$@"
 PATH=$PATH:/usr/sbin:/sbin
-PAGES=(applications cluster domain security recipes recovery changes tour README minio s3 python javascript backup monitoring tls
-  node-local-keys api versions lock disks provisioning)
+PAGES=(applications cluster domain security recipes recovery changes tour README minio s3 sdks backup monitoring tls
+  api versions lock disks provisioning)
 
 run_pages() { # PAGE...
   local program
@@ -23,7 +23,7 @@ run_pages() { # PAGE...
     exit 77
   fi
   for program in age ansible aws caddy ccache certbot chromium duckdb gcc git mc minio nginx node pebble pgbackrest promtool rclone \
-    restic s3fs tofu; do
+    restic ruby s3fs tofu traefik; do
     command -v $program >/dev/null || { say "$program is missing. .ci/run installs what the guides need." >&2 && exit 77; }
   done
   build_if_needed "$(find_java)"
