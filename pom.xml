@@ -6,7 +6,7 @@
 
   <groupId>io.kittenfs</groupId>
   <artifactId>kittenfs</artifactId>
-  <version>1.1.0</version>
+  <version>1.2.0</version>
   <packaging>pom</packaging>
   <name>KittenFS</name>
   <description>A self-hosted object store with an S3 API, a plain HTTP API and a web console.</description>
