@@ -115,7 +115,7 @@ class MirrorTest {
   void aNewOrEmptySourceDeletesNothing() {
     assertThat(mirror(first)).isZero();
     assertThat(mirror(second, "--delete")).isOne();
-    assertThat(second.messages()).contains("another cluster");
+    assertThat(second.messages()).contains("another store");
     assertThat(mirror(second, "--delete", "--reset")).isOne();
     second.put("m/new", "new");
     assertThat(mirror(second, "--delete")).isOne();

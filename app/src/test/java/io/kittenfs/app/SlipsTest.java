@@ -68,7 +68,7 @@ class SlipsTest {
         "rm -y kv:a/ --since=",
         "rm -y kv:a/ --exclude=",
         "undo kv:gone/ --since=",
-        "undo kv:gone/ --since=yesterday",
+        "undo kv:gone/ --since=recently",
         "ls kv:/",
         "ls KV:a",
         "du kv:/",

@@ -236,9 +236,9 @@ class S3AnswersTest {
   }
 
   @Test
-  void listeningForEventsIsRefused() {
+  void listeningToAllBucketsIsRefused() {
     assertRefused(
-        send("GET", "/vault/?events=s3%3AObjectCreated%3A%2A&ping=10", ""), 501, "NotImplemented");
+        send("GET", "/?events=s3%3AObjectCreated%3A%2A&ping=10", ""), 501, "NotImplemented");
   }
 
   @Test

@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "demo",
     description = {
-      "Runs a new cluster with three copies of each value, and writes to it.",
+      "Runs a new cluster with three copies of each object, and writes to it.",
       "Its page counts acknowledged and lost writes, and kills workers.",
       "Ctrl-C stops everything and deletes the data."
     },

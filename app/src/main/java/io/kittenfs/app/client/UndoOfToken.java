@@ -91,7 +91,7 @@ final class UndoOfToken {
                 .formatted(
                     name,
                     others.isEmpty()
-                        ? "Only a token with the admin right sees who made them."
+                        ? "Only an admin sees who made changes, and only in a store with tokens."
                         : "It has changes by " + String.join(", ", others) + "."),
             blind.isEmpty() ? CommandFailure.NOT_FOUND : ExitCode.SOFTWARE);
       }

@@ -142,6 +142,7 @@ class NodeOptionsTest {
             "KITTEN_OIDC_CLIENT_ID",
             "KITTEN_OIDC_CLAIM",
             "KITTEN_OIDC_SCOPES",
+            "KITTEN_WEBHOOK",
             "KITTEN_ENCRYPTED_DISK");
   }
 
@@ -312,7 +313,7 @@ class NodeOptionsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "MB", "-1", "1.5GB", "1EB", "999999999999TB", "1G B", "0x10"})
+  @ValueSource(strings = {"", "MB", "-1", "1.500GB", "1EB", "999999999999TB", "1G B", "0x10"})
   void whatIsNoSize(String text) {
     assertThatThrownBy(() -> new ByteSize().convert(text))
         .isInstanceOf(CommandLine.TypeConversionException.class);
