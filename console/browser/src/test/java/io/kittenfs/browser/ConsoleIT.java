@@ -64,7 +64,7 @@ class ConsoleIT {
     page.awaitText("All is well");
     page.find(".plot canvas");
     page.press("Disks");
-    page.awaitText("Worker 0");
+    page.awaitText("Disk 0");
   }
 
   @Test

@@ -37,7 +37,7 @@ class LoginIT {
 
     page.logIn(shown.get(0));
     page.awaitNames("config");
-    assertThat(page.texts("nav a")).containsExactly("Objects", "Deleted", "Buckets", "Overview");
+    assertThat(page.texts("nav a")).containsExactly("Objects", "Deleted", "Buckets");
     String id =
         cluster
             .master()

@@ -102,7 +102,7 @@ class SingleSignOnIT {
         .sendKeys(Files.writeString(directory.resolve("cat.txt"), "meow").toString());
     page.press("cat.txt");
     page.press("Share");
-    page.awaitText("can open the object until");
+    page.awaitText("can open it until");
     assertThat(
             cluster
                 .master()

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.CorsRule;
+import io.kittenfs.model.EventRule;
 import io.kittenfs.model.Gap;
 import io.kittenfs.model.LockRule;
 import io.kittenfs.model.PrefixRules;
@@ -34,7 +35,7 @@ class SettingsOfBucketsTest {
       new RegistryRows().read(new TreeMap<>(Arrays::compareUnsigned));
   private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
-  /** Sets each setting. */
+  /** Sets each setting but events. */
   private static SettingsChange everything(String name) {
     return SettingsChange.of(name)
         .open(new PublicPrefixes(List.of(name + "/public/"), List.of()))
@@ -63,7 +64,20 @@ class SettingsOfBucketsTest {
   }
 
   private final RegistrySnapshot two =
-      restored(with(with(EMPTY, everything("box")), everything("box.2")));
+      restored(
+          with(
+              with(
+                  EMPTY,
+                  everything("box")
+                      .events(
+                          List.of(
+                              new EventRule(
+                                  "",
+                                  EventRule.arnOf("scan"),
+                                  List.of(EventRule.CREATED + "*"),
+                                  "in/",
+                                  "")))),
+              everything("box.2")));
 
   /** Adds the setting that only a restore makes. */
   private static RegistrySnapshot restored(RegistrySnapshot now) {
