@@ -572,7 +572,7 @@ class PackageArrowsTest {
             "s3.body",
             "http.request",
             "error",
-            "tasks")
+            "tasks", "s3.rules")
         .from(
             "s3.sessions",
             "http.access",

@@ -2,16 +2,13 @@ package io.kittenfs.app.backup;
 
 import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.Multiset;
-import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.app.backup.RestoreTarget.Outcome;
+import io.kittenfs.app.client.BoundedPool;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.FailureLog;
 import io.kittenfs.model.GivenVersion;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 
@@ -70,10 +67,8 @@ final class RestoreRun {
   /** Applies a step to some values of a part. */
   Multiset<Outcome> forEach(Part part, Predicate<Line> which, Step step) throws IOException {
     Multiset<Outcome> outcomes = ConcurrentHashMultiset.create();
-    ExecutorService threads = Executors.newFixedThreadPool(PARALLELISM);
-    Semaphore room = new Semaphore(2 * PARALLELISM);
     AtomicReference<OfKey> last = new AtomicReference<>(OfKey.NONE);
-    try {
+    try (BoundedPool threads = new BoundedPool(PARALLELISM, 2 * PARALLELISM)) {
       chain.visit(
           part,
           (line, source) -> {
@@ -85,18 +80,12 @@ final class RestoreRun {
                   line.is(GivenVersion.Kind.MARKER)
                       ? SavedValue.marker(line)
                       : source.orElseThrow(RestoreRun::unsaved).read(line);
-              room.acquireUninterruptibly();
+
               OfKey newer = last.get().key().equals(value.key()) ? last.get() : OfKey.NONE;
               CompletableFuture<Boolean> isStored =
                   CompletableFuture.supplyAsync(
-                      () -> {
-                        try {
-                          return store(name(line, part), value, newer.before(step), outcomes);
-                        } finally {
-                          room.release();
-                        }
-                      },
-                      threads);
+                      () -> store(name(line, part), value, newer.before(step), outcomes),
+                      threads.taking(1));
               last.set(
                   new OfKey(
                       value.key(), newer.areStored().thenCombine(isStored, Boolean::logicalAnd)));
@@ -105,9 +94,6 @@ final class RestoreRun {
             }
             return !isStopped;
           });
-    } finally {
-      threads.shutdown();
-      Uninterruptibles.awaitTerminationUninterruptibly(threads);
     }
     return outcomes;
   }

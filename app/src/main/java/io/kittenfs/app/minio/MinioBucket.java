@@ -15,6 +15,7 @@ import io.kittenfs.s3.protocol.Target;
 import io.kittenfs.s3.rules.BucketPolicy;
 import io.kittenfs.s3.rules.Lifecycle;
 import io.kittenfs.s3.rules.LockConfiguration;
+import io.kittenfs.s3.rules.MinioQuota;
 import io.kittenfs.wire.PolicyStatement;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -87,9 +88,7 @@ record MinioBucket(String name, JsonNode stored, Losses losses) {
   }
 
   private static Quota quota(byte[] document) {
-    JsonNode quota = PolicyStatement.read(document);
-    long bytes = Math.max(quota.path("size").asLong(), quota.path("quota").asLong());
-    return bytes == 0 ? Quota.NONE : new Quota(bytes, null);
+    return new Quota(MinioQuota.bytesIn(PolicyStatement.read(document)), null);
   }
 
   private void reportIf(String field, String text, Loss kind, String why) {

@@ -1,7 +1,7 @@
 package io.kittenfs.app.minio;
 
 import com.google.common.collect.Maps;
-import com.google.common.util.concurrent.Uninterruptibles;
+import io.kittenfs.app.client.BoundedPool;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.FailureLog;
 import io.kittenfs.app.client.RemoteKeys;
@@ -28,9 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
@@ -235,12 +232,11 @@ public final class MinioImport {
   }
 
   private void forEach(Step step) throws IOException {
-    ExecutorService threads = Executors.newFixedThreadPool(PARALLELISM);
-    Semaphore room = new Semaphore(PARALLELISM);
+
     // The survey has named these.
     BiConsumer<String, Loss.Found> known = (name, loss) -> {};
     AtomicLong seen = new AtomicLong();
-    try {
+    try (BoundedPool threads = new BoundedPool(PARALLELISM, PARALLELISM)) {
       for (Map.Entry<String, BucketSettings> bucket : survey.buckets.entrySet()) {
         drives.walk(
             bucket.getKey(),
@@ -256,22 +252,15 @@ public final class MinioImport {
                           || versions.stream().anyMatch(it -> it.source().length() > LARGE_BYTES)
                       ? WEIGHT_OF_LARGE
                       : 1;
-              room.acquireUninterruptibly(weight);
-              threads.execute(
-                  () -> {
-                    try {
-                      apply(step, versions, bucket.getValue().versioning() != Versioning.OFF);
-                    } finally {
-                      room.release(weight);
-                    }
-                  });
+              threads
+                  .taking(weight)
+                  .execute(
+                      () ->
+                          apply(step, versions, bucket.getValue().versioning() != Versioning.OFF));
               report();
             },
             known);
       }
-    } finally {
-      threads.shutdown();
-      Uninterruptibles.awaitTerminationUninterruptibly(threads);
     }
     if (seen.get() != survey.versions) {
       failures.add("MinIO's drives", "they showed other versions than at first.");

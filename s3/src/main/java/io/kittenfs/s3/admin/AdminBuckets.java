@@ -1,12 +1,11 @@
 package io.kittenfs.s3.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.keys.BucketDirectory;
 import io.kittenfs.model.BucketName;
-import io.kittenfs.model.Quota;
 import io.kittenfs.model.SettingsChange;
 import io.kittenfs.model.Usage;
 import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.rules.MinioQuota;
 import io.kittenfs.wire.UsagePage;
 import java.io.IOException;
 import java.time.Duration;
@@ -25,19 +24,9 @@ record AdminBuckets(BucketDirectory buckets, InstantSource clock, Instant starte
     return name;
   }
 
-  /** Older clients call the size quota. For all, 0 is no limit. */
   void setQuota(AdminCall call) throws IOException {
-    JsonNode body = call.plainBody();
-    long bytes =
-        body.path("size").asLong() != 0 ? body.path("size").asLong() : body.path("quota").asLong();
-    if (!body.path("quotatype").asText().matches("hard|")
-        || body.path("rate").asLong() != 0
-        || body.path("requests").asLong() != 0) {
-      throw S3Error.notImplemented("any quota but a hard one for the size");
-    }
-    buckets
-        .changes()
-        .apply(SettingsChange.of(named(call)).quota(bytes == 0 ? Quota.UNLIMITED : bytes, null));
+    long bytes = MinioQuota.bytesIn(call.plainBody());
+    buckets.changes().apply(SettingsChange.of(named(call)).quota(bytes, null));
     call.done(200);
   }
 

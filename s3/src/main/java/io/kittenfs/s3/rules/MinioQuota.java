@@ -1,0 +1,24 @@
+package io.kittenfs.s3.rules;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kittenfs.model.Quota;
+import io.kittenfs.s3.protocol.S3Error;
+
+/** The quota of a bucket, as {@code mc} sends it and MinIO stores it. */
+public final class MinioQuota {
+  private MinioQuota() {}
+
+  /** Older clients call the size quota. For all, 0 is no limit. */
+  public static long bytesIn(JsonNode document) {
+    long bytes =
+        document.path("size").asLong() != 0
+            ? document.path("size").asLong()
+            : document.path("quota").asLong();
+    if (!document.path("quotatype").asText().matches("hard|")
+        || document.path("rate").asLong() != 0
+        || document.path("requests").asLong() != 0) {
+      throw S3Error.notImplemented("any quota but a hard one for the size");
+    }
+    return bytes == 0 ? Quota.UNLIMITED : bytes;
+  }
+}
