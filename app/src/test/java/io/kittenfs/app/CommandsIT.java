@@ -129,7 +129,7 @@ class CommandsIT {
     assertThat(run("share", "kv:to all/ä.txt")).isZero();
     assertThat(cluster.out().strip()).endsWith("/kv/to%20all/%C3%A4.txt");
     assertThat(cluster.messages()).contains("never expires");
-    assertThat(run("share", "--for=2weeks", "kv:to all/ä.txt")).isEqualTo(CommandFailure.USAGE);
+    assertThat(run("share", "--for=2months", "kv:to all/ä.txt")).isEqualTo(CommandFailure.USAGE);
     assertThat(run("share", "kv:nothing")).isEqualTo(CommandFailure.NOT_FOUND);
     assertThat(cluster.messages()).contains("There is no value under this key.");
   }
@@ -137,10 +137,11 @@ class CommandsIT {
   @Test
   void statusSaysWhetherAllIsWell() {
     assertThat(run("status")).isZero();
+    assertThat(cluster.out()).contains("machine").doesNotContain("slots", "127.0.0.1:");
+    assertThat(run("status", "--details")).isZero();
     assertThat(cluster.out())
-        .contains("All keys can be read and written.", "http://127.0.0.1:")
-        .containsPattern(
-            "Disk of worker 0: .*B values, .*B kept for undo, 0 B logs, .*B being freed");
+        .contains("All objects can be read and written.", "http://127.0.0.1:")
+        .containsPattern("Disk 0: .*B objects, .*B kept for undo, 0 B logs, .*B being freed");
     assertThat(run("status", "--json")).isZero();
     assertThat(cluster.out()).startsWith("{\"problems\":[]");
   }

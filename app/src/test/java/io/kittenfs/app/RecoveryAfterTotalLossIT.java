@@ -59,8 +59,7 @@ class RecoveryAfterTotalLossIT {
 
       shell.set("KITTEN_TOKEN", SECRET);
       assertThat(shell.run("backup all.tar")).as(shell::messages).isZero();
-      assertThat(shell.messages())
-          .contains("2 held versions", "Not included: the cluster's secret");
+      assertThat(shell.messages()).contains("2 held versions", "Not included: the store's secret");
       backup = Files.readAllBytes(shell.file("all.tar"));
 
       shell.set("KITTEN_TOKEN", CHOSEN);
@@ -109,7 +108,7 @@ class RecoveryAfterTotalLossIT {
 
       for (int run = 0; run < 2; run++) {
         assertThat(shell.run("restore all.tar")).as(shell::messages).isZero();
-        assertThat(shell.messages()).contains("Not included: the cluster's secret");
+        assertThat(shell.messages()).contains("Not included: the store's secret");
       }
       assertThat(statusOfLaptop(machine)).isEqualTo(200);
       assertThat(statusOfVisitor(machine)).isEqualTo(200);

@@ -572,7 +572,8 @@ class PackageArrowsTest {
             "s3.body",
             "http.request",
             "error",
-            "tasks", "s3.rules")
+            "tasks",
+            "s3.rules")
         .from(
             "s3.sessions",
             "http.access",

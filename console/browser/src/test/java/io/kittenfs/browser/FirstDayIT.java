@@ -80,7 +80,9 @@ class FirstDayIT {
                   .send("GET", "/kv/anna/holiday/plan.txt", GuardedRoutes.bearer(token))
                   .text())
           .isEqualTo("meow");
-      store.put("anna/holiday/plan.txt", "purr", GuardedRoutes.bearer(token));
+      store
+          .master()
+          .sendText("PUT", "/kv/anna/holiday/plan.txt", "purr", GuardedRoutes.bearer(token));
       freeSpace();
     }
   }
