@@ -63,15 +63,11 @@ class QuotasIT extends WithAndWithoutSecret {
             browser.executeAsyncScript(
                 """
                 const [sizes, done] = arguments;
-                import('/ui/quota.js').then(({quotaFields}) => done(sizes.map(size => {
+                import('/ui/quota.js').then(({quotaFields}) => Promise.all(sizes.map(size => {
                   const [[field], read] = quotaFields();
                   field.control.value = size;
-                  try {
-                    return read().quota_bytes;
-                  } catch {
-                    return 'refused';
-                  }
-                })));
+                  return read().then(it => it.quota_bytes, () => 'refused');
+                }))).then(done);
                 """,
                 sizes))
         .isEqualTo(sizes.stream().map(QuotasIT::readByACommand).toList());
