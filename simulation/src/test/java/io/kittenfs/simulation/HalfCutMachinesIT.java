@@ -182,6 +182,29 @@ class HalfCutMachinesIT {
   }
 
   @Test
+  void aNewMasterNamesACutLinkWithTheFirstHeartbeats() throws IOException {
+    Scenario.playOnMachines(
+        directory,
+        3,
+        test -> {
+          Host leader = leaderBesideActingMaster(test);
+          List<Host> others = others(test, leader);
+          test.cluster().network().partition(others.get(0), others.get(1), Duration.ofHours(1));
+          test.pause(Availability.LIMIT);
+
+          test.cluster().crash(test.cluster().machineOf(leader).get(0), true);
+          test.await("a new master", () -> test.cluster().acting().isPresent());
+          test.pause(Duration.ofSeconds(2));
+
+          assertThat(
+                  test.client()
+                      .ask(test.cluster().acting().orElseThrow(), "GET", "/problems")
+                      .text())
+              .contains("link-down");
+        });
+  }
+
+  @Test
   void aMemberThatDiesAndReturnsChangesNoLeader() throws IOException {
     Scenario.playOnMachines(
         directory,

@@ -49,6 +49,8 @@ public final class Liveness {
    * @param absences the absences of its copies, by the id of the group
    * @param backlogs what its copies lack, by the id of the group
    * @param upSince since when it has sent heartbeats without a break
+   * @param returnedAt when it last started or came back; {@link Instant#MIN} if that was before
+   *     this master's time
    * @param fullAt when it last reported a full disk; {@link Instant#MIN} for never
    */
   record Heard(
@@ -58,6 +60,7 @@ public final class Liveness {
       Map<Integer, Absence> absences,
       Map<Integer, Backlog> backlogs,
       Instant upSince,
+      Instant returnedAt,
       Instant fullAt) {}
 
   /**
@@ -103,7 +106,17 @@ public final class Liveness {
             absences,
             backlogs(was == MemberState.DOWN ? null : before, heartbeat, leaders, now),
             was == MemberState.UP ? before.upSince() : now,
+            was == MemberState.UP ? before.returnedAt() : returnedAt(heartbeat, before, was, now),
             fullAt(heartbeat, before, now)));
+  }
+
+  /**
+   * A worker that only turns to a new master was not away, so what others say of it counts at once.
+   */
+  private static Instant returnedAt(
+      Heartbeat heartbeat, Heard before, MemberState was, Instant now) {
+    boolean hasJustStarted = heartbeat.starts() != null;
+    return before == null && was != MemberState.DOWN && !hasJustStarted ? Instant.MIN : now;
   }
 
   private static Optional<GroupReport> copyIn(Heartbeat heartbeat, int group) {

@@ -219,7 +219,7 @@ public record MemberFacts(
   public boolean cannotCall(MemberFacts other) {
     return isUpAndLists(Reach::silent, other.index())
         && other.state == MemberState.UP
-        && Stream.of(since(), other.since())
+        && Stream.of(last.returnedAt(), other.last.returnedAt())
             .allMatch(up -> last.figures().lastSeen().isAfter(up.plus(RETURN_NOTICED)));
   }
 

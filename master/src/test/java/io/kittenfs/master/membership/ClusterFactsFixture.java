@@ -225,6 +225,7 @@ public final class ClusterFactsFixture {
             absences,
             Map.of(),
             Instant.EPOCH,
+            Instant.EPOCH,
             Instant.MIN);
     return new MemberFacts(
         member, state, pending.contains(index) ? null : last, FIGURES, Instant.EPOCH);
