@@ -368,6 +368,10 @@ final class CostedOperations {
             assertThat(receiver.taken()).isEqualTo(elements);
           };
         });
+    // Last, so that the jobs are measured without a rule.
+    plain(
+        "s3 PUT_BUCKET_NOTIFICATION, removing",
+        () -> s3("PUT", "/inbox?notification", "<NotificationConfiguration/>"));
   }
 
   private void addLocks() {

@@ -77,8 +77,10 @@ class BucketsIT extends WithAndWithoutSecret {
             "1",
             "4 B",
             "8 objects (12 % used)",
+            "Not kept",
             "None",
             "In settled/, delete objects after 7 days, unfinished uploads after 1 day (turned off)",
+            "None",
             "PUT from https://<b>.test; may send *; may read ETag; cached for 0 seconds",
             "team=cats");
     assertThat(page.texts("dialog .row > button"))
@@ -110,7 +112,7 @@ class BucketsIT extends WithAndWithoutSecret {
                 .status())
         .isEqualTo(200);
     page.open("buckets");
-    page.awaitText("logs/tmp/: deleted after 7 days");
+    page.awaitText("In logs/tmp/, delete objects after 7 days");
     page.awaitText(hasSecret ? "site/css/" : "Any access key");
     page.press("Set rules with an S3 program.");
     page.find(".manual #lifecycle-rules");
