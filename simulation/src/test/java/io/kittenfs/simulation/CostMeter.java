@@ -3,6 +3,7 @@ package io.kittenfs.simulation;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -16,7 +17,9 @@ final class CostMeter {
   private Predicate<String> isCounted = any -> false;
   private final Multiset<Object> writes = HashMultiset.create();
   private long rows;
-  private int longestChain;
+
+  /** One for each measurement, since a long poll may end during the next. */
+  private AtomicInteger longestChain = new AtomicInteger();
 
   /**
    * What something has cost.
@@ -44,12 +47,12 @@ final class CostMeter {
   Cost measure(Predicate<String> tasks, Runnable work) {
     isCounted = tasks;
     rows = 0;
-    longestChain = 0;
+    longestChain = new AtomicInteger();
     writes.clear();
     work.run();
     isCounted = any -> false;
     int syncs = writes.entrySet().stream().mapToInt(Multiset.Entry::getCount).max().orElse(0);
-    return new Cost(rows, syncs, longestChain);
+    return new Cost(rows, syncs, longestChain.get());
   }
 
   void readRow() {
@@ -67,7 +70,8 @@ final class CostMeter {
     if (!isCounted.test(task.get()) || REPORTS.contains(path)) {
       return () -> {};
     }
-    int position = longestChain + 1;
-    return () -> longestChain = Math.max(longestChain, position);
+    AtomicInteger chain = longestChain;
+    int position = chain.get() + 1;
+    return () -> chain.accumulateAndGet(position, Math::max);
   }
 }
