@@ -190,7 +190,7 @@ class FailuresOfOwnersIT {
             owner.fail(operation, failure);
             Reply reply = send(new RawClient(node.port()), caller);
             outcomes.add(outcome(caller, reply));
-            assertThat(owner.failures()).as(way).isPositive();
+            assertThat(owner.failures()).as("%s: %s", way, reply).isPositive();
             if (failure.status() >= 500 && !operation.equals("get")) {
               assertThat(reply.text())
                   .as(way)
@@ -210,6 +210,25 @@ class FailuresOfOwnersIT {
     assertThat(client.send("GET", "/box/joined", S3).text()).isEqualTo("part");
     assertThat(client.send("GET", "/box?uploads", S3).text())
         .doesNotContain(upload.replaceFirst(".*=", ""));
+  }
+
+  @Test
+  void withoutTheIndexADeletedBucketTakesOnlyItsOwnUploads() {
+    nodes.forEach(
+        (way, node) -> {
+          RawClient client = new RawClient(node.port());
+          client.sendText("PUT", "/left", "", S3);
+          assertThat(client.send("POST", "/left/a?uploads", S3).status()).isEqualTo(200);
+
+          assertThat(client.send("DELETE", "/left", S3).status()).as(way).isEqualTo(204);
+
+          client.sendText("PUT", "/left", "", S3);
+          assertThat(client.send("GET", "/left?uploads", S3).text())
+              .contains("ListMultipartUploadsResult")
+              .doesNotContain("<Upload>");
+          assertThat(client.send("GET", "/box?uploads", S3).text())
+              .contains(upload.replaceFirst(".*=", ""));
+        });
   }
 
   @Test

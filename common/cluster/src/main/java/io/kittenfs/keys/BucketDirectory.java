@@ -20,6 +20,8 @@ import io.kittenfs.model.Versioning;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
@@ -106,9 +108,22 @@ public record BucketDirectory(
         .map(next -> scope.storedAs(next.orElseThrow().key()));
   }
 
+  private Iterator<Key> uploadsOf(ListScope bucket) {
+    try {
+      Iterator<Key> indexed = keysOf(bucket.ofUploads()).iterator();
+      // The first page shows whether all groups have the index.
+      return indexed.hasNext() ? indexed : Collections.emptyIterator();
+    } catch (NoIndexException e) {
+      return UploadDescription.all(keys)
+          .filter(upload -> upload.target().startsWith(bucket.prefix()))
+          .map(UploadDescription::key)
+          .iterator();
+    }
+  }
+
   /** An upload goes after its parts, so that this can be repeated after a failure. */
-  private void abortUploads(ListScope bucket) {
-    Iterators.partition(keysOf(bucket.ofUploads()).iterator(), ClusterKeys.KEYS_PER_STEP)
+  private void abortUploads(Iterator<Key> all) {
+    Iterators.partition(all, ClusterKeys.KEYS_PER_STEP)
         .forEachRemaining(
             uploads -> {
               Set<String> folders =
@@ -195,11 +210,12 @@ public record BucketDirectory(
           "This bucket has settings, and removing them needs the admin right. Nothing was changed.");
     }
     ListScope scope = ListScope.of(name + "/");
-    if (holds && keys.hasAny(scope.ofUploads())) {
+    Iterator<Key> uploads = uploadsOf(scope);
+    if (holds && uploads.hasNext()) {
       return Optional.of(Obstacle.HAS_UPLOADS);
     }
     // These go first, so that a later bucket of this name never has them.
-    abortUploads(scope);
+    abortUploads(uploads);
     boolean leavesHistory = keys.hasAny(scope.ofDeleted());
     if (hasSettings || leavesHistory) {
       changes.apply(

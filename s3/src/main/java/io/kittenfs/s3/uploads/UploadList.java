@@ -1,13 +1,11 @@
 package io.kittenfs.s3.uploads;
 
 import io.kittenfs.keys.ClusterKeys;
-import io.kittenfs.keys.KeyCall;
 import io.kittenfs.keys.KeyListing;
-import io.kittenfs.keys.KeyOutcome;
 import io.kittenfs.keys.NoIndexException;
+import io.kittenfs.keys.UploadDescription;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
-import io.kittenfs.model.PartKey;
 import io.kittenfs.model.UploadName;
 import io.kittenfs.s3.operations.UploadIds;
 import io.kittenfs.s3.protocol.Parameters;
@@ -16,11 +14,9 @@ import io.kittenfs.s3.protocol.Target;
 import io.kittenfs.s3.uploads.UploadPages.Upload;
 import io.kittenfs.wire.ListedKey;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -118,6 +114,10 @@ public final class UploadList {
       return "";
     }
 
+    private void add(UploadDescription upload) {
+      add(upload.target(), UploadName.idIn(upload.key()).orElseThrow(), upload.initiated());
+    }
+
     private void add(String target, String id, Instant initiated) {
       if (target.startsWith(bucket) && !target.equals(bucket) && Key.fits(target)) {
         Upload upload = new Upload(Key.of(target.substring(bucket.length())), id, initiated);
@@ -126,15 +126,8 @@ public final class UploadList {
     }
 
     /** Until all groups have the index. */
-    Set<Upload> amongAll() throws IOException {
-      KeyListing listing =
-          keys.list(new ListScope(PartKey.PREFIX, "/"), Optional.empty(), Integer.MAX_VALUE);
-      for (Optional<ListedKey> next = listing.next(); next.isPresent(); next = listing.next()) {
-        if (UploadName.idIn(next.get().key()).isPresent()) {
-          readLater(next.get().key(), next.get().entry().modifiedAt());
-        }
-      }
-      readTargets();
+    Set<Upload> amongAll() {
+      UploadDescription.all(keys).forEach(this::add);
       return found;
     }
 
@@ -146,19 +139,7 @@ public final class UploadList {
     }
 
     private void readTargets() {
-      List<KeyCall.Read> reads =
-          unread.keySet().stream().map(key -> new KeyCall.Read(key, Key.MAX_BYTES)).toList();
-      List<KeyOutcome> outcomes = keys.runAll(reads);
-      for (int i = 0; i < reads.size(); i++) {
-        Key description = reads.get(i).key();
-        Optional<byte[]> target = outcomes.get(i).found().flatMap(KeyOutcome.Found::bytes);
-        if (target.isPresent()) {
-          add(
-              new String(target.get(), StandardCharsets.UTF_8),
-              UploadName.idIn(description).orElseThrow(),
-              unread.get(description));
-        }
-      }
+      UploadDescription.read(keys, unread).forEach(this::add);
       unread.clear();
     }
   }

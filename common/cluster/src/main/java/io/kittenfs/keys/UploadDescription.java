@@ -1,0 +1,77 @@
+package io.kittenfs.keys;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterators;
+import com.google.common.collect.Streams;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.ListScope;
+import io.kittenfs.model.PartKey;
+import io.kittenfs.model.UploadName;
+import io.kittenfs.wire.ListedKey;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * An unfinished upload, as read from its own key: for what the index lacks or has cut.
+ *
+ * @param target the key that it will store
+ */
+public record UploadDescription(Key key, String target, Instant initiated) {
+  /** Those of all buckets. This is the way after a {@link NoIndexException}. */
+  public static Stream<UploadDescription> all(ClusterKeys keys) {
+    KeyListing listing =
+        keys.list(new ListScope(PartKey.PREFIX, "/"), Optional.empty(), Integer.MAX_VALUE);
+    Stream<ListedKey> uploads =
+        Stream.generate(listing::next)
+            .takeWhile(Optional::isPresent)
+            .map(Optional::orElseThrow)
+            .filter(listed -> UploadName.idIn(listed.key()).isPresent());
+    return Streams.stream(Iterators.partition(uploads.iterator(), ClusterKeys.KEYS_PER_STEP))
+        .flatMap(
+            step ->
+                read(
+                    keys,
+                    step.stream()
+                        .collect(
+                            ImmutableMap.toImmutableMap(
+                                ListedKey::key, UploadDescription::timeOf))));
+  }
+
+  private static Instant timeOf(ListedKey listed) {
+    try {
+      return listed.entry().modifiedAt();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /**
+   * Leaves out those that have ended.
+   *
+   * @param initiated when each began, by its key
+   */
+  public static Stream<UploadDescription> read(ClusterKeys keys, Map<Key, Instant> initiated) {
+    List<KeyCall.Read> reads =
+        initiated.keySet().stream().map(key -> new KeyCall.Read(key, Key.MAX_BYTES)).toList();
+    return Streams.zip(
+            reads.stream().map(KeyCall.Read::key),
+            keys.runAll(reads).stream(),
+            (key, outcome) ->
+                outcome
+                    .found()
+                    .flatMap(KeyOutcome.Found::bytes)
+                    .map(
+                        target ->
+                            new UploadDescription(
+                                key,
+                                new String(target, StandardCharsets.UTF_8),
+                                initiated.get(key))))
+        .flatMap(Optional::stream);
+  }
+}
