@@ -6,9 +6,13 @@
 make_artifacts() {
   mkdir arm64
   cp "$release"/*.deb "arm64/kittenfs_${version}_arm64.deb"
-  tar -c -T /dev/null | docker import --platform linux/arm64 - "kittenfs:$version" >/dev/null
-  docker tag "kittenfs:$version"{,-minio}
-  docker save "kittenfs:$version"{,-minio} | gzip >"arm64/kittenfs-$version-image-arm64.tar.gz"
+  # Written here, because docker import ignores --platform in older engines.
+  tar -cf layer.tar -T /dev/null
+  jq -n --arg layer "sha256:$(sha256sum layer.tar | cut -d ' ' -f 1)" \
+    '{architecture: "arm64", os: "linux", config: {}, rootfs: {type: "layers", diff_ids: [$layer]}}' >image.json
+  jq -n --arg name "kittenfs:$version" \
+    '[{Config: "image.json", RepoTags: [$name, $name + "-minio"], Layers: ["layer.tar"]}]' >manifest.json
+  tar -czf "arm64/kittenfs-$version-image-arm64.tar.gz" manifest.json image.json layer.tar
   zip -q0j X64.zip "$release"/*
   zip -q0j ARM64.zip arm64/*
 }
