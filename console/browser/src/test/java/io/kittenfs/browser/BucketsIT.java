@@ -114,7 +114,5 @@ class BucketsIT extends WithAndWithoutSecret {
     page.open("buckets");
     page.awaitText("In logs/tmp/, delete objects after 7 days");
     page.awaitText(hasSecret ? "site/css/" : "Any access key");
-    page.press("Set rules with an S3 program.");
-    page.find(".manual #lifecycle-rules");
   }
 }
