@@ -67,7 +67,7 @@ class TouchedKeysTest extends OnSharedWorkers {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "?ttl=", "?ttl=-1", "?ttl=1w", "?ttl=3651d", "?ttl=1h&ttl=2h"})
+  @ValueSource(strings = {"", "?ttl=", "?ttl=-1", "?ttl=1mo", "?ttl=3651d", "?ttl=1h&ttl=2h"})
   void aTimeThatMakesNoSenseIsRefused(String query) {
     Reply refused = patch(KEYS.get(1), query);
     assertThat(refused.status()).isEqualTo(400);
