@@ -559,8 +559,7 @@ class PackageArrowsTest {
             "s3.rules",
             "s3.operations",
             "http.request",
-            "master.registry",
-            "s3.events")
+            "master.registry")
         .from(
             "s3.admin",
             "keys",
@@ -610,7 +609,8 @@ class PackageArrowsTest {
             "keys",
             "error",
             "wire",
-            "s3.operations")
+            "s3.operations",
+            "s3.rules")
         .from("s3.protocol", "error", "http", "http.server", "keys", "model", "tasks")
         .from(
             "s3.rules",
@@ -622,8 +622,7 @@ class PackageArrowsTest {
             "model",
             "s3.body",
             "s3.protocol",
-            "wire",
-            "s3.events")
+            "wire")
         .from("s3.signature", "error", "http", "http.access", "model", "s3.body", "s3.protocol")
         .from(
             "s3.uploads",

@@ -17,7 +17,6 @@ import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.model.SettingsChange;
 import io.kittenfs.model.Versioning;
 import io.kittenfs.s3.body.CheckedBody;
-import io.kittenfs.s3.events.NotificationConfiguration;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Tags;

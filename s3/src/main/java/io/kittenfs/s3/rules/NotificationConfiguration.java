@@ -1,4 +1,4 @@
-package io.kittenfs.s3.events;
+package io.kittenfs.s3.rules;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableMap;
@@ -73,7 +73,7 @@ public final class NotificationConfiguration {
   }
 
   /** MinIO reads a star as a wildcard. At the open end of a filter, it changes nothing. */
-  static String plain(String kind, String value) {
+  public static String plain(String kind, String value) {
     String text = value.replaceFirst(kind.equals("prefix") ? "\\*$" : "^\\*", "");
     if (text.contains("*")) {
       throw S3Error.notImplemented("a star inside the " + kind + " of events");
@@ -85,7 +85,7 @@ public final class NotificationConfiguration {
    * Refuses events that would never come. Reads pass only in the list with which {@code mc} asks
    * for everything.
    */
-  static void requireSent(List<String> events) {
+  public static void requireSent(List<String> events) {
     if (events.isEmpty()) {
       throw S3Error.invalid("Name an event, such as " + EventRule.CREATED + "*.");
     }
