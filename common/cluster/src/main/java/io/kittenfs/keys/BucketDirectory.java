@@ -102,10 +102,8 @@ public record BucketDirectory(
   }
 
   private Stream<Key> keysOf(ListScope scope) {
-    KeyListing listing = keys.list(scope, Optional.empty(), Integer.MAX_VALUE);
-    return Stream.generate(listing::next)
-        .takeWhile(Optional::isPresent)
-        .map(next -> scope.storedAs(next.orElseThrow().key()));
+    return keys.list(scope, Optional.empty(), Integer.MAX_VALUE).stream()
+        .map(listed -> scope.storedAs(listed.key()));
   }
 
   private Iterator<Key> uploadsOf(ListScope bucket) {

@@ -2,6 +2,7 @@ package io.kittenfs.keys;
 
 import io.kittenfs.wire.ListedKey;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Keys in order. One that exists all the time is returned exactly once. Used by one thread. */
 @FunctionalInterface
@@ -13,4 +14,9 @@ public interface KeyListing {
    *     missing
    */
   Optional<ListedKey> next();
+
+  /** All that are left. Each is fetched when it is needed. */
+  default Stream<ListedKey> stream() {
+    return Stream.generate(this::next).takeWhile(Optional::isPresent).map(Optional::orElseThrow);
+  }
 }

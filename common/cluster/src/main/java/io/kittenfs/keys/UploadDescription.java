@@ -23,14 +23,10 @@ import java.util.stream.Stream;
  * @param target the key that it will store
  */
 public record UploadDescription(Key key, String target, Instant initiated) {
-  /** Those of all buckets. This is the way after a {@link NoIndexException}. */
+  /** Reads the uploads of all buckets without the index, as after a {@link NoIndexException}. */
   public static Stream<UploadDescription> all(ClusterKeys keys) {
-    KeyListing listing =
-        keys.list(new ListScope(PartKey.PREFIX, "/"), Optional.empty(), Integer.MAX_VALUE);
     Stream<ListedKey> uploads =
-        Stream.generate(listing::next)
-            .takeWhile(Optional::isPresent)
-            .map(Optional::orElseThrow)
+        keys.list(new ListScope(PartKey.PREFIX, "/"), Optional.empty(), Integer.MAX_VALUE).stream()
             .filter(listed -> UploadName.idIn(listed.key()).isPresent());
     return Streams.stream(Iterators.partition(uploads.iterator(), ClusterKeys.KEYS_PER_STEP))
         .flatMap(
