@@ -262,13 +262,7 @@ record BucketRoutes(BucketDirectory buckets, AccessControl control, Bulkhead lis
 
   private String name(Exchange exchange) {
     String name = BucketName.require(exchange.pathParameter("name"));
-    control
-        .history()
-        .pastOf(name + "/")
-        .ifPresent(
-            past -> {
-              throw past.readOnly();
-            });
+    control.history().refusePast(name + "/");
     return name;
   }
 

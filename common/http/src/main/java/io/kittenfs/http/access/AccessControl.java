@@ -11,7 +11,6 @@ import io.kittenfs.http.RequestNotes;
 import io.kittenfs.http.request.KeyPath;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.AccessToken.Right;
-import io.kittenfs.model.Account;
 import io.kittenfs.model.Action;
 import io.kittenfs.model.ChosenKeys;
 import io.kittenfs.model.ClusterSecret;
@@ -121,12 +120,7 @@ public final class AccessControl {
     Exchange admitted = admit(exchange, access, start);
     // The feed and the versions of the past would be empty.
     if (access == Access.PER_KEY && exchange.rawPath().startsWith("/kv")) {
-      history
-          .pastOf(start)
-          .ifPresent(
-              past -> {
-                throw past.readOnly();
-              });
+      history.refusePast(start);
     }
     return admitted;
   }
@@ -157,7 +151,7 @@ public final class AccessControl {
       return ofAnybody.get();
     }
     Caller caller = callerOf(exchange);
-    if (ofAnybody.isPresent() && !may(caller, KeyActions.of(exchange, access, start), start)) {
+    if (ofAnybody.isPresent() && !caller.may(KeyActions.of(exchange, access, start), start)) {
       return ofAnybody.get();
     }
     require(exchange, caller, access, start);
@@ -216,7 +210,7 @@ public final class AccessControl {
   private void require(Exchange exchange, Caller caller, Access access, String start) {
     switch (access) {
       case KNOWN -> {}
-      case READERS -> require(caller, Right.READ);
+      case READERS -> caller.require(Right.READ);
       case PER_KEY, PER_KEY_OR_SIGNED, PER_LIST, PER_FOLDER -> {
         require(caller, KeyActions.of(exchange, access, start), start);
         if (exchange.query().get(DRY_RUN).isPresent()) {
@@ -228,7 +222,7 @@ public final class AccessControl {
         }
       }
       default -> {
-        require(caller, Right.ADMIN);
+        caller.require(Right.ADMIN);
         caller
             .token()
             .filter(
@@ -257,10 +251,7 @@ public final class AccessControl {
    * Whether the sender of a request, which has been allowed, may also list and read what begins so.
    */
   public boolean mayRead(Exchange exchange, String key) {
-    if (callers == null) {
-      return true;
-    }
-    return may(identified(exchange), KeyActions.of(UrlSignature.ZIP), key);
+    return callers == null || identified(exchange).may(KeyActions.of(UrlSignature.ZIP), key);
   }
 
   /** Whether a request has the credentials of a node, as far as the cluster has any. */
@@ -320,7 +311,7 @@ public final class AccessControl {
     if (past.isPresent()) {
       history.require(token, action, past.get(), start, isKey);
     } else if (!token.grants().allow(action, start, isKey)) {
-      throw refusal(Caller.of(token), action, start);
+      throw Caller.of(token).refusal(action, start);
     }
   }
 
@@ -358,13 +349,7 @@ public final class AccessControl {
           ErrorCode.CONFLICT,
           "This store has no secret, and needs no login. Start it with --plain-http.");
     }
-    long now = clock.instant().getEpochSecond();
-    AccessToken made =
-        callers
-            .sessions()
-            .begin(new Session(owner, policy, now, now + length.toSeconds()), random)
-            .orElseThrow(
-                () -> new KittenException(ErrorCode.FORBIDDEN, "This token has just ended."));
+    AccessToken made = callers.sessions().begin(owner, policy, clock.instant(), length, random);
     noteUse(exchange, made);
     return made;
   }
@@ -386,7 +371,7 @@ public final class AccessControl {
    * @throws KittenException FORBIDDEN when the token does not have it
    */
   public void require(AccessToken token, Right right) {
-    require(Caller.of(token), right);
+    Caller.of(token).require(right);
   }
 
   /** The token of a request that has been allowed; empty if it has the secret, or needs nothing. */
@@ -407,11 +392,7 @@ public final class AccessControl {
   /** Whether the sender of a request, which has been allowed, may do the same with all keys. */
   public boolean isForAllKeys(Exchange exchange) {
     return callers == null
-        || may(identified(exchange), KeyActions.of(exchange, Access.PER_KEY, ""), "");
-  }
-
-  private static boolean may(Caller caller, KeyActions actions, String start) {
-    return actions.all().stream().allMatch(action -> caller.may(action, start, actions.isForKey()));
+        || identified(exchange).may(KeyActions.of(exchange, Access.PER_KEY, ""), "");
   }
 
   /** Checks a signed URL, which gives every sender the same access. */
@@ -491,42 +472,12 @@ public final class AccessControl {
     }
   }
 
-  private static void require(Caller caller, Right right) {
-    if (!caller.has(right)) {
-      throw new KittenException(
-          ErrorCode.FORBIDDEN,
-          "This needs the "
-              + right.wireName()
-              + " right, which "
-              + caller.name()
-              + " does not have. Nothing was changed.");
-    }
-  }
-
   private void require(Caller caller, KeyActions actions, String start) {
     if (caller.token().isPresent()) {
       for (Action action : actions.all()) {
         require(caller.token().get(), action, start, actions.isForKey());
       }
     }
-  }
-
-  private static KittenException refusal(Caller caller, Action action, String start) {
-    AccessToken token = caller.token().orElseThrow();
-    if (!token.account().equals(Account.NONE) || token.session() != null) {
-      return new KittenException(
-          ErrorCode.FORBIDDEN,
-          "The %s has no grant to %s (%s) for \"%s\". Nothing was changed."
-              .formatted(caller.name(), action.verb().wireName(), action.text(), start));
-    }
-    require(caller, action.verb().reads() ? Right.READ : Right.WRITE);
-    return new KittenException(
-        ErrorCode.FORBIDDEN,
-        "The "
-            + caller.name()
-            + " may use only keys that start with one of "
-            + token.prefixes()
-            + ". Name one: kv:PREFIX for a command, or ?prefix= in a request. Nothing was changed.");
   }
 
   /**

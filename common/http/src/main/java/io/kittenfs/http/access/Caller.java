@@ -1,7 +1,10 @@
 package io.kittenfs.http.access;
 
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.AccessToken.Right;
+import io.kittenfs.model.Account;
 import io.kittenfs.model.Action;
 import java.util.Optional;
 
@@ -31,7 +34,40 @@ record Caller(String name, Optional<AccessToken> token) {
     return token.map(known -> known.has(right)).orElse(true);
   }
 
-  boolean may(Action action, String start, boolean isKey) {
-    return token.isEmpty() || token.get().grants().allow(action, start, isKey);
+  boolean may(KeyActions actions, String start) {
+    return token.isEmpty()
+        || actions.all().stream()
+            .allMatch(action -> token.get().grants().allow(action, start, actions.isForKey()));
+  }
+
+  void require(Right right) {
+    if (!has(right)) {
+      throw lacking(right);
+    }
+  }
+
+  private KittenException lacking(Right right) {
+    return forbidden(
+        "This needs the " + right.wireName() + " right, which " + name + " does not have.");
+  }
+
+  /** Explains why the token does not allow an action. */
+  KittenException refusal(Action action, String start) {
+    AccessToken own = token.orElseThrow();
+    if (!own.account().equals(Account.NONE) || own.session() != null) {
+      return forbidden(
+          "The %s has no grant to %s (%s) for \"%s\"."
+              .formatted(name, action.verb().wireName(), action.text(), start));
+    }
+    Right needed = action.verb().reads() ? Right.READ : Right.WRITE;
+    return has(needed)
+        ? forbidden(
+            "The %s may use only keys that start with one of %s. Name one: kv:PREFIX for a command, or ?prefix= in a request."
+                .formatted(name, own.prefixes()))
+        : lacking(needed);
+  }
+
+  private static KittenException forbidden(String reason) {
+    return new KittenException(ErrorCode.FORBIDDEN, reason + " Nothing was changed.");
   }
 }

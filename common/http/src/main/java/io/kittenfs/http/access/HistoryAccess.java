@@ -37,6 +37,14 @@ public final class HistoryAccess {
     return pasts.apply(start);
   }
 
+  /** Refuses a key or a prefix in the past, for a route that serves only real buckets. */
+  public void refusePast(String start) {
+    Optional<PastBucket> past = pastOf(start);
+    if (past.isPresent()) {
+      throw past.get().readOnly();
+    }
+  }
+
   /**
    * Checks an action in the past. Only grants for the bucket itself count, and they must include
    * old versions.

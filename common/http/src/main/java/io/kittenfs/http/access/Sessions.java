@@ -3,6 +3,7 @@ package io.kittenfs.http.access;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.io.BaseEncoding;
+import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.Account;
@@ -13,6 +14,7 @@ import io.kittenfs.wire.TokenResolver;
 import io.kittenfs.wire.UserPolicy;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -40,9 +42,13 @@ final class Sessions {
     this.rules = rules;
   }
 
-  /** Empty if its parent has just ended. Throws if its policies do not compile together. */
-  Optional<AccessToken> begin(Session session, RandomGenerator random) {
-    return resolve(session, PREFIX + BASE64.encode(key.seal(WireJson.write(session), random)));
+  /** Throws if its parent has just ended, or its policies do not compile together. */
+  AccessToken begin(
+      Session.Owner owner, String policy, Instant now, Duration length, RandomGenerator random) {
+    long start = now.getEpochSecond();
+    Session session = new Session(owner, policy, start, start + length.toSeconds());
+    return resolve(session, PREFIX + BASE64.encode(key.seal(WireJson.write(session), random)))
+        .orElseThrow(() -> new KittenException(ErrorCode.FORBIDDEN, "This token has just ended."));
   }
 
   /** Empty if it was changed, or its parent or a policy is gone. It may have expired. */

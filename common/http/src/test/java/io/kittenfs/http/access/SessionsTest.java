@@ -7,6 +7,7 @@ import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.Session;
 import io.kittenfs.wire.TokenResolver;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -32,8 +33,8 @@ class SessionsTest {
 
   private static AccessToken until(long end) {
     return node(GuardedRoutes.CLUSTER, PARENT)
-        .begin(new Session(Session.Owner.of(PARENT), null, 0, end), new Random(1))
-        .orElseThrow();
+        .begin(
+            Session.Owner.of(PARENT), null, Instant.EPOCH, Duration.ofSeconds(end), new Random(1));
   }
 
   @Test
