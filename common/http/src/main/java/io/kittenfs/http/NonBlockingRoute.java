@@ -17,11 +17,6 @@ public interface NonBlockingRoute {
   /** Nothing happened, and a thread that may wait must take over. */
   CompletableFuture<Boolean> NEEDS_THREAD = CompletableFuture.completedFuture(false);
 
-  /** The result of a route that has finished. */
-  static CompletableFuture<Boolean> result(boolean isAnswered) {
-    return isAnswered ? ANSWERED : NEEDS_THREAD;
-  }
-
   /**
    * Answers a request about a key. Runs on a thread that other connections need: it must not wait
    * for another node, for the client, or for a write to the disk.

@@ -24,7 +24,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -49,10 +48,9 @@ final class KeyRouter {
   private final Map<String, Map<String, Route>> lists = new HashMap<>();
 
   /** The GETs that answer later, by their whole path. */
-  private final Map<String, AsyncRoute> later = new HashMap<>();
+  private final Map<String, Later> later = new HashMap<>();
 
-  /** The same for some requests of S3. */
-  private Function<Exchange, Optional<AsyncRoute>> laterOfAws = any -> Optional.empty();
+  private record Later(Predicate<Exchange> takes, AsyncRoute route) {}
 
   private final List<Runnable> atStop = new ArrayList<>();
   private final Guards guards;
@@ -91,12 +89,8 @@ final class KeyRouter {
     nonBlockingRoutes.computeIfAbsent(path, wanted -> new HashMap<>()).put(method, route);
   }
 
-  void addLater(String path, AsyncRoute route) {
-    later.put(path, route);
-  }
-
-  void setLaterOfAws(Predicate<Exchange> which, AsyncRoute route) {
-    laterOfAws = exchange -> which.test(exchange) ? Optional.of(route) : Optional.empty();
+  void addLater(String path, Predicate<Exchange> which, AsyncRoute route) {
+    later.put(path, new Later(which, route));
   }
 
   void onStop(Runnable action) {
@@ -123,7 +117,9 @@ final class KeyRouter {
   Stream<String> all() {
     return Stream.concat(
         Stream.concat(all(routes, "/{key}"), all(lists, "")),
-        later.keySet().stream().map(path -> "GET " + path));
+        later.keySet().stream()
+            .filter(path -> !path.equals(Routes.AWS))
+            .map(path -> "GET " + path));
   }
 
   private static <T> Stream<String> all(Map<String, Map<String, T>> byPath, String rest) {
@@ -142,15 +138,12 @@ final class KeyRouter {
     NonBlockingRoute nonBlocking =
         nonBlockingRoutes.getOrDefault(prefix, Map.of()).get(exchange.method());
     Optional<byte[]> body = exchange.arrivedBody();
-    Optional<AsyncRoute> waiting =
-        prefix.equals(Routes.AWS)
-            ? laterOfAws.apply(exchange)
-            : Optional.ofNullable(later.get(prefix));
-    if (waiting.isPresent()) {
+    Later waiting = later.get(prefix);
+    if (waiting != null && waiting.takes().test(exchange)) {
       execute(
           threadsFor(exchange, prefix),
           exchange,
-          () -> answerLater(exchange, prefix, waiting.get()));
+          () -> answerLater(exchange, prefix, waiting.route()));
     } else if (nonBlocking == null || body.isEmpty()) {
       answerOnThread(exchange, prefix);
     } else if (Thread.currentThread() instanceof RequestThread) {

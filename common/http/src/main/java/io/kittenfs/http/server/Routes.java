@@ -240,6 +240,7 @@ public final class Routes {
     metrics.requests().add(path);
     keys.addLater(
         path,
+        any -> true,
         exchange -> {
           try {
             control.require(exchange, access, exchange.query().get("prefix").orElse(""));
@@ -412,7 +413,7 @@ public final class Routes {
 
   /** Gives some of those GETs to a route that may wait without a thread. */
   public void awsLater(Predicate<Exchange> which, AsyncRoute route) {
-    keys.setLaterOfAws(which, route);
+    keys.addLater(AWS, which, route);
   }
 
   /** The parameters that a request for a key may have. */
