@@ -3,11 +3,6 @@ package io.kittenfs.raft.ratis;
 import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
-import org.apache.ratis.thirdparty.io.grpc.Metadata;
-import org.apache.ratis.thirdparty.io.grpc.ServerCall;
-import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
-import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 
 /**
  * Refuses the leadership of a group if this node cannot call any other member. Ratis skips the
@@ -17,7 +12,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
  * <p>Ratis declines a request that lacks the last entry of the leader. A failed call instead could
  * cost an election, too; see {@link GroupServer}.
  */
-final class GuardedTransfers implements ServerInterceptor {
+final class GuardedTransfers implements RequestFilter {
   private final Predicate<RaftGroupId> reachesAMember;
 
   GuardedTransfers(Predicate<RaftGroupId> reachesAMember) {
@@ -25,18 +20,10 @@ final class GuardedTransfers implements ServerInterceptor {
   }
 
   @Override
-  public <Q, A> ServerCall.Listener<Q> interceptCall(
-      ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-    return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
-      @Override
-      @SuppressWarnings("unchecked")
-      public void onMessage(Q message) {
-        super.onMessage(
-            message instanceof StartLeaderElectionRequestProto request && !canLead(request)
-                ? (Q) request.toBuilder().clearLeaderLastEntry().build()
-                : message);
-      }
-    };
+  public Object filter(Object message) {
+    return message instanceof StartLeaderElectionRequestProto request && !canLead(request)
+        ? request.toBuilder().clearLeaderLastEntry().build()
+        : message;
   }
 
   private boolean canLead(StartLeaderElectionRequestProto request) {

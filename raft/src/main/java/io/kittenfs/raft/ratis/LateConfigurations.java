@@ -5,11 +5,6 @@ import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
-import org.apache.ratis.thirdparty.io.grpc.Metadata;
-import org.apache.ratis.thirdparty.io.grpc.ServerCall;
-import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
-import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 
 /**
  * Corrects how Ratis 3.3.0 handles the members that a leader names when it no longer has the entry
@@ -17,7 +12,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
  * from a leader that was replaced, or is older than the member's own log. It would not learn the
  * right members before the next election. So outdated members are removed from the request.
  */
-final class LateConfigurations implements ServerInterceptor {
+final class LateConfigurations implements RequestFilter {
   private final Function<RaftGroupId, Optional<RaftServer.Division>> divisions;
 
   /**
@@ -28,18 +23,10 @@ final class LateConfigurations implements ServerInterceptor {
   }
 
   @Override
-  public <Q, A> ServerCall.Listener<Q> interceptCall(
-      ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-    return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
-      @Override
-      @SuppressWarnings("unchecked")
-      public void onMessage(Q message) {
-        super.onMessage(
-            message instanceof InstallSnapshotRequestProto request && isLate(request)
-                ? (Q) request.toBuilder().clearLastRaftConfigurationLogEntryProto().build()
-                : message);
-      }
-    };
+  public Object filter(Object message) {
+    return message instanceof InstallSnapshotRequestProto request && isLate(request)
+        ? request.toBuilder().clearLastRaftConfigurationLogEntryProto().build()
+        : message;
   }
 
   private boolean isLate(InstallSnapshotRequestProto request) {

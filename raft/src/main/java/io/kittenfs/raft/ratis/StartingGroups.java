@@ -11,18 +11,13 @@ import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
-import org.apache.ratis.thirdparty.io.grpc.Metadata;
-import org.apache.ratis.thirdparty.io.grpc.ServerCall;
-import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
-import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 
 /**
  * Delays requests of other members for a group while this node begins to take part in it. Otherwise
  * Ratis 3.3.0 handles some of them too early, which makes it a follower, and then fails to start as
  * one.
  */
-final class StartingGroups implements ServerInterceptor {
+final class StartingGroups implements RequestFilter {
   private final Map<ByteString, CountDownLatch> starting = new ConcurrentHashMap<>();
 
   /** Starts this node's part in a group. */
@@ -44,25 +39,13 @@ final class StartingGroups implements ServerInterceptor {
   }
 
   @Override
-  public <Q, A> ServerCall.Listener<Q> interceptCall(
-      ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-    return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
-      @Override
-      public void onMessage(Q message) {
-        awaitStart(message);
-        super.onMessage(message);
-      }
-    };
-  }
-
-  private void awaitStart(Object message) {
-    if (starting.isEmpty()) {
-      return;
-    }
-    CountDownLatch end = starting.get(head(message).getRaftGroupId().getId());
+  public Object filter(Object message) {
+    CountDownLatch end =
+        starting.isEmpty() ? null : starting.get(head(message).getRaftGroupId().getId());
     if (end != null) {
       Uninterruptibles.awaitUninterruptibly(end);
     }
+    return message;
   }
 
   private static RaftRpcRequestProto head(Object message) {
