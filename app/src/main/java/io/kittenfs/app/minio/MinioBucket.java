@@ -2,6 +2,7 @@ package io.kittenfs.app.minio;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.http.JsonBodies;
 import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.LockRule;
 import io.kittenfs.model.PrefixRules;
@@ -16,7 +17,6 @@ import io.kittenfs.s3.rules.Lifecycle;
 import io.kittenfs.s3.rules.LockConfiguration;
 import io.kittenfs.s3.rules.MinioQuota;
 import io.kittenfs.s3.rules.NotificationConfiguration;
-import io.kittenfs.wire.PolicyStatement;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -88,7 +88,9 @@ record MinioBucket(String name, JsonNode stored, Losses losses) {
   }
 
   private static Quota quota(byte[] document) {
-    return new Quota(MinioQuota.bytesIn(PolicyStatement.read(document)), null);
+    return new Quota(
+        MinioQuota.bytesIn(JsonBodies.parse(document, JsonNode.class, "A quota is a JSON object.")),
+        null);
   }
 
   private void reportIf(String field, String text, Loss kind, String why) {

@@ -6,12 +6,12 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.http.JsonBodies;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.Account;
 import io.kittenfs.model.ChosenKeys;
 import io.kittenfs.model.Grants;
 import io.kittenfs.model.PrefixRules;
-import io.kittenfs.wire.PolicyStatement;
 import io.kittenfs.wire.SavedSettings;
 import io.kittenfs.wire.UserPolicy;
 import io.kittenfs.wire.WireJson;
@@ -201,11 +201,13 @@ final class MinioUsers {
   private AccessToken serviceAccount(JsonNode credentials, Optional<String> root) {
     String parent = credentials.path("parentUser").asText();
     JsonNode claims =
-        PolicyStatement.read(
+        JsonBodies.parse(
             Base64.getUrlDecoder()
                 .decode(
                     Iterables.get(
-                        Splitter.on('.').split(credentials.path("sessionToken").asText()), 1, "")));
+                        Splitter.on('.').split(credentials.path("sessionToken").asText()), 1, "")),
+            JsonNode.class,
+            "The claims of an access key are a JSON object.");
     if ((!users.containsKey(parent) && !root.equals(Optional.of(parent)))
         || !claims.propertyStream().map(Map.Entry::getKey).allMatch(OWN_CLAIMS::contains)) {
       throw KittenException.invalid(
