@@ -39,9 +39,9 @@ start_kittenfs() { # MACHINES [FLAG...]
   for port in $kittenfs; do
     timeout 120 sh -c "until grep -q 'is ready' '$data/$port.log'; do sleep 0.05; done" || { cat "$data"/*.log >&2; exit 1; }
   done
-  since "$begun" >>"$scratch/result.start-$1-$scheme"
+  since "$begun" >>"$scratch/result.${case_prefix:-}start-$1-$scheme"
   kittenfs_pid=$!
-  note_memory "rest-$1-$scheme"
+  note_memory "${case_prefix:-}rest-$1-$scheme"
 }
 
 note_memory() { # CASE

@@ -2,6 +2,7 @@
 # Measures kittenfs serve beside other programs, in turn, and prints the table of docs/performance.md.
 # usage: bench/table.sh [keys] [s3] [large] [copies] [lines]     (all by default, in 35 minutes; nothing else should run on the machine)
 # ROUNDS (3) is the number of repetitions, SECONDS_EACH (2) the duration of one, WARM (20) that of the load before.
+# OTHER, the file kittenfs of another clone, adds that build to each row but those of lines.
 # Needs wrk, rclone, nginx, webdis, redis-server, minio, weed and etcd; for lines, see lines.sh.
 set -euo pipefail
 bench=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
@@ -14,6 +15,8 @@ warm=${WARM:-20}
 # shellcheck source=bench/servers.sh
 . "$bench/servers.sh"
 need wrk curl openssl rclone nginx webdis redis-server minio weed etcd "$java"
+builds=(kittenfs)
+[ -z "${OTHER:-}" ] || builds=(other kittenfs) OTHER=$(realpath "$OTHER")
 cd "$bench" # the Lua files load each other from here
 seq -f /kv/many/%g 2000 >"$scratch/keys"
 
@@ -28,6 +31,21 @@ run() { # CASE PROGRAM CONNECTIONS SCRIPT ARGUMENT...
     -s "$4" "$scheme://127.0.0.1:${ports[0]}" -- "${@:5}" >>"$scratch/result.$1-$2"
 }
 
+start_builds() { # MACHINES
+  if [ -n "${OTHER:-}" ]; then
+    KITTENFS=$OTHER case_prefix=other- start_kittenfs "$1"
+    other=$kittenfs other_pid=$kittenfs_pid
+  fi
+  start_kittenfs "$1"
+}
+
+# Calls a function with each build as its PROGRAM. They take turns in being first, since a compiler goes on after the load.
+each_build() { # FUNCTION CASE ARGUMENT...
+  local build order=("${builds[@]}")
+  [ $((${round:-1} % 2)) = 1 ] || order=("${builds[@]:1}" "${builds[0]}")
+  for build in "${order[@]}"; do "$1" "$2" "$build" "${@:3}"; done
+}
+
 store() { # PORT PATHS FILE [CURL_ARGUMENT...]
   sed "s|.*|url = \"$scheme://127.0.0.1:$1&\"|" "$2" |
     curl -fsS --fail-early --retry 9 -X PUT -H 'Content-Type: application/octet-stream' --data-binary "@$3" "${@:4}" -K - >/dev/null
@@ -35,7 +53,7 @@ store() { # PORT PATHS FILE [CURL_ARGUMENT...]
 
 row() { # TITLE CASE PROGRAM...
   local name others="" ratios=""
-  for name in "${@:3}"; do
+  for name in "${@:3}" ${OTHER:+other}; do
     others+="${others:+; }$name $(median "$2-${name,,}" 1 1 %.0f)"
     ratios+="${ratios:+; }$(ratio "$2-kittenfs" "$2-${name,,}")"
   done
@@ -44,10 +62,13 @@ row() { # TITLE CASE PROGRAM...
 
 # Readers get the keys that were stored before.
 small_values() { # CASE
-  run "$1-put" kittenfs 32 kv-put.lua "$scratch/keys"
+  local port
+  each_build run "$1-put" 32 kv-put.lua "$scratch/keys"
   seconds=2 run "$1-put" webdis 32 kv-put.lua "$scratch/sets"
-  store "$kittenfs" "$scratch/keys" "$scratch/100" -H "Authorization: Bearer $secret" -Z --no-progress-meter
-  run "$1-get" kittenfs 32 kv-get.lua "$scratch/keys"
+  for port in $kittenfs ${other:-}; do
+    store "$port" "$scratch/keys" "$scratch/100" -H "Authorization: Bearer $secret" -Z --no-progress-meter
+  done
+  each_build run "$1-get" 32 kv-get.lua "$scratch/keys"
   seconds=2 run "$1-get" nginx 32 kv-get.lua "$scratch/files"
 }
 
@@ -59,12 +80,12 @@ keys() {
   seq -f /SET/%g 2000 >"$scratch/sets"
   store "$nginx" "$scratch/files" "$scratch/100"
   for round in $(seq "$rounds"); do
-    [ "$round" = 1 ] || kill $!
-    start_kittenfs 1
+    [ "$round" = 1 ] || kill "$kittenfs_pid" ${OTHER:+"$other_pid"}
+    start_builds 1
     seconds=5 small_values cold
   done
   seconds=$warm small_values warming
-  for _ in $(seq "$rounds"); do small_values warm; done
+  for round in $(seq "$rounds"); do small_values warm; done
   note_memory load-1-http
   row "GET, the first five seconds" cold-get nginx
   row "GET" warm-get nginx
@@ -107,15 +128,15 @@ in_parts() { # PROGRAM
 }
 
 s3() {
-  local size program method sizes=(4K 256K) programs=(kittenfs minio seaweedfs)
-  start_kittenfs 1
+  local size program method sizes=(4K 256K) programs=("${builds[@]}" minio seaweedfs)
+  start_builds 1
   start_minio
   start_seaweedfs
   for size in "${sizes[@]}"; do head -c "$size" /dev/urandom >"$scratch/$size"; done
   for program in "${programs[@]}"; do prepare_bucket "$program"; done
-  seconds=$((warm / 4)) put_and_get warming kittenfs 256K
-  seconds=$warm put_and_get warming kittenfs 4K
-  for _ in $(seq "$rounds"); do
+  seconds=$((warm / 4)) each_build put_and_get warming 256K
+  seconds=$warm each_build put_and_get warming 4K
+  for round in $(seq "$rounds"); do
     for size in "${sizes[@]}"; do
       for program in "${programs[@]}"; do put_and_get s3 "$program" "$size"; done
     done
@@ -128,16 +149,16 @@ s3() {
 large() {
   local size program method sizes=(4M)
   use_tls
-  start_kittenfs 1
+  start_builds 1
   start_minio
   # shellcheck disable=SC2034  # read by in_parts
   minio_pid=$!
   for size in 4M 400MB; do head -c $size /dev/urandom >"$scratch/$size"; done
-  for program in kittenfs minio; do prepare_bucket $program; done
-  seconds=$((warm / 2)) put_and_get warming kittenfs 4M
+  for program in "${builds[@]}" minio; do prepare_bucket "$program"; done
+  seconds=$((warm / 2)) each_build put_and_get warming 4M
   for round in $(seq "$rounds"); do
-    for program in kittenfs minio; do put_and_get s3 $program 4M; done
-    for program in kittenfs minio; do in_parts $program; done
+    for program in "${builds[@]}" minio; do put_and_get s3 "$program" 4M; done
+    for program in "${builds[@]}" minio; do in_parts "$program"; done
   done
   note_memory load-1-https
   for method in GET PUT; do row "TLS: S3 $method of 4 MiB" "s3-$method-4M" MinIO; done
@@ -146,32 +167,35 @@ large() {
 }
 
 replicated_puts() { # CASE CONNECTIONS
-  run "$1" kittenfs "$2" kv-put.lua "$scratch/keys"
+  each_build run "$1" "$2" kv-put.lua "$scratch/keys"
   run "$1" etcd "$2" etcd.lua put
 }
 
 # A single client gets another address in each round, since one of them is the leader's.
-rotate() { kittenfs="${kittenfs#* } ${kittenfs%% *}" etcd="${etcd#* } ${etcd%% *}"; }
+rotate() {
+  local name
+  for name in "${builds[@]}" etcd; do printf -v "$name" '%s %s' "${!name#* }" "${!name%% *}"; done
+}
 
 copies() {
   use_tls
-  for _ in $(seq "$rounds"); do
+  for round in $(seq "$rounds"); do
     end_nodes
     start_etcd
-    start_kittenfs 3
+    start_builds 3
     seconds=10 replicated_puts first 33
   done
-  for _ in $(seq "$rounds"); do rotate && replicated_puts alone-cold 1; done
-  seconds=50 run warming kittenfs 33 kv-put.lua "$scratch/keys"
-  for _ in $(seq "$rounds"); do replicated_puts second 33; done
-  seconds=170 run warming kittenfs 33 kv-put.lua "$scratch/keys"
-  for _ in $(seq "$rounds"); do
+  for round in $(seq "$rounds"); do rotate && replicated_puts alone-cold 1; done
+  seconds=50 each_build run warming 33 kv-put.lua "$scratch/keys"
+  for round in $(seq "$rounds"); do replicated_puts second 33; done
+  seconds=170 each_build run warming 33 kv-put.lua "$scratch/keys"
+  for round in $(seq "$rounds"); do
     replicated_puts later 33
     rotate && replicated_puts alone 1
   done
-  seconds=$warm run warming kittenfs 33 kv-get.lua "$scratch/keys"
-  for _ in $(seq "$rounds"); do
-    run reads kittenfs 33 kv-get.lua "$scratch/keys"
+  seconds=$warm each_build run warming 33 kv-get.lua "$scratch/keys"
+  for round in $(seq "$rounds"); do
+    each_build run reads 33 kv-get.lua "$scratch/keys"
     run reads etcd 33 etcd.lua range
   done
   note_memory load-3-https
