@@ -211,7 +211,7 @@ public final class Ls extends ClientCommand {
         && page.prefixes().get(0).equals(wanted + "/");
   }
 
-  /** The store's own keys are shown to programs, and to whoever names them. */
+  /** Unfinished uploads are left out of a list of all keys, unless it is in JSON. */
   private boolean isHidden(String key) {
     return !isJson && key(place).isEmpty() && key.startsWith(PartKey.PREFIX);
   }

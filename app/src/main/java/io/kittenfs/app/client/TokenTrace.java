@@ -79,7 +79,7 @@ final class TokenTrace {
     }
   }
 
-  /** Whoever stores a value may choose its date, but not its id. */
+  /** Takes the time from the version id, because a client can forge the modification date. */
   static Instant storedAt(VersionEntry entry) {
     return Metadata.timeOf(VersionId.of(entry.version()).value());
   }

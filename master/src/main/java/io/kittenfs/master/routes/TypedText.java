@@ -23,7 +23,7 @@ import java.time.temporal.ChronoUnit;
 record TypedText(InstantSource clock) {
   /**
    * @param value as the routes take it
-   * @param understood the same for people
+   * @param understood the value in words, which the console shows below the field
    */
   record Reading(String value, String understood) {}
 

@@ -44,10 +44,6 @@ public final class SlotStates {
     return states[slot];
   }
 
-  int slots() {
-    return states.length;
-  }
-
   /** Whether this generation is visible to users. */
   public boolean shows(int slot, int generation) {
     return states[slot].role().isOwner() && states[slot].generation() == generation;
