@@ -82,7 +82,8 @@ public final class BucketListener implements Subscriber {
   /** Whether a request looks like one. Does not wait, and throws nothing. */
   public static boolean isAskedFor(Exchange exchange) {
     String query = exchange.query().raw();
-    return !query.isEmpty() && exchange.method().equals("GET") && QUERY.matcher(query).find();
+    // The pattern alone would be slow on the long query of each presigned URL.
+    return query.contains(EVENTS) && exchange.method().equals("GET") && QUERY.matcher(query).find();
   }
 
   /** Sends events from now on, and completes when the client or the node leaves. */
