@@ -94,6 +94,8 @@ reads_first() { [ "$(readable 32 --fail-early -f -m 3)" -eq 32 ]; }
 
 home() { jq -rs 'max_by(.generation) | .master as $id | .disks[] | select(.id == $id) | .path[-2:]' d?/disks.json; }
 
+workers_have() { ask /workers | jq -en "input | length == 3 and all(.slots >= $1)"; } # SLOTS
+
 worker_at() { ask /workers | jq "map(select(.directory == \"$scratch/$1/worker\")) | last.index"; } # DISK
 
 # ---------------------------------------------------------------- disks, their faults, and the first remedy of each
@@ -351,6 +353,12 @@ start
 [ -z "${KITTEN_TLS_CA:-}" ] || await "certificate" cp d1/tls/ca.pem .
 await "health" is_healthy
 [ "$(ask / | jq .replicas)" = "$copies" ] || fail "the store has not $copies copies"
+if [ "$copies" = 1 ]; then
+  # A disk that has started a second after the others has no slots yet, and a fault would not show on it.
+  await "third worker" workers_have 0
+  await "rebalance" ask /rebalance -X POST
+  await "equal shares" workers_have 341
+fi
 await "writes" writes 16
 for name in ${cases//,/ }; do
   case_name="$type, $copies copies: $name"
