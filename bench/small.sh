@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Compares what this clone and another one need: memory, processor time at rest, and time for commands and small requests.
 # usage: bench/small.sh OTHER_KITTENFS [rest] [load] [network] [requests] [tokens]   (all by default; nothing else should run)
-# OTHER_KITTENFS is the file kittenfs of the other clone. ROUNDS (5) and WARM (10) apply to requests, THOUSANDS (1000) to load.
+# OTHER_KITTENFS is the file kittenfs of the other clone. ROUNDS (6) and WARM (10) apply to requests, THOUSANDS (1000) to load.
 set -euo pipefail
 bench=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
 root=$(cd "$bench/.." && pwd -P)
@@ -78,10 +78,26 @@ network() {
   done
 }
 
+# Waits for up to five seconds until the servers rest. Otherwise the compiler and the compactions of one would count
+# against the next.
+settle() {
+  local before=-99 total
+  for _ in $(seq 25); do
+    total=$(($(used "${processes[other-tls]}") + $(used "${processes[this-tls]}")))
+    [ $((total - before)) -gt 3 ] || break
+    before=$total
+    sleep 0.2
+  done
+}
+
+order=(this other)
+
 round() { # NAME SECONDS
   local name case begun options
+  order=("${order[1]}" "${order[0]}")
   for case in s3-put s3-get kv-put kv-get large-put large-get list; do
-    for name in other this; do
+    for name in "${order[@]}"; do
+      settle
       case $case in
         s3-put) options=(-c32 -s kv-put.lua -- "$scratch/$name.PUT" "$scratch/4K") ;;
         s3-get) options=(-c32 -s kv-get.lua -- "$scratch/$name.GET") ;;
@@ -119,7 +135,7 @@ requests() {
     echo "GET 127.0.0.1:$kittenfs /many" | presign | sed 's/.* //' >"$scratch/$name.list"
   done
   round warming "${WARM:-10}"
-  for _ in $(seq "${ROUNDS:-5}"); do round warm 2; done
+  for _ in $(seq "${ROUNDS:-6}"); do round warm 2; done
   for case in s3-put s3-get kv-put kv-get large-put large-get list ls; do
     echo "$case: $(median "warm-$case-this" 1 1 %.2f), to the other $(ratio "warm-$case-this" "warm-$case-other")"
   done
@@ -140,7 +156,7 @@ tokens() {
     seq -s , -f '{"prefix": "many/%g-", "actions": ["get"]}' 100 -1 1
   )]}" | token_in)
   sent[session]=$(secret=${sent[plain]} ask "$kittenfs/ui/login/session" -X POST | token_in)
-  for round in warming warming warming $(seq "${ROUNDS:-5}" | sed 's/.*/warm/'); do
+  for round in warming warming warming $(seq "${ROUNDS:-6}" | sed 's/.*/warm/'); do
     for name in plain grants session; do
       NODES=$kittenfs measured $name -t1 -d2s -c32 "https://127.0.0.1:$kittenfs" -H "Authorization: Bearer ${sent[$name]}" \
         -s kv-get.lua -- "$scratch/stored" >>"$scratch/result.$round-$name"
