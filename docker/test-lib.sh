@@ -70,11 +70,11 @@ quietly() {
 }
 
 # Prints the first block of commands below a heading of the manual.
-block_of() { # PAGE HEADING
-  awk -v heading="## $2" '$0 == heading { below = 1 }
+block_of() { # PAGE HEADING [LANGUAGE]
+  awk -v heading="## $2" -v language="${3:-sh}" '$0 == heading { below = 1 }
     inside && $0 == "```" { exit }
     inside { print }
-    below && $0 == "```sh" { inside = 1 }' "$ROOT/docs/$1.md" | grep . || fail "$1.md has no commands below \"$2\""
+    below && $0 == "```" language { inside = 1 }' "$ROOT/docs/$1.md" | grep . || fail "$1.md has no commands below \"$2\""
 }
 
 # ---------------------------------------------------------------- values

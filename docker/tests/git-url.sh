@@ -5,8 +5,7 @@ self=$(readlink -f "${BASH_SOURCE[0]}")
 # shellcheck source=docker/test-lib.sh
 . "${self%/*}/../test-lib.sh"
 
-awk '/^```$/ && inside { exit } inside { print } /^```yaml compose.yml$/ { inside = 1 }' "$ROOT/docs/docker.md" |
-  sed "s/127.0.0.1:3000:/127.0.0.1:$base:/" >"$scratch/compose.yml"
+block_of docker "Compose" "yaml compose.yml" | sed "s/127.0.0.1:3000:/127.0.0.1:$base:/" >"$scratch/compose.yml"
 compose_file=$(realpath --relative-to "$ROOT/docker" "$scratch/compose.yml")
 
 git init -q --bare -b master "$scratch/kittenfs.git"
