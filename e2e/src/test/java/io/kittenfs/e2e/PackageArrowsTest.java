@@ -558,7 +558,6 @@ class PackageArrowsTest {
             "s3.protocol",
             "s3.rules",
             "s3.operations",
-            "http",
             "http.request",
             "master.registry")
         .from(

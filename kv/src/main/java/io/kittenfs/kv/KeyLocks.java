@@ -19,6 +19,7 @@ import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.keys.Value;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
+import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -136,7 +137,7 @@ final class KeyLocks {
   }
 
   private String requiredId(byte[] document) {
-    String id = id(JsonBodies.parse(document, JsonNode.class, EXPECTED));
+    String id = id(WireJson.parse(document, JsonNode.class, EXPECTED));
     if (id.isEmpty()) {
       throw invalid(EXPECTED);
     }
@@ -188,7 +189,7 @@ final class KeyLocks {
    */
   private String idOfAny(byte[] document) {
     try {
-      return id(JsonBodies.parse(document, JsonNode.class, EXPECTED));
+      return id(WireJson.parse(document, JsonNode.class, EXPECTED));
     } catch (KittenException e) {
       return "";
     }

@@ -2,7 +2,6 @@ package io.kittenfs.app.minio;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.http.JsonBodies;
 import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.LockRule;
 import io.kittenfs.model.PrefixRules;
@@ -17,6 +16,7 @@ import io.kittenfs.s3.rules.Lifecycle;
 import io.kittenfs.s3.rules.LockConfiguration;
 import io.kittenfs.s3.rules.MinioQuota;
 import io.kittenfs.s3.rules.NotificationConfiguration;
+import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -89,7 +89,7 @@ record MinioBucket(String name, JsonNode stored, Losses losses) {
 
   private static Quota quota(byte[] document) {
     return new Quota(
-        MinioQuota.bytesIn(JsonBodies.parse(document, JsonNode.class, "A quota is a JSON object.")),
+        MinioQuota.bytesIn(WireJson.parse(document, JsonNode.class, "A quota is a JSON object.")),
         null);
   }
 

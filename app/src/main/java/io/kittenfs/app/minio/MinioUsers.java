@@ -6,7 +6,6 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.http.JsonBodies;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.Account;
 import io.kittenfs.model.ChosenKeys;
@@ -201,7 +200,7 @@ final class MinioUsers {
   private AccessToken serviceAccount(JsonNode credentials, Optional<String> root) {
     String parent = credentials.path("parentUser").asText();
     JsonNode claims =
-        JsonBodies.parse(
+        WireJson.parse(
             Base64.getUrlDecoder()
                 .decode(
                     Iterables.get(

@@ -5,12 +5,10 @@ import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableList;
 import io.kittenfs.error.ErrorCode;
-import io.kittenfs.error.KittenException;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.model.Action;
 import io.kittenfs.model.Grant;
 import io.kittenfs.model.Stars;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -61,12 +59,7 @@ public record PolicyStatement(String name, JsonNode json) {
 
   /** The JSON of a document. */
   public static JsonNode read(byte[] document) {
-    try {
-      return WireJson.readStrictly(document, JsonNode.class);
-    } catch (IOException e) {
-      throw new KittenException(
-          ErrorCode.INVALID_REQUEST, WireJson.explain(e, "A policy is a JSON object."), e);
-    }
+    return WireJson.parse(document, JsonNode.class, "A policy is a JSON object.");
   }
 
   /** Whether its Effect is Allow, and not Deny. */

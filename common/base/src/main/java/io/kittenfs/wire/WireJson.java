@@ -15,6 +15,8 @@ import com.fasterxml.jackson.databind.deser.std.StdDeserializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.google.common.base.Utf8;
 import io.kittenfs.api.internal.ApiJson;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Key;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -68,9 +70,18 @@ public final class WireJson {
    * Reads a record that a person or a script wrote. Duplicate members, anything after the record,
    * and bytes that are not UTF-8 are errors.
    *
-   * @throws IOException as {@link #read}
+   * @param expected the expected format, in whole sentences
+   * @throws KittenException INVALID_REQUEST with the cause and the expected format
    */
-  public static <T> T readStrictly(byte[] json, Class<T> type) throws IOException {
+  public static <T> T parse(byte[] json, Class<T> type, String expected) {
+    try {
+      return readStrictly(json, type);
+    } catch (IOException e) {
+      throw new KittenException(ErrorCode.INVALID_REQUEST, explain(e, expected), e);
+    }
+  }
+
+  private static <T> T readStrictly(byte[] json, Class<T> type) throws IOException {
     if (!Utf8.isWellFormed(json)) {
       throw new CharacterCodingException();
     }

@@ -25,16 +25,7 @@ public final class JsonBodies {
    */
   public static <T> T read(Exchange exchange, Class<T> type, int limit, String whatIsWrong)
       throws IOException {
-    return parse(body(exchange, limit, whatIsWrong), type, whatIsWrong);
-  }
-
-  /** The record in these bytes; refuses as {@link #read} does. */
-  public static <T> T parse(byte[] body, Class<T> type, String whatIsWrong) {
-    try {
-      return WireJson.readStrictly(body, type);
-    } catch (IOException e) {
-      throw new KittenException(ErrorCode.INVALID_REQUEST, WireJson.explain(e, whatIsWrong), e);
-    }
+    return WireJson.parse(body(exchange, limit, whatIsWrong), type, whatIsWrong);
   }
 
   /**
@@ -45,7 +36,7 @@ public final class JsonBodies {
    */
   public static <T> T parseOnly(
       byte[] body, Class<T> type, Set<String> fields, String whatIsWrong) {
-    Map<?, ?> sent = parse(body, Map.class, whatIsWrong);
+    Map<?, ?> sent = WireJson.parse(body, Map.class, whatIsWrong);
     for (Object field : sent.keySet()) {
       if (!fields.contains(field)) {
         throw invalid("There is no field \"" + field + "\". " + whatIsWrong);
@@ -54,7 +45,7 @@ public final class JsonBodies {
     if (sent.containsValue(null)) {
       throw invalid("A field is null. Omit it, or give it a value. " + whatIsWrong);
     }
-    return parse(body, type, whatIsWrong);
+    return WireJson.parse(body, type, whatIsWrong);
   }
 
   /** Decodes these bytes as UTF-8; refuses as {@link #read} does. */

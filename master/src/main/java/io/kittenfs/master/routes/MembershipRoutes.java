@@ -7,7 +7,6 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
-import io.kittenfs.http.JsonBodies;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.kv.NamedIds;
 import io.kittenfs.master.events.ClusterEvents;
@@ -15,6 +14,7 @@ import io.kittenfs.master.membership.Discarded;
 import io.kittenfs.master.node.MasterNode;
 import io.kittenfs.master.node.MasterStore;
 import io.kittenfs.transport.NodeClient;
+import io.kittenfs.wire.WireJson;
 import io.kittenfs.wire.WorkerStatus;
 import java.io.IOException;
 import java.time.Duration;
@@ -110,7 +110,7 @@ public final class MembershipRoutes {
 
   private void report(ClusterEvents events, int index, byte[] answer) {
     try {
-      Adopted adopted = JsonBodies.parse(answer, Adopted.class, "");
+      Adopted adopted = WireJson.parse(answer, Adopted.class, "");
       events.adopted(index, adopted.adopted(), adopted.bytes());
     } catch (KittenException e) {
       // Only the event is missing; the client gets the answer as it is.

@@ -23,6 +23,7 @@ import io.kittenfs.transport.NodeClient;
 import io.kittenfs.wire.ClusterMap;
 import io.kittenfs.wire.Heartbeat;
 import io.kittenfs.wire.HeartbeatReply;
+import io.kittenfs.wire.WireJson;
 import io.kittenfs.wire.WorkerStatus;
 import java.io.IOException;
 import java.time.Duration;
@@ -169,7 +170,7 @@ public final class WorkerListRoutes {
       form.requireOnly(List.of("url"));
       return form.get("url").orElse(null);
     }
-    Map<?, ?> members = JsonBodies.parse(body, Map.class, NO_URL);
+    Map<?, ?> members = WireJson.parse(body, Map.class, NO_URL);
     if (members.size() == 1 && members.get("url") instanceof String url) {
       return url;
     }

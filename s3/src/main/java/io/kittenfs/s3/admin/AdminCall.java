@@ -3,7 +3,6 @@ package io.kittenfs.s3.admin;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.http.Documents;
 import io.kittenfs.http.Json;
-import io.kittenfs.http.JsonBodies;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.request.MediaTypes;
 import io.kittenfs.model.AccessToken;
@@ -115,7 +114,7 @@ final class AdminCall {
   private JsonNode body(UnaryOperator<byte[]> opener) throws IOException {
     if (body == null) {
       body =
-          JsonBodies.parse(
+          WireJson.parse(
               opener.apply(CheckedBody.document(request)), JsonNode.class, "The body is no JSON.");
     }
     return body;
