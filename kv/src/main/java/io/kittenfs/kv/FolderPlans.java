@@ -10,7 +10,6 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.KeyCall;
-import io.kittenfs.keys.KeyListing;
 import io.kittenfs.keys.VersionListing;
 import io.kittenfs.model.Gap;
 import io.kittenfs.model.InternalKeys;
@@ -323,8 +322,9 @@ record FolderPlans(ClusterKeys keys, ListScope scope, ChangeOptions options) {
   }
 
   private Iterator<ListingEntry> values(ListScope which) {
-    KeyListing listing = keys.list(which, Optional.empty(), Integer.MAX_VALUE);
-    return iterate(() -> listing.next().map(FolderPlans::entry));
+    return keys.list(which, Optional.empty(), Integer.MAX_VALUE).stream()
+        .map(FolderPlans::entry)
+        .iterator();
   }
 
   private static ListingEntry entry(ListedKey listed) {
