@@ -142,7 +142,7 @@ class PackageArrowsTest {
             "model",
             "error")
         .from("cli", "http.server", "log", "leveldb", "tls", "files", "model", "error", "tasks")
-        .from("machine", "transport", "http.server", "leveldb", "tls", "tasks", "model")
+        .from("machine", "transport", "http.server", "leveldb", "tls", "tasks", "model", "files")
         .from("raft", "log", "leveldb", "files", "tasks", "model", "error")
         .from("raft.ratis", "raft", "log", "tls", "files", "tasks", "model")
         .from(
@@ -682,7 +682,8 @@ class PackageArrowsTest {
             "model",
             "tasks",
             "transport",
-            "wire")
+            "wire",
+            "machine")
         .from(
             "master.routes",
             "cli",

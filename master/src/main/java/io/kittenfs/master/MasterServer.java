@@ -216,7 +216,7 @@ public final class MasterServer implements Closeable {
     String fsync = WireName.of(settings.fsync());
     node.open();
     if (disks.isEmpty()) {
-      parts.register(new StoreReopener(node, settings.data(), scheduler)).start();
+      parts.register(new StoreReopener(node, settings.data(), machine)).start();
     }
     // It uses the last known map while the store is closed.
     ClusterClient keys =

@@ -259,6 +259,11 @@ public final class Host {
     }
 
     @Override
+    public void tryWrite(Path directory, int bytes) throws IOException {
+      disk.tryWrite(directory, bytes);
+    }
+
+    @Override
     public Engine engine(EngineChoice choice, Path data) {
       return disk.engineOf(own);
     }

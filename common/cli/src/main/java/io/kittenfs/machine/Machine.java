@@ -1,5 +1,6 @@
 package io.kittenfs.machine;
 
+import io.kittenfs.files.TrialWrite;
 import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.http.server.ListeningPort;
 import io.kittenfs.http.server.Port;
@@ -46,6 +47,11 @@ public interface Machine {
 
   /** The engine for the databases in a data directory; throws as {@link Engine#choose} does. */
   Engine engine(EngineChoice choice, Path data) throws IOException;
+
+  /** Finds out whether a disk takes writes, as {@link TrialWrite#run} does. */
+  default void tryWrite(Path directory, int bytes) throws IOException {
+    TrialWrite.run(directory, bytes);
+  }
 
   /** The way to a receiver of events. */
   default Webhook webhook(WebhookTarget target, InstantSource clock) {

@@ -1,10 +1,9 @@
 package io.kittenfs.master.node;
 
 import io.kittenfs.files.PinnedDirectory;
-import io.kittenfs.files.TrialWrite;
+import io.kittenfs.machine.Machine;
 import io.kittenfs.master.registry.Registry;
 import io.kittenfs.tasks.Job;
-import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;
 import java.io.Closeable;
 import java.io.IOException;
@@ -24,17 +23,19 @@ public final class StoreReopener implements Closeable {
 
   private final MasterNode node;
   private final Path data;
+  private final Machine machine;
   private final Job job;
 
   // Only the job uses these.
   private PinnedDirectory opened;
   private boolean isDue;
 
-  public StoreReopener(MasterNode node, Path data, Scheduler scheduler) throws IOException {
+  public StoreReopener(MasterNode node, Path data, Machine machine) throws IOException {
     this.node = node;
     this.data = data;
+    this.machine = machine;
     this.opened = new PinnedDirectory(data);
-    this.job = new TaskQueue(scheduler, "master-disk").job(INTERVAL, this::step);
+    this.job = new TaskQueue(machine.scheduler(), "master-disk").job(INTERVAL, this::step);
   }
 
   public void start() {
@@ -45,7 +46,7 @@ public final class StoreReopener implements Closeable {
     isDue |= node.find(store -> store.registry().hasFailed() || !opened.isInPlace()).orElse(false);
     if (isDue && Files.isDirectory(data.resolve("registry"))) {
       try {
-        TrialWrite.run(data, (int) Registry.MIN_FREE);
+        machine.tryWrite(data, (int) Registry.MIN_FREE);
         node.close();
         node.open();
         opened = new PinnedDirectory(data);
