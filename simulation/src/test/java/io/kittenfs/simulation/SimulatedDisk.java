@@ -70,6 +70,10 @@ final class SimulatedDisk implements FileSystems {
     Fault(String error) {
       this.error = error;
     }
+
+    boolean failsWrites() {
+      return error != null;
+    }
   }
 
   /**
@@ -156,7 +160,7 @@ final class SimulatedDisk implements FileSystems {
   }
 
   private void requireWritable() throws IOException {
-    if (fault.isPresent() && fault.get().error != null) {
+    if (fault.isPresent() && fault.get().failsWrites()) {
       throw new IOException(fault.get().error);
     }
   }

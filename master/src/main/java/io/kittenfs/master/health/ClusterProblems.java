@@ -34,6 +34,8 @@ public final class ClusterProblems {
       "If the master has a new address, restart the workers with that in --join or --master."
           + " Otherwise a firewall may keep them from its port; their logs name the cause.";
 
+  private static final String MASTER_FIRST = "Solve the problem of the master's disk first.";
+
   /** The only problem that a master knows while its store is closed. */
   static final List<ClusterProblem> CLOSED_MASTER_PROBLEMS =
       List.of(
@@ -46,16 +48,28 @@ public final class ClusterProblems {
   private final DiskProblems faults;
   private final List<ClusterProblem> found = new ArrayList<>();
 
-  private ClusterProblems(ClusterFacts facts, ConnectionFaults connections) {
+  /**
+   * Whether workers may only seem down, because the master refuses heartbeats whose news it cannot
+   * save.
+   */
+  private final boolean isUnsure;
+
+  private ClusterProblems(ClusterFacts facts, ConnectionFaults connections, boolean hasBadDisk) {
+    this.isUnsure = hasBadDisk && !facts.members().keySet().stream().allMatch(facts::isUp);
     this.facts = facts;
     this.connections = connections;
     this.links = new BrokenLinks(facts);
     this.faults = new DiskProblems(facts);
   }
 
-  /** All current problems, the worst first; empty when there are none. */
-  public static List<ClusterProblem> of(ClusterFacts facts, ConnectionFaults connections) {
-    ClusterProblems problems = new ClusterProblems(facts, connections);
+  /**
+   * All current problems, the worst first; empty when there are none.
+   *
+   * @param hasBadDisk whether the master's own disk is full or has failed
+   */
+  public static List<ClusterProblem> of(
+      ClusterFacts facts, ConnectionFaults connections, boolean hasBadDisk) {
+    ClusterProblems problems = new ClusterProblems(facts, connections, hasBadDisk);
     connections
         .foreigner()
         .ifPresent(
@@ -70,7 +84,7 @@ public final class ClusterProblems {
     Readiness.problem(facts)
         .or(problems.links::unserved)
         .or(() -> Readiness.stalledWrites(facts))
-        .ifPresent(why -> problems.add("not-ready", why, problems.remedyOfUnready()));
+        .ifPresent(problems::addUnready);
     problems.found.addAll(problems.faults.all());
     facts.statuses().forEach(problems::check);
     MissingReplicas.of(facts).ifPresent(problems::addMissingCopies);
@@ -100,7 +114,19 @@ public final class ClusterProblems {
         remedy);
   }
 
+  private void addUnready(String why) {
+    if (isUnsure) {
+      add("not-ready", "The master cannot tell whether all keys can be reached.", MASTER_FIRST);
+    } else {
+      add("not-ready", why, remedyOfUnready());
+    }
+  }
+
   private void addMissingCopies(String text) {
+    if (isUnsure) {
+      add("copies-missing", "The master cannot tell whether all copies are there.", MASTER_FIRST);
+      return;
+    }
     boolean isAnyDown = facts.members().values().stream().anyMatch(ClusterProblems::isDown);
     boolean isPlanned =
         !isAnyDown
@@ -229,6 +255,12 @@ public final class ClusterProblems {
               ? "It gets the copies by itself; with --auto-rebalance=false, run `kittenfs cluster drain %d`."
                   .formatted(index)
               : "It gets the copies only after their groups have a majority again, or were recovered.");
+    } else if (isUnsure && isDown(known)) {
+      add(
+          "worker-down",
+          "Worker %d at %s is down, or the master cannot save what it reports."
+              .formatted(index, worker.url()),
+          MASTER_FIRST);
     } else if (isStray(known)) {
       add(
           "worker-down",

@@ -49,7 +49,7 @@ final class MasterDirectory {
   }
 
   Optional<ClusterProblem> problem(Registry registry) {
-    if (!registry.isWritable()) {
+    if (registry.hasBadDisk()) {
       return Optional.of(
           new ClusterProblem(
               "master-disk",

@@ -389,7 +389,7 @@ public final class MasterStore implements Closeable {
   private List<ClusterProblem> problems(ClusterFacts now) {
     return Streams.concat(
             files.problem(registry).stream(),
-            ClusterProblems.of(now, connections).stream(),
+            ClusterProblems.of(now, connections, registry.hasBadDisk()).stream(),
             MasterProblems.of(election, now, flags).stream())
         .toList();
   }

@@ -1,9 +1,12 @@
 package io.kittenfs.master.registry;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.leveldb.Database;
 import io.kittenfs.leveldb.Engine;
+import io.kittenfs.log.Command;
 import io.kittenfs.log.CommandLog;
 import io.kittenfs.tasks.Mutex;
 import io.kittenfs.tasks.Scheduler;
@@ -39,6 +42,9 @@ public final class Registry {
 
   private Map<byte[], byte[]> rows;
   private volatile RegistrySnapshot snapshot;
+
+  /** Whether the last command failed in the database. The log goes on if that was a read. */
+  private volatile boolean hasDatabaseError;
 
   /**
    * A registry over its open database and log, both closed by their owner.
@@ -115,10 +121,22 @@ public final class Registry {
   }
 
   private <R> R apply(RegistryCommand<R> command) {
-    R answer = log.submitAndWait(command);
+    R answer = submit(command);
     read();
     changed.run();
     return answer;
+  }
+
+  @CanIgnoreReturnValue
+  private <R> R submit(Command<R> command) {
+    try {
+      R answer = log.submitAndWait(command);
+      hasDatabaseError = false;
+      return answer;
+    } catch (KittenException e) {
+      hasDatabaseError = e.code() == ErrorCode.INTERNAL;
+      throw e;
+    }
   }
 
   private void install(RegistrySnapshot next) {
@@ -131,6 +149,11 @@ public final class Registry {
   /** Whether the disk takes changes now. */
   public boolean isWritable() {
     return !hasFailed() && !space.isFull();
+  }
+
+  /** Whether the disk takes no changes, or the last one has failed there. */
+  public boolean hasBadDisk() {
+    return !isWritable() || hasDatabaseError;
   }
 
   /** Whether it takes no change until it is opened again. */
@@ -191,7 +214,7 @@ public final class Registry {
 
   /** Saves figures, also while the disk is nearly full; no snapshot shows them. */
   public void save(Map<Integer, SavedFigures> figures) {
-    log.submitAndWait(new RecordFigures(figures));
+    submit(new RecordFigures(figures));
   }
 
   /** Reads the figures that were saved last, by index. */
