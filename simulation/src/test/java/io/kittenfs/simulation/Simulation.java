@@ -12,6 +12,8 @@ import java.util.function.Consumer;
 
 /** Runs a script on a simulated cluster, once. No node may log an unexpected error. */
 final class Simulation {
+  private static final int PATH_LENGTH = 128;
+
   private final long seed;
   private final int maxGroups;
   private final boolean runsServers;
@@ -48,7 +50,8 @@ final class Simulation {
     Path directory = Files.createTempDirectory(parent, "seed");
     try {
       SimulatedCluster cluster =
-          new SimulatedCluster(simulator, directory, copies, maxGroups, hasStandbys, runsServers);
+          new SimulatedCluster(
+              simulator, padded(directory), copies, maxGroups, hasStandbys, runsServers);
       simulator.run(cluster.test(), () -> script.accept(cluster));
       assertThat(simulator.journal().unexpectedErrors()).as("errors in the logs").isEmpty();
     } catch (AssertionError | RuntimeException e) {
@@ -57,6 +60,15 @@ final class Simulation {
     } finally {
       MoreFiles.deleteRecursively(directory, RecursiveDeleteOption.ALLOW_INSECURE);
     }
+  }
+
+  /**
+   * A subdirectory with a path of fixed length: heartbeats name it, and each of their bytes takes
+   * time on a slow line.
+   */
+  private static Path padded(Path directory) throws IOException {
+    int missing = PATH_LENGTH - directory.toAbsolutePath().toString().length();
+    return Files.createDirectory(directory.resolve("_".repeat(Math.max(1, missing))));
   }
 
   private Path saveJournal() throws IOException {
