@@ -91,6 +91,25 @@ used() { # PID
   sed 's/.*) //' "/proc/$1/stat" | awk '{ print $12 + $13 }'
 }
 
+# Waits for up to five seconds until the servers rest. Otherwise the compiler and the compactions of one would count
+# against the next.
+settle() { # PID...
+  local before=-99 total pid
+  for _ in $(seq 25); do
+    total=0
+    for pid in "$@"; do total=$((total + $(used "$pid"))); done
+    [ $((total - before)) -gt 3 ] || break
+    before=$total
+    sleep 0.2
+  done
+}
+
+# Prints the names in the order of this round, so that they take turns in being first.
+in_turn() { # NAME...
+  local skipped=$(((${round:-1} - 1) % $#))
+  echo "${@:skipped+1}" "${@:1:skipped}"
+}
+
 # Runs wrk and prints its line of results. Fails if any request failed.
 measured() { # CASE WRK_ARGUMENTS...
   local line

@@ -78,26 +78,11 @@ network() {
   done
 }
 
-# Waits for up to five seconds until the servers rest. Otherwise the compiler and the compactions of one would count
-# against the next.
-settle() {
-  local before=-99 total
-  for _ in $(seq 25); do
-    total=$(($(used "${processes[other-tls]}") + $(used "${processes[this-tls]}")))
-    [ $((total - before)) -gt 3 ] || break
-    before=$total
-    sleep 0.2
-  done
-}
-
-order=(this other)
-
-round() { # NAME SECONDS
+each_case() { # NAME SECONDS
   local name case begun options
-  order=("${order[1]}" "${order[0]}")
   for case in s3-put s3-get kv-put kv-get large-put large-get list; do
-    for name in "${order[@]}"; do
-      settle
+    for name in $(in_turn other this); do
+      settle "${processes[other-tls]}" "${processes[this-tls]}"
       case $case in
         s3-put) options=(-c32 -s kv-put.lua -- "$scratch/$name.PUT" "$scratch/4K") ;;
         s3-get) options=(-c32 -s kv-get.lua -- "$scratch/$name.GET") ;;
@@ -110,7 +95,7 @@ round() { # NAME SECONDS
       NODES=${ports[$name-tls]} measured $case -t2 -d"$2s" --timeout 10s "https://127.0.0.1:${ports[$name-tls]}" "${options[@]}" >>"$scratch/result.$1-$case-$name"
     done
   done
-  for name in other this; do
+  for name in $(in_turn other this); do
     begun=$(now)
     KITTEN_URL=http://127.0.0.1:${ports[this-ls]} KITTEN_TOKEN=$secret "${commands[$name]}" ls
     since "$begun" >>"$scratch/result.$1-ls-$name"
@@ -118,7 +103,7 @@ round() { # NAME SECONDS
 }
 
 requests() {
-  local name method case
+  local name method case round
   start this ls
   use_tls
   head -c 4096 /dev/urandom >"$scratch/4K"
@@ -134,8 +119,8 @@ requests() {
     for method in PUT GET; do seq -f "$method 127.0.0.1:$kittenfs /bench/%03g" 400 | presign | sed 's/.* //' >"$scratch/$name.$method"; done
     echo "GET 127.0.0.1:$kittenfs /many" | presign | sed 's/.* //' >"$scratch/$name.list"
   done
-  round warming "${WARM:-10}"
-  for _ in $(seq "${ROUNDS:-6}"); do round warm 2; done
+  each_case warming "${WARM:-10}"
+  for round in $(seq "${ROUNDS:-6}"); do each_case warm 2; done
   for case in s3-put s3-get kv-put kv-get large-put large-get list ls; do
     echo "$case: $(median "warm-$case-this" 1 1 %.2f), to the other $(ratio "warm-$case-this" "warm-$case-other")"
   done

@@ -39,11 +39,13 @@ start_builds() { # MACHINES
   start_kittenfs "$1"
 }
 
-# Calls a function with each build as its PROGRAM. They take turns in being first, since a compiler goes on after the load.
+# Calls a function with each build as its PROGRAM.
 each_build() { # FUNCTION CASE ARGUMENT...
-  local build order=("${builds[@]}")
-  [ $((${round:-1} % 2)) = 1 ] || order=("${builds[@]:1}" "${builds[0]}")
-  for build in "${order[@]}"; do "$1" "$2" "$build" "${@:3}"; done
+  local build
+  for build in $(in_turn "${builds[@]}"); do
+    [ -z "${OTHER:-}" ] || settle "$kittenfs_pid" "$other_pid"
+    "$1" "$2" "$build" "${@:3}"
+  done
 }
 
 store() { # PORT PATHS FILE [CURL_ARGUMENT...]
@@ -116,29 +118,30 @@ put_and_get() { # CASE PROGRAM SIZE
   run "$1-GET-$3" "$2" "${connections[$3]}" kv-get.lua "$scratch/$2.GET.$3"
 }
 
-in_parts() { # PROGRAM
-  local begin before process=$1_pid
+in_parts() { # CASE PROGRAM
+  local begin before process=$2_pid
   sync
   begin=$(now) before=$(used "${!process}")
   env -u AWS_CA_BUNDLE AWS_EC2_METADATA_DISABLED=true rclone --config=/dev/null --s3-provider=Other --s3-region=us-east-1 \
-    --s3-endpoint="$scheme://127.0.0.1:${!1}" --s3-access-key-id=$access_key --s3-secret-access-key="$secret" --retries=1 \
+    --s3-endpoint="$scheme://127.0.0.1:${!2}" --s3-access-key-id=$access_key --s3-secret-access-key="$secret" --retries=1 \
     --s3-no-check-bucket --s3-disable-checksum --s3-chunk-size=16M copyto "$scratch/400MB" ":s3:bench/large$round"
-  since "$begin" | awk '{ print 400 / $1 }' >>"$scratch/result.parts-$1"
-  echo $((10 * ($(used "${!process}") - before))) >>"$scratch/result.work-$1"
+  since "$begin" | awk '{ print 400 / $1 }' >>"$scratch/result.$1-$2"
+  echo $((10 * ($(used "${!process}") - before))) >>"$scratch/result.$1-work-$2"
 }
 
 s3() {
-  local size program method sizes=(4K 256K) programs=("${builds[@]}" minio seaweedfs)
+  local size program method sizes=(4K 256K)
   start_builds 1
   start_minio
   start_seaweedfs
   for size in "${sizes[@]}"; do head -c "$size" /dev/urandom >"$scratch/$size"; done
-  for program in "${programs[@]}"; do prepare_bucket "$program"; done
+  for program in "${builds[@]}" minio seaweedfs; do prepare_bucket "$program"; done
   seconds=$((warm / 4)) each_build put_and_get warming 256K
   seconds=$warm each_build put_and_get warming 4K
   for round in $(seq "$rounds"); do
     for size in "${sizes[@]}"; do
-      for program in "${programs[@]}"; do put_and_get s3 "$program" "$size"; done
+      each_build put_and_get s3 "$size"
+      for program in minio seaweedfs; do put_and_get s3 "$program" "$size"; done
     done
   done
   for method in GET PUT; do
@@ -157,13 +160,15 @@ large() {
   for program in "${builds[@]}" minio; do prepare_bucket "$program"; done
   seconds=$((warm / 2)) each_build put_and_get warming 4M
   for round in $(seq "$rounds"); do
-    for program in "${builds[@]}" minio; do put_and_get s3 "$program" 4M; done
-    for program in "${builds[@]}" minio; do in_parts "$program"; done
+    each_build put_and_get s3 4M
+    put_and_get s3 minio 4M
+    each_build in_parts parts
+    in_parts parts minio
   done
   note_memory load-1-https
   for method in GET PUT; do row "TLS: S3 $method of 4 MiB" "s3-$method-4M" MinIO; done
   row "TLS: 400 MB in parts by rclone, MB/s" parts MinIO
-  row "the same, ms of the server's processor time" work MinIO
+  row "the same, ms of the server's processor time" parts-work MinIO
 }
 
 replicated_puts() { # CASE CONNECTIONS
