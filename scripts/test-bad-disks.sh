@@ -257,7 +257,7 @@ begin_another() { # DIRECTORY...
 # A store on one disk has the native engine, unless the file system has checksums.
 case_alone() {
   format one
-    begin_another one/data
+  begin_another one/data
   # Until the master has saved the worker's slots, a full disk would show only as the master's problem.
   await "health" is_healthy
   cause_full one
