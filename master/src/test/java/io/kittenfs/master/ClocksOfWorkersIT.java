@@ -99,6 +99,17 @@ class ClocksOfWorkersIT {
   }
 
   @Test
+  void offsetsToTheSteadyClockOfAnotherMasterDoNotCount() {
+    report(0L, 0L, 0L);
+
+    for (FakeWorker worker : cluster.workers) {
+      worker.heard = null;
+      worker.clockOffset = Duration.ofDays(216).toMillis();
+      assertThat(worker.register(master.server()).clock().medianOffsetMs()).isIn(0L, null);
+    }
+  }
+
+  @Test
   void theLeaderWhoseClockIsApartIsToHandOver() {
     report(0L, 0L, 0L);
     assertThat(successors(0)).isEmpty();

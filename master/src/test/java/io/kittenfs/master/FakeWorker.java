@@ -111,7 +111,7 @@ final class FakeWorker implements AutoCloseable {
   /** When its certificate ends; null when that is not soon. */
   Instant certificateEndsAt;
 
-  private Heartbeat.AcknowledgedView heard;
+  Heartbeat.AcknowledgedView heard;
 
   /** How often the master asked for a heartbeat. */
   final AtomicInteger heartbeatRequests = new AtomicInteger();

@@ -125,6 +125,9 @@ final class RandomRun {
     cluster.awaitRest();
     isAtRest = true;
     cluster.test().join(watching);
+    assertThat(simulator.journal().count("the median of the workers' clocks"))
+        .as("warnings about clocks that are right")
+        .isZero();
     check(cluster, requests);
     s3.check(SimulatedRequest.SERVER_IDLE_TIMEOUT);
     consumers.check();

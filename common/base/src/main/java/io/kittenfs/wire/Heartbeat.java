@@ -37,7 +37,7 @@ import java.util.function.Predicate;
  *     there is none
  * @param clockOffsetMs the difference between the worker's wall clock and the master's steady
  *     clock, see {@link HeartbeatReply.Clock}, in milliseconds; null, and not written, while it is
- *     unknown
+ *     unknown, and without {@code heard}, which tells whose steady clock is meant
  * @param version the version of the worker's program; null, and not written, from workers that do
  *     not report it
  * @param disk the state of the worker's disk; null, and not written, from workers that do not
@@ -119,6 +119,8 @@ public record Heartbeat(
     }
     url = NodeUrl.parse(url).toString();
     groups = groups == null ? List.of() : List.copyOf(groups);
+    // Any master accepts a heartbeat without a session, and their steady clocks are days apart.
+    clockOffsetMs = heard == null ? null : clockOffsetMs;
   }
 
   /** The id under which the worker votes in replicated groups; null while it cannot vote. */

@@ -176,6 +176,8 @@ public final class Registration implements Closeable {
         // Another session of the master: it needs a full report first.
         identity.forgetSession();
         reply = send(master, heartbeat());
+        // Only a heartbeat within the session reports the clock.
+        heartbeatSoon();
       }
       Optional<String> tooOld = releases.objection(reply, master, identity);
       if (tooOld.isPresent()) {
@@ -198,7 +200,6 @@ public final class Registration implements Closeable {
       masters.failed(master);
       // The next heartbeat may reach a master with another session, so it has everything.
       identity.forgetSession();
-      clock.forgetMaster();
       Optional<RejectionReason> reason = e.rejection();
       stopped = reason.filter(RejectionReason::mustStop).isPresent();
       if (reason.filter(RejectionReason.REMOVED::equals).isPresent()) {

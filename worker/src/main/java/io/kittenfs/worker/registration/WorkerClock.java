@@ -114,7 +114,7 @@ public final class WorkerClock implements InstantSource {
     firstComparison.complete(null);
   }
 
-  /** Forgets the steady clock of the master, because the next heartbeat may reach another one. */
+  /** Forgets the steady clock of the master, because another one has answered. */
   void forgetMaster() {
     toMaster = null;
   }
