@@ -2,7 +2,6 @@ package io.kittenfs.master.node;
 
 import io.kittenfs.api.ClusterProblem;
 import io.kittenfs.files.SyncedFile;
-import io.kittenfs.master.registry.Registry;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,8 +47,8 @@ final class MasterDirectory {
     }
   }
 
-  Optional<ClusterProblem> problem(Registry registry) {
-    if (registry.hasBadDisk()) {
+  Optional<ClusterProblem> problem(RegistrySnapshot registry, boolean hasBadDisk) {
+    if (hasBadDisk) {
       return Optional.of(
           new ClusterProblem(
               "master-disk",
@@ -67,6 +66,6 @@ final class MasterDirectory {
                 "Start a worker of its cluster, from which it learns everything. To found a new cluster without the old keys, delete "
                     + mark.toAbsolutePath()
                     + ", and restart the master."))
-        .filter(any -> hasLost(registry.snapshot()));
+        .filter(any -> hasLost(registry));
   }
 }

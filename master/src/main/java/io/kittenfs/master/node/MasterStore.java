@@ -387,9 +387,10 @@ public final class MasterStore implements Closeable {
   }
 
   private List<ClusterProblem> problems(ClusterFacts now) {
+    boolean hasBadDisk = registry.hasBadDisk();
     return Streams.concat(
-            files.problem(registry).stream(),
-            ClusterProblems.of(now, connections, registry.hasBadDisk()).stream(),
+            files.problem(registry.snapshot(), hasBadDisk).stream(),
+            ClusterProblems.of(now, connections, hasBadDisk).stream(),
             MasterProblems.of(election, now, flags).stream())
         .toList();
   }
