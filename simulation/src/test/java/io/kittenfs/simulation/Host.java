@@ -2,6 +2,7 @@ package io.kittenfs.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.files.FileSystems;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.ExchangeInMemory;
 import io.kittenfs.http.server.HttpSettings;
@@ -259,8 +260,8 @@ public final class Host {
     }
 
     @Override
-    public void tryWrite(Path directory, int bytes) throws IOException {
-      disk.tryWrite(directory, bytes);
+    public FileSystems fileSystems() {
+      return disk;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.kittenfs.simulation;
 
+import io.kittenfs.files.FileSystems;
 import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.http.server.Port;
 import io.kittenfs.leveldb.Engine;
@@ -53,6 +54,11 @@ final class SharedMachine implements Machine {
   @Override
   public Engine engine(EngineChoice choice, Path data) throws IOException {
     return starting.engine(choice, data);
+  }
+
+  @Override
+  public FileSystems fileSystems() {
+    return starting.fileSystems();
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.kittenfs.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.files.FileSystems;
 import io.kittenfs.files.TrialWrite;
 import io.kittenfs.fixture.FilesBelow;
 import io.kittenfs.leveldb.Changes;
@@ -10,7 +11,6 @@ import io.kittenfs.leveldb.EngineDatabase;
 import io.kittenfs.leveldb.EngineIterator;
 import io.kittenfs.leveldb.ForwardingDatabase;
 import io.kittenfs.leveldb.MemoryEngine;
-import io.kittenfs.worker.FileSystems;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

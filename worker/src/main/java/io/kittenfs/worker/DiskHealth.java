@@ -2,6 +2,7 @@ package io.kittenfs.worker;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.files.FileSystems;
 import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.files.TrialWrite;
 import io.kittenfs.wire.DiskFault.Cause;

@@ -2,6 +2,7 @@ package io.kittenfs.worker;
 
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.math.LongMath;
+import io.kittenfs.files.FileSystems;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.model.SpaceUse;
 import io.kittenfs.tasks.Scheduler;

@@ -1,6 +1,7 @@
 package io.kittenfs.worker;
 
 import io.kittenfs.cluster.LocalWorkers;
+import io.kittenfs.files.FileSystems;
 import io.kittenfs.machine.Machine;
 import io.kittenfs.machine.SystemMachine;
 import io.kittenfs.worker.groups.storage.ConsensusLibrary;
@@ -46,6 +47,6 @@ public record WorkerMachine(
 
   private static WorkerMachine of(SystemMachine base, MoveObserver observer) {
     return new WorkerMachine(
-        base, ConsensusLibrary.RATIS, FileSystems.OF_SYSTEM, observer, new LocalWorkers());
+        base, ConsensusLibrary.RATIS, base.fileSystems(), observer, new LocalWorkers());
   }
 }

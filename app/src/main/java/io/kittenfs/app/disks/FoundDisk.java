@@ -1,8 +1,8 @@
 package io.kittenfs.app.disks;
 
 import io.kittenfs.app.home.Home;
+import io.kittenfs.files.FileSystems;
 import io.kittenfs.model.Member;
-import io.kittenfs.worker.FileSystems;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.kittenfs.machine;
 
-import io.kittenfs.files.TrialWrite;
+import io.kittenfs.files.FileSystems;
 import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.http.server.ListeningPort;
 import io.kittenfs.http.server.Port;
@@ -48,9 +48,9 @@ public interface Machine {
   /** The engine for the databases in a data directory; throws as {@link Engine#choose} does. */
   Engine engine(EngineChoice choice, Path data) throws IOException;
 
-  /** Finds out whether a disk takes writes, as {@link TrialWrite#run} does. */
-  default void tryWrite(Path directory, int bytes) throws IOException {
-    TrialWrite.run(directory, bytes);
+  /** The file systems of its data directories. */
+  default FileSystems fileSystems() {
+    return FileSystems.OF_SYSTEM;
   }
 
   /** The way to a receiver of events. */

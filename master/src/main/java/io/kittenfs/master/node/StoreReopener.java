@@ -1,5 +1,6 @@
 package io.kittenfs.master.node;
 
+import io.kittenfs.files.FileSystems;
 import io.kittenfs.files.PinnedDirectory;
 import io.kittenfs.machine.Machine;
 import io.kittenfs.master.registry.Registry;
@@ -23,7 +24,7 @@ public final class StoreReopener implements Closeable {
 
   private final MasterNode node;
   private final Path data;
-  private final Machine machine;
+  private final FileSystems fileSystems;
   private final Job job;
 
   // Only the job uses these.
@@ -33,7 +34,7 @@ public final class StoreReopener implements Closeable {
   public StoreReopener(MasterNode node, Path data, Machine machine) throws IOException {
     this.node = node;
     this.data = data;
-    this.machine = machine;
+    this.fileSystems = machine.fileSystems();
     this.opened = new PinnedDirectory(data);
     this.job = new TaskQueue(machine.scheduler(), "master-disk").job(INTERVAL, this::step);
   }
@@ -46,7 +47,7 @@ public final class StoreReopener implements Closeable {
     isDue |= node.find(store -> store.registry().hasFailed() || !opened.isInPlace()).orElse(false);
     if (isDue && Files.isDirectory(data.resolve("registry"))) {
       try {
-        machine.tryWrite(data, (int) Registry.MIN_FREE);
+        fileSystems.tryWrite(data, (int) Registry.MIN_FREE);
         node.close();
         node.open();
         opened = new PinnedDirectory(data);

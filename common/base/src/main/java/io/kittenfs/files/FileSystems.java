@@ -1,13 +1,12 @@
-package io.kittenfs.worker;
+package io.kittenfs.files;
 
-import io.kittenfs.files.TrialWrite;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** What a worker asks about the file system of a directory that exists. */
+/** What a node asks about the file system of a directory that exists. */
 @FunctionalInterface
 public interface FileSystems {
   /** The real ones. */
