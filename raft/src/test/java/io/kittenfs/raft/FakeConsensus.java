@@ -119,6 +119,11 @@ final class FakeConsensus implements Consensus {
     return isLeader() && failure == null && applied >= first;
   }
 
+  /** Whether this leader knows that a member has all entries, and has no others to append. */
+  boolean isCaughtUp(int member) {
+    return isLeader() && proposals.isEmpty() && matched[member] == disk.size();
+  }
+
   int applied() {
     return applied;
   }

@@ -31,6 +31,7 @@ final class TimedConsensus implements Consensus {
   private static final int KEPT_ENTRIES = 40;
 
   private static final long NO_COPY = -1;
+  private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(1);
 
   private final FakeLibrary library;
   private final FakeLibrary.Node node;
@@ -54,6 +55,11 @@ final class TimedConsensus implements Consensus {
 
   /** The position of the database that a copy is to replace. */
   private long outdated = NO_COPY;
+
+  /** The last transfer of the leadership that this member began; null before the first. */
+  private Transfer transfer;
+
+  private record Transfer(int successor, long term, long end) {}
 
   TimedConsensus(
       FakeLibrary library, FakeLibrary.Node node, Group group, boolean create, Runnable led) {
@@ -233,6 +239,10 @@ final class TimedConsensus implements Consensus {
     while (raft.append()) {
       // Each call appends one proposal.
     }
+    if (isTransferring() && raft.isCaughtUp(transfer.successor())) {
+      long term = disk.term;
+      node.send(group.uuid(), library.peerOf(transfer.successor()), other -> other.succeed(term));
+    }
     List<Integer> present = List.of(disk.size(), raft.committed());
     if (!present.equals(sent)) {
       sent = present;
@@ -281,6 +291,10 @@ final class TimedConsensus implements Consensus {
 
   @Override
   public void propose(byte[] entry, Runnable rejected) {
+    if (isTransferring()) {
+      rejected.run();
+      return;
+    }
     raft.propose(entry, rejected);
     stepSoon();
   }
@@ -322,9 +336,22 @@ final class TimedConsensus implements Consensus {
         .forEach(this::handOver);
   }
 
+  /** Like Ratis, it takes no entries meanwhile: a successor that lacks one loses the election. */
   private void handOver(int member) {
-    if (raft.isLeader()) {
-      node.send(group.uuid(), library.peerOf(member), TimedConsensus::elect);
+    if (raft.isLeader() && member != self && !isTransferring()) {
+      transfer = new Transfer(member, disk.term, now() + TRANSFER_TIMEOUT.toNanos());
+      stepSoon();
+    }
+  }
+
+  private boolean isTransferring() {
+    return transfer != null && transfer.term() == disk.term && now() - transfer.end() < 0;
+  }
+
+  /** Stands for election, once, at the request of the leader of this term. */
+  private void succeed(long term) {
+    if (disk.term == term) {
+      elect();
     }
   }
 
