@@ -170,9 +170,12 @@ public final class Buckets {
     return directory.settings(target.bucket()).versioning() != Versioning.OFF;
   }
 
-  /** The version that an id stands for. Without versions, {@code null} is the object itself. */
-  Optional<VersionId> version(Target target, Optional<VersionId> id) {
-    return id.filter(named -> !named.isNull() || hasVersions(target));
+  /**
+   * The error for what the owner of a key has not found. Without versions, {@code null} is the
+   * object itself. Requests to the owner keep their id, since this node's setting may be outdated.
+   */
+  S3Error missing(Target target, Optional<VersionId> id) {
+    return Versions.missing(id.filter(named -> !named.isNull() || hasVersions(target)));
   }
 
   /** Reads or sets the versioning of a bucket. Only an admin changes it. */

@@ -118,11 +118,13 @@ public final class Descriptions {
 
   private ValueInfo existing(S3Request request, Target target) {
     Optional<VersionId> id = Versions.named(request);
-    ValueInfo value =
-        Versions.require(
-            keys.forRequest(request.requestId())
-                .head(target.key(), ReadOptions.NONE.from(Versions.source(id))),
-            buckets.version(target, id));
+    Optional<ValueInfo> found =
+        keys.forRequest(request.requestId())
+            .head(target.key(), ReadOptions.NONE.from(Versions.source(id)));
+    if (found.isEmpty()) {
+      throw buckets.missing(target, id);
+    }
+    ValueInfo value = Versions.require(found, id);
     Versions.announce(request, value, buckets.hasVersions(target));
     return value;
   }

@@ -120,9 +120,10 @@ public final class Downloads {
       }
       if (value.isEmpty()) {
         buckets.require(request, target);
+        throw buckets.missing(target, id);
       }
       value.filter(found -> found.info().isMarker()).ifPresent(Value::close);
-      ValueInfo info = Versions.require(value.map(Value::info), buckets.version(target, id));
+      ValueInfo info = Versions.require(value.map(Value::info), id);
       Value found = value.orElseThrow();
       found.sendTo(request, () -> describe(request, target, info, found.range()));
     } catch (NotModifiedException e) {

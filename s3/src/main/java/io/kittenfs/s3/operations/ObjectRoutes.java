@@ -158,7 +158,7 @@ public final class ObjectRoutes {
     }
     try {
       buckets.require(request, source);
-      return Versions.missing(buckets.version(source, from.version())).about(source);
+      return buckets.missing(source, from.version()).about(source);
     } catch (S3Error | KittenException e) {
       return S3Error.ofEither(e).about(source);
     }
@@ -176,8 +176,8 @@ public final class ObjectRoutes {
       // An upload that arrives during a copy onto itself stays.
       boolean needsGuard =
           source.object().key().equals(target.key())
-              && (source.version().isEmpty() || !buckets.hasVersions(target))
-              && change.condition() instanceof Precondition.None;
+              && change.condition() instanceof Precondition.None
+              && meansPresentValue(source, value, cluster);
       PutOptions options =
           fields.with(needsGuard ? change.when(Precondition.matching(value.etag())) : change);
       CopiedValues body = source.body(cluster).add(source.object().key(), value);
@@ -185,6 +185,16 @@ public final class ObjectRoutes {
     } catch (KittenException e) {
       return CopySteps.earlierResult(cluster, target.key(), change, e);
     }
+  }
+
+  /** Asks the owner of the key, which may have versions before this node knows of the setting. */
+  private boolean meansPresentValue(CopySource source, ValueInfo value, ClusterKeys cluster) {
+    return source.version().isEmpty()
+        || (!buckets.hasVersions(source.object())
+            && cluster
+                .head(source.object().key(), ReadOptions.NONE)
+                .filter(present -> present.etag().equals(value.etag()))
+                .isPresent());
   }
 
   private static PutOptions fieldsOfCopy(S3Request request, RepresentationFields source) {
@@ -208,13 +218,16 @@ public final class ObjectRoutes {
   public void tags(S3Request request, Target target) throws IOException {
     ClusterKeys cluster = keys.forRequest(request.requestId());
     boolean hasVersions = buckets.hasVersions(target);
-    Optional<VersionId> id = buckets.version(target, Versions.named(request));
+    Optional<VersionId> id = Versions.named(request);
     if (request.method().equals("GET")) {
       Optional<ValueInfo> found =
           cluster.head(
               target.key(),
               ReadOptions.NONE.from(
                   hasVersions ? new ReadSource.Version(id, false) : Versions.source(id)));
+      if (found.isEmpty()) {
+        throw buckets.missing(target, id);
+      }
       // As at AWS, a delete marker gets a 405 even if the request does not name it.
       ValueInfo value =
           Versions.require(
@@ -228,9 +241,15 @@ public final class ObjectRoutes {
     if (tags.length() > RepresentationFields.MAX_TOTAL_BYTES) {
       throw Tags.tooLarge();
     }
+    // The owner would tag a version that has expired, but without versions such a value is gone.
+    if (id.isPresent()
+        && !hasVersions
+        && cluster.head(target.key(), ReadOptions.NONE.from(Versions.source(id))).isEmpty()) {
+      throw buckets.missing(target, id);
+    }
     try {
       VersionTag tagged =
-          cluster.tag(target.key(), id, tags).orElseThrow(() -> Versions.missing(id));
+          cluster.tag(target.key(), id, tags).orElseThrow(() -> buckets.missing(target, id));
       if (tagged.isMarker()) {
         throw Versions.ofMarker(tagged, id);
       }
