@@ -52,7 +52,10 @@ public record S3Requests(TestedCluster cluster, JsonNode token, Duration clockEr
 
     /** Whether it may still take effect. */
     boolean isUnknown() {
-      return reply.status() == 0 || error().equals("InternalError");
+      // A 503 of the HTTP server itself, as while a node stops, has no code of S3.
+      return reply.status() == 0
+          || error().equals("InternalError")
+          || (reply.status() == 503 && error().isEmpty());
     }
 
     /** Fails unless it is done, or a fault explains why not. */
