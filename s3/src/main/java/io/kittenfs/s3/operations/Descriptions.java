@@ -118,13 +118,11 @@ public final class Descriptions {
 
   private ValueInfo existing(S3Request request, Target target) {
     Optional<VersionId> id = Versions.named(request);
-    Optional<ValueInfo> found =
+    ValueInfo value =
         keys.forRequest(request.requestId())
-            .head(target.key(), ReadOptions.NONE.from(Versions.source(id)));
-    if (found.isEmpty()) {
-      throw buckets.missing(target, id);
-    }
-    ValueInfo value = Versions.require(found, id);
+            .head(target.key(), ReadOptions.NONE.from(Versions.source(id)))
+            .map(found -> Versions.requireValue(found, id))
+            .orElseThrow(() -> buckets.missing(target, id));
     Versions.announce(request, value, buckets.hasVersions(target));
     return value;
   }

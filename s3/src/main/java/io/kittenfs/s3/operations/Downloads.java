@@ -122,9 +122,9 @@ public final class Downloads {
         buckets.require(request, target);
         throw buckets.missing(target, id);
       }
-      value.filter(found -> found.info().isMarker()).ifPresent(Value::close);
-      ValueInfo info = Versions.require(value.map(Value::info), id);
+      value.filter(it -> it.info().isMarker()).ifPresent(Value::close);
       Value found = value.orElseThrow();
+      ValueInfo info = Versions.requireValue(found.info(), id);
       found.sendTo(request, () -> describe(request, target, info, found.range()));
     } catch (NotModifiedException e) {
       ObjectFields.answerNotModified(request, e.validators(), settings);

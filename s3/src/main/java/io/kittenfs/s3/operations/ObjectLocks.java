@@ -4,6 +4,7 @@ import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.ReadOptions;
+import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.model.AccessToken.Right;
 import io.kittenfs.model.Action;
 import io.kittenfs.model.LockRule;
@@ -122,9 +123,11 @@ public record ObjectLocks(
   private ObjectLock read(S3Request request, Target target) {
     Optional<VersionId> id = Versions.named(request);
     ReadOptions options = ReadOptions.NONE.from(Versions.source(id));
-    return ObjectLock.of(
-        Versions.require(keys.forRequest(request.requestId()).head(target.key(), options), id)
-            .fields());
+    ValueInfo found =
+        keys.forRequest(request.requestId())
+            .head(target.key(), options)
+            .orElseThrow(() -> Versions.missing(id));
+    return ObjectLock.of(Versions.requireValue(found, id).fields());
   }
 
   private void change(S3Request request, Target target, ObjectLock change) {

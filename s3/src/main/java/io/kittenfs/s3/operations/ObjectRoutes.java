@@ -220,18 +220,16 @@ public final class ObjectRoutes {
     boolean hasVersions = buckets.hasVersions(target);
     Optional<VersionId> id = Versions.named(request);
     if (request.method().equals("GET")) {
-      Optional<ValueInfo> found =
-          cluster.head(
-              target.key(),
-              ReadOptions.NONE.from(
-                  hasVersions ? new ReadSource.Version(id, false) : Versions.source(id)));
-      if (found.isEmpty()) {
-        throw buckets.missing(target, id);
-      }
+      ValueInfo found =
+          cluster
+              .head(
+                  target.key(),
+                  ReadOptions.NONE.from(
+                      hasVersions ? new ReadSource.Version(id, false) : Versions.source(id)))
+              .orElseThrow(() -> buckets.missing(target, id));
       // As at AWS, a delete marker gets a 405 even if the request does not name it.
       ValueInfo value =
-          Versions.require(
-              found, id.or(() -> found.flatMap(ValueInfo::version).map(VersionTag::id)));
+          Versions.requireValue(found, id.or(() -> found.version().map(VersionTag::id)));
       Versions.announce(request, value, hasVersions);
       Tags.of(value).xml().write(request, 200);
       return;

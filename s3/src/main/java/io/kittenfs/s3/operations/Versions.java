@@ -73,12 +73,8 @@ public final class Versions {
         : Map.of(ID, version.id().text());
   }
 
-  /**
-   * The value that a read has found. Refuses a delete marker, and a version or a key that is
-   * missing.
-   */
-  static ValueInfo require(Optional<ValueInfo> found, Optional<VersionId> named) {
-    ValueInfo value = found.orElseThrow(() -> missing(named));
+  /** Returns the value that a read has found, and refuses a delete marker. */
+  static ValueInfo requireValue(ValueInfo value, Optional<VersionId> named) {
     if (value.isMarker()) {
       throw ofMarker(value.version().orElseThrow(), named)
           .with(Map.of("Last-Modified", Conditions.httpDate(value.modified())));
