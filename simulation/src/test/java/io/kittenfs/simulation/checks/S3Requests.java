@@ -52,15 +52,18 @@ public record S3Requests(TestedCluster cluster, JsonNode token, Duration clockEr
 
     /** Whether it may still take effect. */
     boolean isUnknown() {
-      // A 503 of the HTTP server itself, as while a node stops, has no code of S3.
-      return reply.status() == 0
-          || error().equals("InternalError")
-          || (reply.status() == 503 && error().isEmpty());
+      return reply.status() == 0 || error().equals("InternalError");
+    }
+
+    /** A node that stops refuses in JSON, before it looks for the protocol. */
+    private boolean isRefusedByStoppingNode() {
+      return reply.status() == 503 && reply.text().contains("is stopping. Nothing was stored");
     }
 
     /** Fails unless it is done, or a fault explains why not. */
     void requireDoneOrFault() {
-      assertThat(isDone() || isUnknown() || TRANSIENT.contains(error())).as("%s", this).isTrue();
+      boolean isRefused = TRANSIENT.contains(error()) || isRefusedByStoppingNode();
+      assertThat(isDone() || isUnknown() || isRefused).as("%s", this).isTrue();
     }
 
     public String element(String name) {
@@ -75,7 +78,7 @@ public record S3Requests(TestedCluster cluster, JsonNode token, Duration clockEr
           + ": "
           + reply.status()
           + " "
-          + (reply.text().startsWith("<") ? reply.text() : "");
+          + (reply.status() >= 300 || reply.text().startsWith("<") ? reply.text() : "");
     }
   }
 
