@@ -3,6 +3,7 @@ package io.kittenfs.s3;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.access.CrossOrigin;
 import io.kittenfs.http.server.S3Settings;
+import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.AccessToken.Right;
 import io.kittenfs.model.Action;
@@ -68,6 +69,14 @@ final class Permissions {
       if (request.signer().holds() && request.isChange()) {
         requireSafe(request.signer().token().orElseThrow(), operation, parameters);
       }
+    }
+  }
+
+  /** The rest of {@link #require}, which may wait for the owner of the key. */
+  void requireOfOwner(S3Request request, Operation operation, Target target, ClusterKeys keys) {
+    if (operation.takesVersion() && operation.isOnObject() && operation.action().verb().reads()) {
+      objects.requireForRead(
+          request.signer(), target, Versions.named(request), keys.forRequest(request.requestId()));
     }
   }
 

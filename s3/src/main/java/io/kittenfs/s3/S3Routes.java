@@ -293,6 +293,7 @@ public final class S3Routes {
     if (operation.takesVersion() && ObjectNames.isOfMinio(version)) {
       request.setImportedVersion(handlers.names.version(target, version));
     }
+    permissions.requireOfOwner(request, operation, target, handlers.names.keys());
     operation.handlerIn(handlers).answer(request, target);
   }
 }

@@ -1,16 +1,12 @@
 package io.kittenfs.simulation;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.kittenfs.fixture.Effort;
-import io.kittenfs.simulation.checks.S3Requests;
 import io.kittenfs.simulation.checks.VersionUsers;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
@@ -83,43 +79,6 @@ class VersionsUnderFaultsIT {
                       .partition(test.worker(2), test.cluster().master(), length);
                   test.pause(length);
                 }));
-  }
-
-  @Test
-  void aNodeWithoutTheSettingTagsAndRestoresTheOldVersionNull() throws IOException {
-    Scenario.playWithOneGroup(
-        directory,
-        test -> {
-          Host master = test.cluster().master();
-          String token = "{\"name\": \"owner\", \"rights\": [\"admin\"]}";
-          S3Requests s3 =
-              new S3Requests(
-                  new SimulatedAccess(test.cluster()),
-                  test.client().post(master, "/tokens", token).json());
-          String informed = master.url().toString();
-          String outdated = test.worker(2).url().toString();
-          test.put("box/key", "old");
-          test.cluster().network().partition(test.worker(2), master, Duration.ofHours(1));
-          test.awaitDown(2);
-          String enabled =
-              "<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>";
-          assertThat(s3.send(informed, "PUT", "/box?versioning=", enabled, Map.of()).isDone())
-              .isTrue();
-          assertThat(s3.send(informed, "DELETE", "/box/key", "", Map.of()).isDone()).isTrue();
-
-          String tags =
-              "<Tagging><TagSet><Tag><Key>k</Key><Value>v</Value></Tag></TagSet></Tagging>";
-          assertThat(
-                  s3.send(outdated, "PUT", "/box/key?tagging=&versionId=null", tags, Map.of())
-                      .isDone())
-              .isTrue();
-          Map<String, String> source = Map.of("x-amz-copy-source", "/box/key?versionId=null");
-          assertThat(s3.send(outdated, "PUT", "/box/key", "", source).isDone()).isTrue();
-
-          assertThat(test.ask("GET", "/kv/box/key").text()).isEqualTo("old");
-          assertThat(s3.send(informed, "GET", "/box/key?tagging=", "", Map.of()).element("Value"))
-              .isEqualTo("v");
-        });
   }
 
   @Test

@@ -99,7 +99,8 @@ public final class Deletions {
       throw S3Error.notImplemented(FORCE + ". Delete the objects one by one");
     }
     ClusterKeys cluster = keys.forRequest(request.requestId());
-    Optional<VersionId> version = Versions.named(request);
+    Optional<VersionId> named = Versions.named(request);
+    Optional<VersionId> version = ObjectRights.toRemove(request.signer(), target, named);
     Wanted wanted =
         new Wanted(
             target.key(),
@@ -111,7 +112,7 @@ public final class Deletions {
     Optional<KeyCall> call = call(wanted, () -> wanted.read(cluster));
     // As at AWS, an If-Match for a key without a value fails with 404 here.
     Optional<VersionTag> removed = call.flatMap(it -> requireGone(it.runOn(cluster)));
-    Versions.announce(request, removed.or(() -> version.map(id -> new VersionTag(id, false))));
+    Versions.announce(request, removed.or(() -> named.map(id -> new VersionTag(id, false))));
     request.status(204);
   }
 
@@ -274,7 +275,8 @@ public final class Deletions {
     Target target = resolved.apply(object.named);
     new ObjectRights(control, names.settings())
         .require(request.signer(), Action.DELETE_OBJECT, target, id);
-    Optional<VersionId> version = names.version(target, id);
+    Optional<VersionId> version =
+        ObjectRights.toRemove(request.signer(), target, names.version(target, id));
     List<String> etags = Stream.ofNullable(object.elements.get("ETag")).toList();
     return new Wanted(
         target.key(),

@@ -1,7 +1,12 @@
 package io.kittenfs.s3.operations;
 
+import io.kittenfs.error.KittenException;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.S3Settings;
+import io.kittenfs.keys.KeyOperations;
+import io.kittenfs.keys.ReadOptions;
+import io.kittenfs.keys.ReadSource;
+import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.model.Action;
 import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.model.VersionId;
@@ -10,6 +15,7 @@ import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Signer;
 import io.kittenfs.s3.protocol.Target;
 import java.util.List;
+import java.util.Optional;
 
 /** Checks what a signer, or else anybody, may do to one object. Thread-safe. */
 public record ObjectRights(AccessControl control, S3Settings settings) {
@@ -47,7 +53,42 @@ public record ObjectRights(AccessControl control, S3Settings settings) {
     }
   }
 
-  /** Whether an id, which is empty text for none, may name an old version. */
+  /**
+   * Completes the check of a read. This node may not know yet that the bucket has versions, so the
+   * owner of the key decides whether {@code null} is the object itself.
+   */
+  public void requireForRead(
+      Signer signer, Target object, Optional<VersionId> id, KeyOperations keys) {
+    if (id.filter(VersionId::isNull).isEmpty()) {
+      return;
+    }
+    try {
+      require(signer, Action.GET_OBJECT_VERSION, object);
+    } catch (S3Error | KittenException e) {
+      ReadOptions newest = ReadOptions.NONE.from(new ReadSource.Version(Optional.empty(), false));
+      if (keys.head(object.key(), newest).flatMap(ValueInfo::version).isPresent()) {
+        throw e;
+      }
+    }
+  }
+
+  /**
+   * The version that a permitted deletion removes. Without the right for versions, {@code null} is
+   * an ordinary deletion, which keeps the version if this node's setting is outdated.
+   */
+  static Optional<VersionId> toRemove(Signer signer, Target object, Optional<VersionId> id) {
+    return id.filter(
+        named ->
+            !named.isNull()
+                || signer
+                    .token()
+                    .map(it -> it.grants().allow(Action.DELETE_OBJECT_VERSION, object.text(), true))
+                    .orElse(true));
+  }
+
+  /**
+   * Whether an id, which is empty text for none, may name an old version by this node's setting.
+   */
   public boolean mayBeOld(Target object, String id) {
     return !id.isEmpty()
         && (!id.equals(VersionId.NULL.text())

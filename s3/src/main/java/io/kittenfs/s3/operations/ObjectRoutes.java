@@ -125,12 +125,14 @@ public final class ObjectRoutes {
     request
         .notes()
         .copies(source.object().text(), source.version().map(VersionId::text).orElse(""));
-    new ObjectRights(control, names.settings())
-        .require(
-            request.signer(),
-            Action.GET_OBJECT,
-            source.object(),
-            source.version().map(VersionId::text).orElse(""));
+    ObjectRights rights = new ObjectRights(control, names.settings());
+    rights.require(
+        request.signer(),
+        Action.GET_OBJECT,
+        source.object(),
+        source.version().map(VersionId::text).orElse(""));
+    rights.requireForRead(
+        request.signer(), source.object(), source.version(), keys.forRequest(request.requestId()));
     return source;
   }
 

@@ -19,7 +19,7 @@ public final class Versions {
   private Versions() {}
 
   /** The version that a request names. */
-  static Optional<VersionId> named(S3Request request) {
+  public static Optional<VersionId> named(S3Request request) {
     return request.importedVersion().or(() -> parse(request.parameters().text(PARAMETER)));
   }
 
