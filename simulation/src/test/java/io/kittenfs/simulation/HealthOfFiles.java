@@ -70,8 +70,10 @@ final class HealthOfFiles {
       JsonNode status = reply.status() == 200 ? reply.json() : null;
       int before = copies;
       copies = status == null ? copies : status.path("replicas").asInt();
+      // A move from one copy to three is a write: it ends when a majority has the file.
+      boolean isMoving = reply.text().contains("Slots with a single copy are still moving");
       for (Map.Entry<Long, Long> value : completeAt.entrySet()) {
-        if (files.count(value.getKey()) >= copies || copies != before) {
+        if (files.count(value.getKey()) >= copies || copies != before || isMoving) {
           value.setValue(asked);
         } else if (status != null && status.path("problems").isEmpty()) {
           assertThat(asked - value.getValue())
