@@ -78,7 +78,7 @@ class UsageOfBucketsTest {
   @TempDir private Path directory;
   private final AtomicBoolean isUpgraded = new AtomicBoolean();
 
-  /** Its janitor rests, so that the test takes the steps of a count. */
+  /** Its janitor runs only when a command wakes it, so the test takes most steps of a count. */
   private Store open(boolean counts) throws IOException {
     isUpgraded.set(counts);
     return TestStores.open(
@@ -144,8 +144,10 @@ class UsageOfBucketsTest {
   /** Joins the parts, checks that they no longer count as an upload, and deletes them. */
   private static long complete(Store store) {
     List<ValuePart> parts = list(store, ListScope.of(UPLOAD)).stream().map(ValuePart::of).toList();
+    // A count that ends after the join takes the parts for an upload, until they are deleted.
+    boolean wasCounted = store.parts.view.counted().isComplete();
     keys(store).join(Key.of("box/a"), PutOptions.ofType("a/b"), parts);
-    if (store.parts.view.counted().isComplete()) {
+    if (wasCounted) {
       assertThat(store.buckets().usage("box", 1).of("box").uploadBytes()).isZero();
     }
     return deleteParts(store);
