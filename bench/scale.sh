@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Fills stores through S3, and prints the figures of "Large stores" in docs/performance.md.
+# Fills stores through S3, and prints the time and memory that large ones need.
 # usage: bench/scale.sh [requests] [peers] [large]     (all by default, in about an hour; nothing else should run on the machine)
 # requests: single requests beside MinIO, in ROUNDS (5). peers: SMALL (100000) objects beside MinIO and Garage.
 # large: LARGE (1000000) objects, and the commands with a heap of 64 MB. Needs minio, garage and strace.
