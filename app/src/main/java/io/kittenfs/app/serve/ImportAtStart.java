@@ -182,10 +182,7 @@ final class ImportAtStart implements ImportState {
                     + (leftBehind.isEmpty()
                         ? ""
                         : " Only they have what was left behind: " + leftBehind + "."),
-                "When you no longer need to go back, delete "
-                    + MinioDrives.SYSTEM
-                    + " and the directories of the buckets there."
-                    + (files.get(0).getParent().endsWith(FOLDER) ? " Keep " + FOLDER + "." : "")));
+                "Keep them: an import from several drives can store wrong bytes."));
   }
 
   /** After an earlier import, looks whether MinIO has written since. That may take a walk. */

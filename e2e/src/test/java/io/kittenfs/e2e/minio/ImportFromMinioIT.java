@@ -85,7 +85,7 @@ class ImportFromMinioIT {
     try (ServerProcess server =
         ServerProcess.kittenfs(volume, Map.of("_JAVA_OPTIONS", "-Xmx128m"))) {
       assertShowsAll(server);
-      server.run(directory, "mc", "kittenfs status | grep 'delete .minio.sys'");
+      server.run(directory, "mc", "kittenfs status | grep 'files of MinIO are still in'");
     }
     try (ServerProcess minio = ServerProcess.minio(volume)) {
       assertShowsAll(minio);
