@@ -173,6 +173,7 @@ public final class Restore extends ClientCommand {
     if (isCheck || selection.isDryRun()) {
       work.check();
     } else {
+      work.prepare(keys, Optional.empty());
       work.run(keys);
     }
   }

@@ -3,7 +3,6 @@ package io.kittenfs.app.minio;
 import com.google.common.collect.Maps;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
-import io.kittenfs.client.Body;
 import io.kittenfs.client.Value;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.error.ErrorCode;
@@ -24,7 +23,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 
 /** A version of MinIO with its place in KittenFS. Storing it twice changes nothing. */
 record ImportedVersion(
@@ -34,7 +32,7 @@ record ImportedVersion(
 
   /** Those versions of a key that can come along, the newest first. */
   static List<ImportedVersion> allOf(
-      String key, List<MinioVersion> versions, Instant now, BiConsumer<String, Loss.Found> losses) {
+      String key, List<MinioVersion> versions, Instant now, Findings findings) {
     List<ImportedVersion> all = new ArrayList<>();
     long id = Long.MAX_VALUE;
     Optional<Instant> ended = Optional.empty();
@@ -47,42 +45,57 @@ record ImportedVersion(
               "it is from " + Instant.ofEpochMilli(millis) + ". Check the clock.");
         }
         id = Math.min(id - 1, millis * Metadata.PER_MILLI + nanos % NANOS_PER_MILLI);
-        if (!Key.fits(key) || key.indexOf(0xfffd) >= 0) {
-          throw Loss.UNSUPPORTED.because("its key is too long, or no UTF-8.");
+        if (!Key.fits(key)) {
+          throw Loss.UNSUPPORTED.because("its key is too long.");
         }
         version.requireReadable();
-        all.add(
+        ImportedVersion next =
             new ImportedVersion(
                 key,
                 version,
-                MinioHeaders.of(version),
+                MinioHeaders.of(version.name(key), version.facts(), findings),
                 new GivenVersion(
                     new VersionId(id),
                     version.isMarker() ? GivenVersion.Kind.MARKER : GivenVersion.Kind.VERSION,
                     version.isNull(),
                     ended,
-                    GivenOrigin.NONE.by(GivenOrigin.ofMinio(version.facts().id()), ""))));
+                    GivenOrigin.NONE.by(GivenOrigin.ofMinio(version.facts().id()), "")));
+        all.add(all.isEmpty() ? next.asNewest(findings) : next);
       } catch (Loss.Found e) {
-        losses.accept(name(key, version), e);
+        findings.lose(version.name(key), e);
       }
       ended = Optional.of(Instant.ofEpochMilli(Math.max(0, Math.min(millis, now.toEpochMilli()))));
     }
     return all;
   }
 
-  private static String name(String key, MinioVersion version) {
-    return key + (version.isNull() ? "" : " (version " + version.facts().id() + ")");
+  /**
+   * This version after all newer ones have stayed behind. With an end, it would get a delete marker
+   * that nobody made, and a lifecycle rule could then erase it.
+   */
+  ImportedVersion asNewest(Findings findings) {
+    if (place.ended().isPresent() && !source.isMarker()) {
+      findings.note(name(), "becomes the present object if the newer versions stay behind.");
+    }
+    return new ImportedVersion(
+        key,
+        source,
+        fields,
+        new GivenVersion(
+            place.id(), place.kind(), place.isNull(), Optional.empty(), place.origin()));
   }
 
   String name() {
-    return name(key, source);
+    return source.name(key);
   }
 
-  /** It replaces nothing. */
-  void store(RemoteKeys keys, boolean hasVersions) throws IOException {
-    boolean isSmall = source.length() <= SMALL_BYTES;
-    if (!isSmall && isThere(keys, hasVersions)) {
-      return;
+  /** Stores it unless the store has its bytes already. It replaces nothing. */
+  Proof store(RemoteKeys keys, boolean hasVersions) throws IOException {
+    if (source.size() > SMALL_BYTES) {
+      Optional<String> there = storedDigest(keys, hasVersions);
+      if (there.isPresent()) {
+        return requireSame(there);
+      }
     }
     Map<String, String> headers =
         new HashMap<>(
@@ -95,43 +108,50 @@ record ImportedVersion(
     if (!hasVersions) {
       headers.put("If-None-Match", "*");
     }
+    ProvedBody body = new ProvedBody(source);
     try {
       keys.put(
           Call.of("PUT", hasVersions ? KvProtocol.VERSIONS : "/kv")
               .with("key", key)
               .withHeaders(headers),
-          isSmall ? Body.of(source.bytes()) : source,
+          source.size() > SMALL_BYTES ? body : body.inMemory(),
           new GivenTimes(
               Optional.of(Metadata.timeOf(place.id().value())),
               Optional.empty(),
               hasVersions ? Optional.of(place) : Optional.empty()));
+      return body.proof();
     } catch (UncheckedIOException e) {
       throw e.getCause();
     } catch (CommandFailure e) {
       if (!e.is(ErrorCode.PRECONDITION_FAILED)) {
         throw e;
       }
-      if (!isThere(keys, hasVersions)) {
-        throw new CommandFailure("the store has another object with this key, which stays.");
-      }
+      return requireSame(storedDigest(keys, hasVersions));
     }
   }
 
-  private boolean isThere(RemoteKeys keys, boolean hasVersions) throws IOException {
+  /** An equal ETag is not enough, because the store takes that of an upload in parts on trust. */
+  private Proof requireSame(Optional<String> storedDigest) throws IOException {
+    ProvedBody body = new ProvedBody(source);
+    if (!storedDigest.equals(Optional.of(Metadata.reprDigestOf(body.readSha256())))) {
+      throw new CommandFailure("the store has another object with this key, which stays.");
+    }
+    return body.proof();
+  }
+
+  /** The {@code Repr-Digest} of what the store has in its place. */
+  private Optional<String> storedDigest(RemoteKeys keys, boolean hasVersions) throws IOException {
     try (Value there =
         keys.send(
             hasVersions
                 ? Call.ofVersion("HEAD", key, place.id().text())
                 : Call.ofKey("HEAD", key))) {
-      return fields
-          .anyMd5()
-          .filter(md5 -> there.header(RepresentationFields.nameOfMd5(md5)).equals(Optional.of(md5)))
-          .isPresent();
+      return Optional.of(there.header("Repr-Digest").orElse(""));
     } catch (CommandFailure e) {
       if (!e.is(ErrorCode.NOT_FOUND)) {
         throw e;
       }
-      return false;
+      return Optional.empty();
     }
   }
 }

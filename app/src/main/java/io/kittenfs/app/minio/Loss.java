@@ -15,11 +15,13 @@ public enum Loss implements WireName {
   ENCRYPTED,
   COMPRESSED,
   TIERED,
-  /** An object that lacks a data shard. */
+  /** An object that has lost more shards than its parity can replace. */
   PARITY,
   DAMAGED,
   /** An object beyond a limit of KittenFS, or in a format that it does not know. */
   UNSUPPORTED,
+  /** One header of an object that comes along. Accepting {@link #UNSUPPORTED} includes it. */
+  HEADERS,
   /** Files that MinIO has not written. */
   FILES,
   POLICIES,
@@ -48,6 +50,11 @@ public enum Loss implements WireName {
 
   Found because(String why, Throwable cause) {
     return new Found(this, why, cause);
+  }
+
+  /** For something that the store would refuse in a request. */
+  Found because(RuntimeException refusal) {
+    return new Found(this, refusal.getMessage().replace(" Nothing was changed.", ""), refusal);
   }
 
   /** Reads a name in any case. */

@@ -1,33 +1,64 @@
 package io.kittenfs.app.minio;
 
 import com.google.common.collect.ConcurrentHashMultiset;
+import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Sets;
 import io.kittenfs.app.client.ClientCommand;
 import io.kittenfs.app.client.CommandFailure;
 import java.io.PrintWriter;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Names and counts what cannot come along. Thread-safe. */
-final class Losses {
+/** Prints and counts the findings of an import. Thread-safe. */
+final class Losses implements Findings {
   private final Set<Loss> accepted;
   private final PrintWriter messages;
   private final Multiset<Loss> found = ConcurrentHashMultiset.create();
+  private final Multiset<String> counted = HashMultiset.create();
+  private final Map<String, String> firstNameByText = new LinkedHashMap<>();
 
   Losses(Set<Loss> accepted, PrintWriter messages) {
     this.accepted = accepted;
     this.messages = messages;
   }
 
-  void add(String name, Loss.Found loss) {
+  @Override
+  public void lose(String name, Loss.Found loss) {
     found.add(loss.kind);
-    messages.println(
-        ClientCommand.printable(loss.kind.wireName() + ": " + name + ": " + loss.getMessage()));
+    print(loss.kind.wireName(), name, loss.getMessage());
+  }
+
+  @Override
+  public void note(String name, String text) {
+    print("note", name, text);
+  }
+
+  @Override
+  public synchronized void count(String name, String text) {
+    counted.add(text);
+    firstNameByText.putIfAbsent(text, name);
+  }
+
+  /** Prints one note for each text that was counted. */
+  synchronized void printCounts() {
+    firstNameByText.forEach(
+        (text, first) -> {
+          int others = counted.count(text) - 1;
+          note(others == 0 ? first : "%s and %,d more".formatted(first, others), text);
+        });
+    firstNameByText.clear();
+    counted.clear();
+  }
+
+  private void print(String kind, String name, String text) {
+    messages.println(ClientCommand.printable(kind + ": " + name + ": " + text));
   }
 
   boolean accepts(Loss kind) {
-    return accepted.contains(kind);
+    return accepted.contains(kind) || (kind == Loss.HEADERS && accepted.contains(Loss.UNSUPPORTED));
   }
 
   /** Such as "3 encrypted, 1 policies"; empty text for none. */
@@ -39,7 +70,7 @@ final class Losses {
   }
 
   void requireAccepted(String outcome) throws CommandFailure {
-    if (!accepted.containsAll(found.elementSet())) {
+    if (!found.elementSet().stream().allMatch(this::accepts)) {
       throw new CommandFailure(
           "Not all can come along: %s. %s To go on without them, add %s %s. A running MinIO may still give such objects to mc mirror."
               .formatted(

@@ -78,6 +78,15 @@ final class MessageReader {
     return new String(bytes(XlMeta.MAX_BYTES), StandardCharsets.ISO_8859_1);
   }
 
+  /** The first value in some bytes. Throws a {@link MessagePackException} if it is malformed. */
+  static JsonNode treeOf(byte[] bytes) {
+    try {
+      return new MessageReader(bytes).tree();
+    } catch (IOException e) {
+      throw new MessagePackException(e);
+    }
+  }
+
   JsonNode tree() throws IOException {
     return tree(0);
   }

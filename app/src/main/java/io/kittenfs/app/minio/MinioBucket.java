@@ -1,10 +1,10 @@
 package io.kittenfs.app.minio;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Iterables;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.LockRule;
-import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.model.Quota;
 import io.kittenfs.model.Versioning;
@@ -19,26 +19,36 @@ import io.kittenfs.s3.rules.NotificationConfiguration;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** Translates the settings of a bucket. MinIO keeps them as the documents of S3. */
-record MinioBucket(String name, JsonNode stored, Losses losses) {
-  static BucketSettings settings(MinioDrives drives, String name, Losses losses)
+/**
+ * Translates the settings of a bucket. MinIO keeps them as the documents of S3. Each rule or
+ * statement that KittenFS cannot obey is named, and the others stay.
+ */
+record MinioBucket(String name, JsonNode stored, Findings findings) {
+  private static final Pattern RULE_ID = Pattern.compile("<I[Dd]>([^<]+)</I[Dd]>");
+
+  static BucketSettings settings(MinioDrives drives, String name, Findings findings)
       throws IOException {
     try {
-      return new MinioBucket(name, drives.readMessage("buckets/" + name + "/.metadata.bin"), losses)
+      return new MinioBucket(
+              name, drives.readMessage("buckets/" + name + "/.metadata.bin"), findings)
           .settings();
     } catch (Loss.Found e) {
-      losses.add("the settings of " + name, e);
+      findings.lose("the settings of " + name, e);
       return BucketSettings.NONE;
     }
   }
 
   private BucketSettings settings() {
-
     reportIf(
         "ReplicationConfigXML",
         "<Rule>",
@@ -60,15 +70,21 @@ record MinioBucket(String name, JsonNode stored, Losses losses) {
                 : versioning.isEmpty() ? Versioning.OFF : Versioning.SUSPENDED)
         .with(lock)
         .withEvents(
-            read("NotificationConfigXML", Loss.NOTIFICATIONS, NotificationConfiguration::parse)
-                .orElse(List.of()))
+            rules(
+                "NotificationConfigXML",
+                "NotificationConfiguration",
+                "\\w+(?<!Notification)Configuration",
+                Loss.NOTIFICATIONS,
+                NotificationConfiguration::parse))
         .with(
-            read(
-                    "PolicyConfigJSON",
-                    Loss.POLICIES,
-                    document -> BucketPolicy.parse(name, document, true))
+            read("PolicyConfigJSON", Loss.POLICIES, this::publicPrefixes)
                 .orElse(PublicPrefixes.NONE),
-            read("LifecycleConfigXML", Loss.SETTINGS, this::lifecycle).orElse(List.of()))
+            rules(
+                "LifecycleConfigXML",
+                "LifecycleConfiguration",
+                "Rule",
+                Loss.SETTINGS,
+                document -> Lifecycle.parse(new Target(name, "", false), document).rules()))
         .with(
             List.of(),
             read("TaggingConfigXML", Loss.SETTINGS, document -> Tags.ofBucket(document).values())
@@ -76,15 +92,73 @@ record MinioBucket(String name, JsonNode stored, Losses losses) {
         .with(read("QuotaConfigJSON", Loss.SETTINGS, MinioBucket::quota).orElse(Quota.NONE));
   }
 
-  /** MinIO adds a time to the document, and keeps that after the last rule is gone. */
-  private List<PrefixRules.Expiry> lifecycle(byte[] document) {
-    String text =
-        new String(document, StandardCharsets.UTF_8)
-            .replaceAll("<ExpiryUpdatedAt>[^<]*</ExpiryUpdatedAt>", "");
-    return text.contains("<Rule>")
-        ? Lifecycle.parse(new Target(name, "", false), text.getBytes(StandardCharsets.UTF_8))
-            .rules()
-        : List.of();
+  /**
+   * Reads those rules of a document that are supported. MinIO wrote the document itself, so a
+   * pattern is enough to find them.
+   *
+   * @param element matches the names of the rules' elements
+   */
+  private <T> List<T> rules(
+      String field, String root, String element, Loss kind, Function<byte[], List<T>> parser) {
+    Function<String, List<T>> parse =
+        rules ->
+            parser.apply(
+                "<%s>%s</%1$s>".formatted(root, rules).getBytes(StandardCharsets.ISO_8859_1));
+    StringBuilder supported = new StringBuilder();
+    Matcher rule =
+        Pattern.compile("(?s)<(" + element + ")>.*?</\\1>").matcher(stored.path(field).asText());
+    for (int number = 1; rule.find(); number++) {
+      try {
+        List<T> unused = parse.apply(rule.group());
+        supported.append(rule.group());
+      } catch (S3Error | KittenException e) {
+        Matcher id = RULE_ID.matcher(rule.group());
+        lose("rule " + (id.find() ? id.group(1) : number), kind, e);
+      }
+    }
+    try {
+      return supported.isEmpty() ? List.of() : parse.apply(supported.toString());
+    } catch (S3Error | KittenException e) {
+      lose("all rules of its " + root, kind, e);
+      return List.of();
+    }
+  }
+
+  /** An Allow stays only if it can be combined with each Deny, so nothing more becomes public. */
+  private PublicPrefixes publicPrefixes(byte[] document) {
+    try {
+      return BucketPolicy.parse(name, document, true);
+    } catch (S3Error whole) {
+      PolicyDocument policy = PolicyDocument.of(document);
+      List<JsonNode> kept = new ArrayList<>(policy.denials());
+      PublicPrefixes open = PublicPrefixes.NONE;
+      Map<JsonNode, S3Error> refused = new LinkedHashMap<>();
+      List<JsonNode> allowing = policy.allowances();
+      // Twice, because a statement that opens nothing by itself is refused as the first.
+      for (JsonNode statement : Iterables.concat(allowing, allowing)) {
+        if (!kept.contains(statement)) {
+          kept.add(statement);
+          try {
+            open =
+                BucketPolicy.parse(
+                    name, new PolicyDocument(kept).text().getBytes(StandardCharsets.UTF_8), true);
+            refused.remove(statement);
+          } catch (S3Error e) {
+            kept.remove(statement);
+            refused.put(statement, e);
+          }
+        }
+      }
+      if (refused.isEmpty() || refused.size() == allowing.size()) {
+        throw whole;
+      }
+      refused.forEach((statement, e) -> lose("statement " + statement, Loss.POLICIES, e));
+      return open;
+    }
+  }
+
+  private void lose(String part, Loss kind, RuntimeException refusal) {
+    findings.lose("bucket " + name + ", " + part, kind.because(refusal));
   }
 
   private static Quota quota(byte[] document) {
@@ -95,7 +169,7 @@ record MinioBucket(String name, JsonNode stored, Losses losses) {
 
   private void reportIf(String field, String text, Loss kind, String why) {
     if (stored.path(field).asText().contains(text)) {
-      losses.add("bucket " + name, kind.because(why));
+      findings.lose("bucket " + name, kind.because(why));
     }
   }
 
@@ -105,7 +179,7 @@ record MinioBucket(String name, JsonNode stored, Losses losses) {
           .filter(text -> !text.isEmpty())
           .map(text -> parser.apply(text.getBytes(StandardCharsets.ISO_8859_1)));
     } catch (S3Error | KittenException e) {
-      losses.add("bucket " + name, kind.because(e.getMessage()));
+      findings.lose("bucket " + name, kind.because(e));
       return Optional.empty();
     }
   }

@@ -1,127 +1,190 @@
 package io.kittenfs.app.minio;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import com.google.common.base.CharMatcher;
-import com.google.common.base.Splitter;
-import com.google.common.collect.Iterables;
+import com.google.common.collect.Multimaps;
 import com.google.common.hash.Hashing;
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
-import java.nio.file.DirectoryIteratorException;
-import java.nio.file.DirectoryStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 import org.msgpack.core.MessagePackException;
 
-/**
- * All drives of one MinIO, as one tree of keys. It follows no link, and keeps no list of a
- * directory.
- */
+/** The drives of one MinIO, of which some may have failed. */
 public final class MinioDrives {
   /** The directory with MinIO's own data. */
   public static final String SYSTEM = ".minio.sys";
 
-  private static final String FOLDER = "__XLDIR__";
+  private static final String BUCKET_NAME = "[A-Za-z0-9][\\w.:-]{1,61}[A-Za-z0-9]";
 
-  private final List<Path> drives;
+  /** In the order of their sets, in which MinIO asks them. */
+  private final List<Drive> drives = new ArrayList<>();
+
+  /** The named directories that cannot be used, with the reason. */
+  private final Map<Path, String> failed = new LinkedHashMap<>();
+
+  private final Set<List<String>> sets = new HashSet<>();
+  private final Set<JsonNode> pools = new HashSet<>();
   private final String deployment;
-  private final int drivesOfSet;
-
-  /** Receives what a walk finds. */
-  interface Visitor {
-    void visit(String key, List<MinioVersion> versions) throws IOException;
-  }
 
   /** Whether MinIO has used a directory. */
   public static boolean isDrive(Path directory) {
     return Files.isDirectory(directory.resolve(SYSTEM));
   }
 
-  /** Refuses anything but all drives of one MinIO. */
-  public MinioDrives(List<Path> drives) throws IOException {
-    this.drives = List.copyOf(drives);
-    this.deployment = format(drives.get(0)).path("id").asText();
-    Set<String> given = new HashSet<>();
-    Set<String> needed = new HashSet<>();
-    int smallest = Integer.MAX_VALUE;
-    for (Path drive : drives) {
-      JsonNode format = format(drive);
-      if (!format.path("id").asText().equals(deployment)
-          || !given.add(format.at("/xl/this").asText())) {
-        throw new CommandFailure(drive + " belongs to another MinIO, or is named twice.");
-      }
-      for (JsonNode set : format.at("/xl/sets")) {
-        set.forEach(id -> needed.add(id.asText()));
-        smallest = Math.min(smallest, set.size());
-      }
+  /** Refuses drives of different servers, and fewer drives than MinIO itself would need. */
+  public MinioDrives(List<Path> named) throws IOException {
+    Map<Path, JsonNode> formats = new LinkedHashMap<>();
+    for (Path path : named) {
+      format(path).ifPresent(format -> formats.put(path, format));
     }
-    if (!given.equals(needed)) {
+    if (formats.isEmpty()) {
       throw new CommandFailure(
-          "This MinIO has %d drives, and %d are given. Name all; for a store, use mc mirror."
-              .formatted(needed.size(), given.size()));
+          named.get(0) + " is no drive of MinIO: " + failed.get(named.get(0)) + ".");
     }
-    this.drivesOfSet = smallest;
+    this.deployment = formats.values().iterator().next().path("id").asText();
+    for (Map.Entry<Path, JsonNode> format : formats.entrySet()) {
+      add(format.getKey(), format.getValue());
+    }
+    drives.sort(Comparator.comparingInt(Drive::position));
+    requireHalfOfEachSet();
     requireAllPools();
   }
 
-  /** The drives of one pool do not name those of the others. */
-  private void requireAllPools() throws IOException {
-    Set<JsonNode> given = new HashSet<>();
-    for (Path drive : drives) {
-      given.add(format(drive).at("/xl/sets"));
-    }
-    try {
-      if (readMessage("pool.bin").path("pls").size() > given.size()) {
-        throw new CommandFailure("This MinIO has further pools. Name the drives of all.");
-      }
-    } catch (Loss.Found e) {
-      if (drivesOfSet > 1) {
-        throw new CommandFailure("MinIO's list of pools cannot be read: " + e.getMessage());
-      }
-    }
-  }
-
-  private static JsonNode format(Path drive) throws IOException {
+  /** Empty for a drive that has failed. */
+  private Optional<JsonNode> format(Path drive) throws CommandFailure {
     Path file = drive.resolve(SYSTEM).resolve("format.json");
-    if (!Files.isReadable(file)) {
-      throw new CommandFailure(
-          drive + " is no drive of MinIO, or this user cannot read " + file + ".");
-    }
     JsonNode format;
     try {
       format = WireJson.read(Files.readAllBytes(file), JsonNode.class);
-    } catch (JsonProcessingException e) {
-      throw Loss.DAMAGED.because(file + " is damaged.", e);
+      // A drive whose buckets cannot be listed must not count as one without buckets.
+      List<String> unused = directoriesIn(drive);
+    } catch (IOException e) {
+      failed.put(
+          drive, file + (Files.exists(file) ? " or its drive cannot be read" : " is missing"));
+      return Optional.empty();
     }
-    if (!format.path("format").asText().matches("xl|xl-single")) {
+    if (format.path("format").asText().equals("fs")) {
       throw new CommandFailure(
           drive
               + " has MinIO's format from before October 2022, with plain files. Start KittenFS on another directory, and copy each bucket: kittenfs cp "
               + drive.resolve("BUCKET")
               + " kv:");
     }
-    return format;
+    if (!format.path("format").asText().matches("xl|xl-single") || ownSet(format).isEmpty()) {
+      failed.put(drive, file + " is damaged");
+      return Optional.empty();
+    }
+    return Optional.of(format);
+  }
+
+  private static List<List<String>> setsOf(JsonNode format) {
+    return format
+        .at("/xl/sets")
+        .valueStream()
+        .map(set -> set.valueStream().map(JsonNode::asText).toList())
+        .toList();
+  }
+
+  private static Optional<List<String>> ownSet(JsonNode format) {
+    return setsOf(format).stream()
+        .filter(set -> set.contains(format.at("/xl/this").asText()))
+        .findFirst();
+  }
+
+  private void add(Path path, JsonNode format) throws CommandFailure {
+    List<String> set = ownSet(format).orElseThrow();
+    int position = set.indexOf(format.at("/xl/this").asText());
+    if (!format.path("id").asText().equals(deployment)
+        || drives.stream().anyMatch(it -> it.set().equals(set) && it.position() == position)) {
+      throw new CommandFailure(path + " belongs to another MinIO, or is named twice.");
+    }
+    drives.add(new Drive(path, set, position, isHealing(path)));
+    sets.addAll(setsOf(format));
+    pools.add(format.at("/xl/sets"));
+  }
+
+  private static boolean isHealing(Path drive) {
+    Path tracker = drive.resolve(SYSTEM).resolve("buckets").resolve(".healing.bin");
+    try {
+      return Files.exists(tracker)
+          && !MessageReader.treeOf(Files.readAllBytes(tracker)).path("Finished").asBoolean();
+    } catch (IOException | MessagePackException e) {
+      return true;
+    }
+  }
+
+  /** Otherwise an object could be on the missing drives alone, and nobody would know. */
+  private void requireHalfOfEachSet() throws CommandFailure {
+    for (List<String> set : sets) {
+      if (quorumOf(set).mayHide()) {
+        throw new CommandFailure(
+            "This MinIO has %d drives, of which %d are named and can be read. Like MinIO, the import needs at least half of each erasure set.%s"
+                .formatted(
+                    size(),
+                    drives.size(),
+                    failed.values().stream().findFirst().map(why -> " " + why + ".").orElse("")));
+      }
+    }
+  }
+
+  private Quorum quorumOf(List<String> set) {
+    return new Quorum(
+        set.size(), set.size() - (int) drives.stream().filter(it -> it.set().equals(set)).count());
+  }
+
+  /** The drives of one pool do not name those of the others. */
+  private void requireAllPools() throws IOException {
+    try {
+      if (readMessage("pool.bin").path("pls").size() > pools.size()) {
+        throw new CommandFailure("This MinIO has further pools. Name the drives of all.");
+      }
+    } catch (Loss.Found e) {
+      if (areSeveral()) {
+        throw new CommandFailure("MinIO's list of pools cannot be read: " + e.getMessage());
+      }
+    }
   }
 
   String deployment() {
     return deployment;
+  }
+
+  /** How many drives MinIO had. */
+  private int size() {
+    return sets.stream().mapToInt(List::size).sum();
+  }
+
+  /** Whether MinIO had more than one drive, and so could survive the loss of one. */
+  boolean areSeveral() {
+    return size() > 1;
+  }
+
+  /** Names the drives that are not read. */
+  void reportFailed(Findings findings) {
+    failed.forEach((path, why) -> findings.note(path.toString(), "is not read: " + why + "."));
+    if (drives.size() < size()) {
+      findings.note(
+          "drives",
+          "%d of MinIO's %d drives are missing, so their shards are rebuilt from the parity."
+              .formatted(size() - drives.size(), size()));
+    }
   }
 
   /** Changes whenever MinIO starts or stores something. Far cheaper than a walk. */
@@ -132,29 +195,53 @@ public final class MinioDrives {
         .toString();
   }
 
+  /** The names of all directories that may be buckets. */
   NavigableSet<String> buckets() throws IOException {
     NavigableSet<String> names = new TreeSet<>();
-    for (Path drive : drives) {
-      try (Stream<Path> entries = Files.list(drive)) {
-        entries
-            .filter(Files::isDirectory)
-            .map(MinioDrives::nameOf)
-            .filter(name -> name.matches("[A-Za-z0-9][\\w.:-]{1,61}[A-Za-z0-9]"))
-            .forEach(names::add);
-      }
+    for (Drive drive : drives) {
+      directoriesIn(drive.path()).stream()
+          .filter(name -> name.matches(BUCKET_NAME))
+          .forEach(names::add);
     }
     return names;
   }
 
-  /** Without a locale, only its URI has the bytes of a name. */
-  private static String nameOf(Path entry) {
-    String name = entry.getFileName().toString();
-    return CharMatcher.inRange(' ', '~').matchesAllOf(name) && !name.contains("?")
-        ? name
-        : Iterables.getLast(Splitter.on('/').omitEmptyStrings().split(entry.toUri().getPath()));
+  private static List<String> directoriesIn(Path drive) throws IOException {
+    try (Stream<Path> entries = Files.list(drive)) {
+      return entries.filter(Files::isDirectory).map(it -> it.getFileName().toString()).toList();
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
   }
 
-  /** A number that changes with any object, setting or user. */
+  /** Whether a bucket was deleted while the drives that still have it were away. */
+  boolean isRemnant(String bucket) {
+    Map<List<String>, Collection<Drive>> having =
+        Multimaps.index(
+                drives.stream().filter(it -> Files.isDirectory(it.path().resolve(bucket))).toList(),
+                Drive::set)
+            .asMap();
+    return having.entrySet().stream()
+        .allMatch(set -> quorumOf(set.getKey()).isRemnant(set.getValue().size()));
+  }
+
+  /** How many directories the drive with the most has at a depth below a folder of MinIO's own. */
+  long countDirectories(String folder, int depth) {
+    long most = 0;
+    for (Drive drive : drives) {
+      Path root = drive.path().resolve(SYSTEM).resolve(folder);
+      try (Stream<Path> found = Files.find(root, depth, (path, file) -> file.isDirectory())) {
+        most =
+            Math.max(
+                most, found.filter(it -> it.getNameCount() == root.getNameCount() + depth).count());
+      } catch (IOException | UncheckedIOException e) {
+        // The folder is missing, or the other drives have it.
+      }
+    }
+    return most;
+  }
+
+  /** A number that changes with any object, setting or user, but not when a drive fails. */
   public long fingerprint() throws IOException {
     long sum = fingerprintOfSystem();
     for (String bucket : buckets()) {
@@ -163,7 +250,7 @@ public final class MinioDrives {
     return sum;
   }
 
-  /** With the results of {@link #walk} for all buckets, it adds up to the fingerprint. */
+  /** With that of each key in each bucket, it adds up to the {@link #fingerprint()}. */
   long fingerprintOfSystem() throws IOException {
     long sum = fingerprint(SYSTEM + "/config/iam");
     for (String bucket : buckets()) {
@@ -172,123 +259,58 @@ public final class MinioDrives {
     return sum;
   }
 
-  private long fingerprint(String folder) throws IOException {
-    return walk(folder, (key, versions) -> {}, (name, loss) -> {});
+  long fingerprint(String folder) throws IOException {
+    LongAdder sum = new LongAdder();
+    walk(folder, (key, versions) -> sum.add(fingerprint(key, versions)), Findings.IGNORED);
+    return sum.sum();
+  }
+
+  static long fingerprint(String key, List<MinioVersion> versions) {
+    return versions.stream()
+        .map(MinioVersion::facts)
+        .map(facts -> key + facts.id() + facts.nanos() + facts.headers())
+        .mapToLong(text -> Hashing.murmur3_128().hashUnencodedChars(text).asLong())
+        .sum();
   }
 
   /** The content of an object that MinIO keeps for itself. */
   static byte[] contentOf(List<MinioVersion> versions) throws IOException {
     MinioVersion newest = versions.get(0);
     newest.requireReadable();
-    if (newest.length() > XlMeta.MAX_BYTES) {
+    if (newest.size() > XlMeta.MAX_BYTES) {
       throw Loss.UNSUPPORTED.because("it is too large.");
     }
     return newest.bytes();
   }
 
-  /** Such an object with MessagePack after four bytes; a missing node if there is none. */
-  JsonNode readMessage(String key) throws IOException {
+  /** The content of such an object below {@link #SYSTEM}; empty if there is none. */
+  Optional<byte[]> read(String key) throws IOException {
     List<byte[]> found = new ArrayList<>();
     List<Loss.Found> losses = new ArrayList<>();
     walk(
         SYSTEM + "/" + key,
         (name, versions) -> found.add(contentOf(versions)),
         (name, loss) -> losses.add(loss));
-    if (!losses.isEmpty()) {
+    if (found.isEmpty() && !losses.isEmpty()) {
       throw losses.get(0);
     }
+    return found.stream().findFirst();
+  }
+
+  /** Such an object with MessagePack after four bytes; a missing node if there is none. */
+  JsonNode readMessage(String key) throws IOException {
     try {
-      return found.isEmpty()
-          ? MissingNode.getInstance()
-          : new MessageReader(Arrays.copyOfRange(found.get(0), Integer.BYTES, found.get(0).length))
-              .tree();
+      return read(key)
+          .map(
+              bytes -> MessageReader.treeOf(Arrays.copyOfRange(bytes, Integer.BYTES, bytes.length)))
+          .orElse(MissingNode.getInstance());
     } catch (MessagePackException | IllegalArgumentException e) {
       throw Loss.DAMAGED.because(key + " is malformed.", e);
     }
   }
 
-  /** Visits a key and all below it, in any order, and returns their fingerprint. */
-  @CanIgnoreReturnValue
-  long walk(String key, Visitor visitor, BiConsumer<String, Loss.Found> losses) throws IOException {
-    return new Walk(visitor, losses, drivesOfSet)
-        .enter(key, drives.stream().map(drive -> drive.resolve(key)).toList(), false);
-  }
-
-  private record Walk(Visitor visitor, BiConsumer<String, Loss.Found> losses, int drivesOfSet) {
-    long enter(String key, List<Path> places, boolean isInObject) throws IOException {
-      List<Path> directories = new ArrayList<>();
-      for (Path place : places) {
-        Optional<BasicFileAttributes> found = attributes(place);
-        if (found.filter(BasicFileAttributes::isDirectory).isPresent()) {
-          directories.add(place);
-        } else if (found.isPresent() && !nameOf(place).matches("\\..*|xl\\.meta\\.bkp")) {
-          losses.accept(
-              key,
-              nameOf(place).matches("part\\.[0-9]+")
-                  ? Loss.DAMAGED.because("no " + XlMeta.NAME + " describes it.")
-                  : Loss.FILES.because(place + " is a link, or a file that is no object."));
-        }
-      }
-      List<Path> lists =
-          directories.stream()
-              .map(it -> it.resolve(XlMeta.NAME))
-              .filter(it -> Files.isRegularFile(it, LinkOption.NOFOLLOW_LINKS))
-              .toList();
-      long sum =
-          visit(
-              key.endsWith(FOLDER) ? key.substring(0, key.length() - FOLDER.length()) + "/" : key,
-              lists);
-      for (int i = 0; i < directories.size(); i++) {
-        try (DirectoryStream<Path> entries = Files.newDirectoryStream(directories.get(i))) {
-          for (Path entry : entries) {
-            String name = nameOf(entry);
-            if (lists.contains(entry)
-                || (isInObject && name.startsWith("part.") && !Files.isDirectory(entry))) {
-              continue;
-            }
-            List<Path> same =
-                directories.stream().map(it -> it.resolve(entry.getFileName())).toList();
-            if (same.subList(0, i).stream()
-                .noneMatch(it -> Files.exists(it, LinkOption.NOFOLLOW_LINKS))) {
-              sum += enter(key + "/" + name, same.subList(i, same.size()), !lists.isEmpty());
-            }
-          }
-        } catch (DirectoryIteratorException e) {
-          throw e.getCause();
-        }
-      }
-      return sum;
-    }
-
-    private static Optional<BasicFileAttributes> attributes(Path place) throws IOException {
-      try {
-        return Optional.of(
-            Files.readAttributes(place, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS));
-      } catch (NoSuchFileException e) {
-        return Optional.empty();
-      }
-    }
-
-    private long visit(String key, List<Path> lists) throws IOException {
-      List<XlMeta> copies = new ArrayList<>();
-      List<Loss.Found> faults = new ArrayList<>();
-      for (Path list : lists) {
-        try {
-          copies.add(XlMeta.read(list));
-        } catch (Loss.Found e) {
-          faults.add(e);
-        }
-      }
-      List<MinioVersion> versions = MinioVersion.allOf(copies, drivesOfSet);
-      if (!faults.isEmpty() && faults.size() >= copies.size()) {
-        losses.accept(key, faults.get(0));
-      } else if (!versions.isEmpty()) {
-        visitor.visit(key, versions);
-      }
-      return copies.stream()
-          .mapToLong(
-              copy -> Hashing.murmur3_128().hashUnencodedChars(copy.checksum() + key).asLong())
-          .sum();
-    }
+  /** Visits a key and all below it, in any order. */
+  void walk(String key, DriveWalk.Visitor visitor, Findings findings) throws IOException {
+    new DriveWalk(drives, visitor, findings).from(key);
   }
 }

@@ -2,8 +2,9 @@ package io.kittenfs.app.minio;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.Strings;
+import com.google.common.base.Utf8;
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.Maps;
 import com.google.common.io.BaseEncoding;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.request.MediaTypes;
@@ -17,14 +18,30 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
-/** Translates the headers that MinIO has stored with a version. */
+/**
+ * Translates the headers that MinIO has stored with a version. One that KittenFS cannot store is
+ * named, and the others stay.
+ */
 final class MinioHeaders {
   private static final String LOCK = "x-amz-object-lock-";
+  private static final String METADATA = "x-amz-meta-";
+
+  /** Those that have the same name here. */
+  private static final ImmutableList<String> PLAIN =
+      ImmutableList.of(
+          RepresentationFields.CONTENT_TYPE,
+          "Content-Encoding",
+          "Content-Language",
+          RepresentationFields.CACHE_CONTROL);
 
   /** By their bits in the first number of a stored checksum. */
   private static final ImmutableMap<Integer, Checksum> CHECKSUMS =
@@ -45,71 +62,164 @@ final class MinioHeaders {
 
   private record Checksum(String name, int bytes) {}
 
-  private MinioHeaders() {}
+  private final String object;
+  private final Findings findings;
 
-  static RepresentationFields of(MinioVersion version) throws Loss.Found {
-    if (version.isMarker()) {
-      return RepresentationFields.NONE;
-    }
-    Map<String, String> stored = version.facts().headers();
+  /** The stored headers that are not translated yet. */
+  private final Map<String, String> left;
+
+  private RepresentationFields fields = RepresentationFields.ofType(MediaTypes.BYTES);
+
+  private MinioHeaders(String object, XlMeta.Version version, Findings findings) {
+    this.object = object;
+    this.findings = findings;
+    this.left = new HashMap<>(version.headers());
+  }
+
+  /**
+   * @param object what findings call the version
+   */
+  static RepresentationFields of(String object, XlMeta.Version version, Findings findings) {
+    return version.layout().isEmpty()
+        ? RepresentationFields.NONE
+        : new MinioHeaders(object, version, findings).translate(checksum(version));
+  }
+
+  /** All fields share one limit, so the most important come first. */
+  private RepresentationFields translate(String checksum) {
+    String etag = take("etag");
+    boolean isMd5 = RecordedDigest.ofEtag(etag).isPresent();
+    // The store computes an MD5 itself. This one keeps the room for it.
+    fields =
+        fields.with(
+            isMd5 ? RepresentationFields.nameOfMd5(etag) : RepresentationFields.MD5,
+            isMd5 ? etag : "0".repeat(32));
+    addLock();
+    add("checksum", RepresentationFields.S3_CHECKSUM, checksum, UnaryOperator.identity());
+    PLAIN.forEach(name -> add(name, name, take(Ascii.toLowerCase(name)), UnaryOperator.identity()));
+    add("Expires", RepresentationFields.S3_EXPIRES, take("expires"), UnaryOperator.identity());
+    add(
+        RepresentationFields.DISPOSITION,
+        RepresentationFields.DISPOSITION,
+        take("content-disposition"),
+        this::inUtf8);
+    add("tags", RepresentationFields.TAGS, take("x-amz-tagging"), it -> Tags.ofQuery(it).text());
+    addMetadata();
+    left.remove("x-amz-storage-class", "STANDARD");
+    left.forEach(
+        (name, value) -> {
+          if (!value.isEmpty() && !name.startsWith("x-minio-internal-")) {
+            findings.count(object, "KittenFS does not keep the header " + name + ".");
+          }
+        });
+    return fields;
+  }
+
+  private String take(String header) {
+    return Strings.nullToEmpty(left.remove(header));
+  }
+
+  /** Returns whether the field has the value now. Empty text needs no field. */
+  private boolean tryAdd(String what, String field, String stored, UnaryOperator<String> convert) {
     try {
-      Map<String, String> fields =
-          new HashMap<>(
-              Maps.toMap(
-                  RepresentationFields.NAMES,
-                  name -> stored.getOrDefault(Ascii.toLowerCase(name), "")));
-      String etag = stored.getOrDefault("etag", "");
-      fields.put(RepresentationFields.nameOfMd5(etag), etag);
-      fields.put(RepresentationFields.S3_EXPIRES, stored.getOrDefault("expires", ""));
-      fields.put(
-          RepresentationFields.METADATA, ObjectFields.metadata(stored.keySet(), stored::get));
-      fields.put(
-          RepresentationFields.TAGS, Tags.ofQuery(stored.getOrDefault("x-amz-tagging", "")).text());
-      fields.put(RepresentationFields.LOCK, lock(stored).text());
-      fields.put(
-          RepresentationFields.S3_CHECKSUM,
-          checksum(version.facts().internal().getOrDefault("x-minio-internal-crc", "")));
-      fields.values().removeIf(String::isEmpty);
-      fields.putIfAbsent(RepresentationFields.CONTENT_TYPE, MediaTypes.BYTES);
-      return RepresentationFields.checked(fields);
-    } catch (KittenException
-        | S3Error
-        | DateTimeException
-        | IllegalArgumentException
-        | BufferUnderflowException e) {
-      throw Loss.UNSUPPORTED.because("its headers do not fit: " + e.getMessage(), e);
+      String value = stored.isEmpty() ? "" : convert.apply(stored);
+      fields = value.isEmpty() ? fields : fields.with(field, value);
+      return true;
+    } catch (KittenException | S3Error | DateTimeException | IllegalArgumentException e) {
+      findings.lose(
+          object,
+          Loss.HEADERS.because(
+              "KittenFS cannot store its %s, which is too long or has an unusual character. The object can come without it."
+                  .formatted(what),
+              e));
+      return false;
     }
   }
 
-  private static ObjectLock lock(Map<String, String> stored) {
-    Function<String, Optional<String>> field =
-        name ->
-            Optional.ofNullable(Strings.emptyToNull(stored.get(LOCK + name)))
-                .map(Ascii::toUpperCase);
-    return new ObjectLock(
-        field
-            .apply("mode")
-            .map(
-                mode ->
-                    new ObjectLock.Period(
-                        ObjectLock.Mode.valueOf(mode),
-                        Instant.parse(field.apply("retain-until-date").orElse("")))),
-        field.apply("legal-hold").map("ON"::equals),
-        0);
+  private void add(String what, String field, String stored, UnaryOperator<String> convert) {
+    boolean unused = tryAdd(what, field, stored, convert);
   }
 
-  private static String checksum(String stored) {
-    ByteBuffer bytes = ByteBuffer.wrap(stored.getBytes(StandardCharsets.ISO_8859_1));
-    int type = stored.isEmpty() ? 0 : number(bytes);
-    for (Map.Entry<Integer, Checksum> known : CHECKSUMS.entrySet()) {
-      if ((type & known.getKey()) != 0) {
-        byte[] sum = new byte[known.getValue().bytes()];
-        bytes.get(sum);
-        return known.getValue().name()
-            + "="
-            + BaseEncoding.base64().encode(sum)
-            + ((type & (OF_PARTS | OF_WHOLE)) == OF_PARTS ? "-" + number(bytes) : "");
+  private void addLock() {
+    String until = take(LOCK + "retain-until-date");
+    Optional<Boolean> hold =
+        Optional.ofNullable(Strings.emptyToNull(take(LOCK + "legal-hold")))
+            .map(text -> Ascii.equalsIgnoreCase(text, "ON"));
+    add(
+        "legal hold",
+        RepresentationFields.LOCK,
+        new ObjectLock(Optional.empty(), hold, 0).text(),
+        UnaryOperator.identity());
+    add(
+        "retention",
+        RepresentationFields.LOCK,
+        take(LOCK + "mode"),
+        mode ->
+            new ObjectLock(
+                    Optional.of(
+                        new ObjectLock.Period(
+                            ObjectLock.Mode.valueOf(Ascii.toUpperCase(mode)),
+                            Instant.parse(Ascii.toUpperCase(until)))),
+                    hold,
+                    0)
+                .text());
+  }
+
+  /** Browsers read other bytes in a file name as Latin-1, so the name stays the same for them. */
+  private String inUtf8(String bytes) {
+    if (Utf8.isWellFormed(bytes.getBytes(StandardCharsets.ISO_8859_1))) {
+      return bytes;
+    }
+    findings.note(object, "its Content-Disposition is converted from Latin-1 to UTF-8.");
+    return new String(bytes.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+  }
+
+  /** The shortest first, so that as few as possible are lost. */
+  private void addMetadata() {
+    List<String> kept = new ArrayList<>();
+    List<String> names =
+        left.keySet().stream()
+            .filter(name -> name.startsWith(METADATA))
+            .sorted(
+                Comparator.comparingInt((String name) -> left.get(name).length())
+                    .thenComparing(Comparator.naturalOrder()))
+            .toList();
+    for (String name : names) {
+      if (tryAdd(
+          name,
+          RepresentationFields.METADATA,
+          name,
+          next ->
+              ObjectFields.metadata(
+                  Stream.concat(kept.stream(), Stream.of(next)).toList(), left::get))) {
+        kept.add(name);
       }
+    }
+    names.forEach(left::remove);
+  }
+
+  /** Such as {@code crc32=NhCmhg==}; empty text if the version has none that can be read. */
+  static String checksum(XlMeta.Version version) {
+    ByteBuffer bytes =
+        ByteBuffer.wrap(
+            version
+                .internal()
+                .getOrDefault("x-minio-internal-crc", "\0")
+                .getBytes(StandardCharsets.ISO_8859_1));
+    try {
+      int type = number(bytes);
+      for (Map.Entry<Integer, Checksum> known : CHECKSUMS.entrySet()) {
+        if ((type & known.getKey()) != 0) {
+          byte[] sum = new byte[known.getValue().bytes()];
+          bytes.get(sum);
+          return known.getValue().name()
+              + "="
+              + BaseEncoding.base64().encode(sum)
+              + ((type & (OF_PARTS | OF_WHOLE)) == OF_PARTS ? "-" + number(bytes) : "");
+        }
+      }
+    } catch (BufferUnderflowException e) {
+      // MinIO shows no checksum either.
     }
     return "";
   }

@@ -1,7 +1,9 @@
 package io.kittenfs.app.minio;
 
+import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.Maps;
-import io.kittenfs.app.client.BoundedPool;
+import com.google.common.collect.Multiset;
+import io.kittenfs.api.ClusterStatus;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.FailureLog;
 import io.kittenfs.app.client.RemoteKeys;
@@ -25,12 +27,12 @@ import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -40,13 +42,6 @@ import java.util.stream.Stream;
  * or was accepted as lost.
  */
 public final class MinioImport {
-  /** Small objects share their syncs. */
-  private static final int PARALLELISM = 32;
-
-  /** Each large one takes a buffer for a block, so it counts for so many small ones. */
-  private static final int WEIGHT_OF_LARGE = 8;
-
-  private static final int LARGE_BYTES = 1 << 20;
   private static final Duration REPORT_INTERVAL = Duration.ofSeconds(10);
 
   private final MinioDrives drives;
@@ -58,13 +53,14 @@ public final class MinioImport {
   private final Survey survey;
   private final SavedSettings.Users users;
   private final AtomicLong doneVersions = new AtomicLong();
+  private final Multiset<Proof> proofs = ConcurrentHashMultiset.create();
   private final AtomicLong doneBytes = new AtomicLong();
   private final Set<String> refusedSettings = new HashSet<>();
   private Instant reported;
   private volatile boolean isStopped;
 
   private interface Step {
-    void apply(ImportedVersion version, boolean hasVersions) throws IOException;
+    Proof apply(ImportedVersion version, boolean hasVersions) throws IOException;
   }
 
   /**
@@ -88,32 +84,44 @@ public final class MinioImport {
     this.reported = begun;
     this.losses = new Losses(accepted, messages);
     this.failures = new FailureLog(messages);
+    drives.reportFailed(losses);
     this.survey = new Survey(drives, losses, begun);
     this.users = new MinioUsers(drives, losses, begun, random).read(root);
+    new MinioConfig(drives, losses).report();
+    losses.printCounts();
     messages.printf(
         "MinIO has %,d users and service accounts, %s%n", users.tokens().size(), survey.describe());
   }
 
-  /** Also verifies every byte, and writes nothing. */
+  /** Proves every object as the import would, and writes nothing. */
   public void check() throws IOException {
-    forEach((version, hasVersions) -> version.source().writeTo(OutputStream.nullOutputStream()));
+    forEach((version, hasVersions) -> version.source().copyTo(OutputStream.nullOutputStream()));
     requireWhole("Nothing was written.");
-    messages.println("Checked: " + progress());
+    messages.println("Checked: " + result());
   }
 
-  /** Refuses an import that could not end, if the longest lock of the store is known. */
-  public void requirePossible(Optional<Duration> maxRetention) throws CommandFailure {
+  /**
+   * Refuses an import that could not end, and writes nothing.
+   *
+   * @param maxRetention the longest lock of the store, if it is known
+   */
+  public void prepare(RemoteKeys keys, Optional<Duration> maxRetention) throws IOException {
     losses.requireAccepted("Nothing was written.");
     if (maxRetention.filter(max -> survey.longestLock.compareTo(max) > 0).isPresent()) {
       throw new CommandFailure(survey.retentionAdvice() + " Nothing was written.");
     }
+    ClusterStatus status = keys.use(KittenClient::status);
+    int copies = Objects.requireNonNullElse(status.replicas(), 1);
+    requireRoom(keys, status.usableBytes(), copies);
+    send(keys, UnaryOperator.identity(), users, true);
+    if (drives.areSeveral() && copies == 1) {
+      messages.println(
+          "Warning: MinIO could survive the loss of a drive, but this store cannot: it keeps one copy of each object. Three copies need three disks; with two, use a mirror such as RAID 1.");
+    }
   }
 
-  /** Stores all in a cluster, which keeps what it has. */
+  /** After {@link #prepare}, stores all in a cluster, which keeps what it has. */
   public void run(RemoteKeys keys) throws IOException {
-    requirePossible(Optional.empty());
-    requireRoom(keys);
-    send(keys, UnaryOperator.identity(), users, true);
     for (String bucket : survey.buckets.keySet()) {
       createIfMissing(keys, bucket);
     }
@@ -123,10 +131,26 @@ public final class MinioImport {
     // Last, since a quota may be exceeded, lifecycle rules count versions, and these objects are no
     // events.
     send(keys, UnaryOperator.identity(), users, false);
-    messages.println(
-        "Imported: "
-            + progress()
-            + (leftBehind().isEmpty() ? "" : " Left behind: " + leftBehind() + "."));
+    messages.println("Imported: " + result());
+  }
+
+  private String result() {
+    return progress()
+        + " %,d match MinIO's MD5 or checksum".formatted(proofs.count(Proof.DIGEST))
+        + (proofs.contains(Proof.PARITY)
+            ? ", and %,d have none but match their parity".formatted(proofs.count(Proof.PARITY))
+            : "")
+        + "."
+        + (unproved() == 0
+            ? ""
+            : " %,d could not be proved, because MinIO recorded no digest and has no parity of them."
+                .formatted(unproved()))
+        + (leftBehind().isEmpty() ? "" : " Left behind: " + leftBehind() + ".");
+  }
+
+  /** How many versions have neither a digest nor parity. */
+  public long unproved() {
+    return proofs.count(Proof.NONE);
   }
 
   private static void createIfMissing(RemoteKeys keys, String bucket) throws IOException {
@@ -162,12 +186,16 @@ public final class MinioImport {
   /**
    * What the store has in MinIO's buckets counts as imported: an earlier run may have brought it.
    */
-  private void requireRoom(RemoteKeys keys) throws IOException {
-    Long usable = keys.use(KittenClient::status).usableBytes();
+  private void requireRoom(RemoteKeys keys, Long usable, int copies) throws IOException {
     if (usable != null && survey.room() > usable && survey.room() > usable + imported(keys)) {
       throw new CommandFailure(
-          "The import needs %s, but the store has room for %s. Nothing was written. For another disk: kittenfs serve --minio NEW_DIR --restore OLD_DIR"
-              .formatted(Status.size(survey.room()), Status.size(usable)));
+          "The import needs %s, but the store has room for %s. Nothing was written. For another disk: kittenfs serve --minio NEW_DIR --restore OLD_DIR%s"
+              .formatted(
+                  Status.size(survey.room()),
+                  Status.size(usable),
+                  copies > 1
+                      ? ". With --replicas 1, a new store keeps one copy instead of three."
+                      : ""));
     }
   }
 
@@ -219,7 +247,7 @@ public final class MinioImport {
         .filter(refusedSettings::add)
         .forEach(
             text ->
-                losses.add(
+                losses.lose(
                     "the store refuses",
                     (text.startsWith("token")
                             ? Loss.USERS
@@ -232,12 +260,10 @@ public final class MinioImport {
   }
 
   private void forEach(Step step) throws IOException {
-
-    // The survey has named these.
-    BiConsumer<String, Loss.Found> known = (name, loss) -> {};
     AtomicLong seen = new AtomicLong();
-    try (BoundedPool threads = new BoundedPool(PARALLELISM, PARALLELISM)) {
+    try (KeyTasks tasks = new KeyTasks()) {
       for (Map.Entry<String, BucketSettings> bucket : survey.buckets.entrySet()) {
+        boolean hasVersions = bucket.getValue().versioning() != Versioning.OFF;
         drives.walk(
             bucket.getKey(),
             (key, found) -> {
@@ -245,21 +271,13 @@ public final class MinioImport {
                 throw new CommandFailure(
                     "The import is not complete; repeat it to continue.", failures.exitCode());
               }
-              List<ImportedVersion> versions = ImportedVersion.allOf(key, found, begun, known);
+              List<ImportedVersion> versions =
+                  ImportedVersion.allOf(key, found, begun, Findings.IGNORED);
               seen.addAndGet(versions.size());
-              int weight =
-                  versions.size() > 100
-                          || versions.stream().anyMatch(it -> it.source().length() > LARGE_BYTES)
-                      ? WEIGHT_OF_LARGE
-                      : 1;
-              threads
-                  .taking(weight)
-                  .execute(
-                      () ->
-                          apply(step, versions, bucket.getValue().versioning() != Versioning.OFF));
+              tasks.run(found, () -> apply(step, versions, hasVersions));
               report();
             },
-            known);
+            Findings.IGNORED);
       }
     }
     if (seen.get() != survey.versions) {
@@ -269,13 +287,18 @@ public final class MinioImport {
 
   /** After a failure, older versions wait: none could be placed above them if they are locked. */
   private void apply(Step step, List<ImportedVersion> versions, boolean hasVersions) {
+    boolean hasNewer = false;
     for (ImportedVersion version : versions) {
       try {
-        step.apply(version, hasVersions);
+        Proof proof = step.apply(hasNewer ? version : version.asNewest(losses), hasVersions);
+        hasNewer = true;
+        if (!version.source().isMarker()) {
+          proofs.add(proof);
+        }
         doneVersions.incrementAndGet();
-        doneBytes.addAndGet(version.source().length());
+        doneBytes.addAndGet(version.source().size());
       } catch (Loss.Found e) {
-        losses.add(version.name(), e);
+        losses.lose(version.name(), e);
         if (!losses.accepts(e.kind)) {
           return;
         }

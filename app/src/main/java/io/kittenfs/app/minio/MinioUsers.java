@@ -1,18 +1,16 @@
 package io.kittenfs.app.minio;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.google.common.base.Splitter;
+import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Maps;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.Account;
 import io.kittenfs.model.ChosenKeys;
-import io.kittenfs.model.Grants;
-import io.kittenfs.model.PrefixRules;
 import io.kittenfs.wire.SavedSettings;
-import io.kittenfs.wire.UserPolicy;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,108 +18,93 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * Translates users, service accounts and policies. A group's policies go to its members. Nobody
- * gets more than in MinIO.
+ * Translates users and service accounts. A group's policies go to its members. Nobody gets more
+ * than in MinIO, so a user whose limits are unknown gets no rights.
  */
 final class MinioUsers {
-  private static final String FOLDER = MinioDrives.SYSTEM + "/config/iam";
-
   /** The claims of a service account that belongs to no other identity provider. */
   private static final Set<String> OWN_CLAIMS =
       Set.of("accessKey", "parent", "sa-policy", "sessionPolicy", "exp");
 
-  private final MinioDrives drives;
-  private final Losses losses;
+  private final String deployment;
+  private final Findings findings;
   private final Instant now;
   private final RandomGenerator random;
-  private final Map<String, JsonNode> documents = new TreeMap<>();
-  private final Map<String, String> policies = new TreeMap<>();
+  private final IamFiles files;
+  private final MinioPolicies policies;
+  private final SortedMap<String, JsonNode> groups;
+  private final boolean hasUnknownGroup;
+  private final ListMultimap<String, String> groupsByMember = ArrayListMultimap.create();
   private final Map<String, AccessToken> users = new TreeMap<>();
-  private boolean isWhole = true;
 
-  MinioUsers(MinioDrives drives, Losses losses, Instant now, RandomGenerator random) {
-    this.drives = drives;
-    this.losses = losses;
+  MinioUsers(MinioDrives drives, Findings findings, Instant now, RandomGenerator random)
+      throws IOException {
+    this.deployment = drives.deployment();
+    this.findings = findings;
     this.now = now;
     this.random = random;
+    this.files = new IamFiles(drives, findings);
+    this.policies = new MinioPolicies(files, findings, now);
+    this.groups = files.below("groups");
+    this.hasUnknownGroup = files.isUnknown("groups");
+    groups.forEach(
+        (group, stored) ->
+            stored.path("members").forEach(member -> groupsByMember.put(member.asText(), group)));
   }
 
   /**
-   * Reads them once. The drives do not tell the name of the root user, who may have service
-   * accounts.
+   * Call it once. The drives do not have the name of the root user, who may have service accounts.
    */
-  SavedSettings.Users read(Optional<String> root) throws IOException {
-    drives.walk(FOLDER, this::load, this::lose);
-    if (!isWhole) {
-      losses.add(
-          "all users", Loss.USERS.because("a file that cannot be read may limit any of them."));
-      return new SavedSettings.Users(List.of(), Map.of());
+  SavedSettings.Users read(Optional<String> root) {
+    files.reportForeignMappings();
+    for (String group : groups.keySet()) {
+      findings.count("group " + group, "KittenFS has no groups; members get the group's policies.");
     }
-    forEach(
-        "policies",
-        Loss.POLICIES,
-        (name, stored) -> {
-          // The first only reads metrics. Older releases store all that are built in.
-          if (!name.equals("diagnostics")) {
-            String document = (stored.has("Policy") ? stored.get("Policy") : stored).toString();
-            UserPolicy unused = UserPolicy.of(document);
-            policies.put(name, document);
-          }
-        });
-    forEach(
-        "users",
-        Loss.USERS,
-        (name, stored) -> users.put(name, withPolicies(token(stored.path("credentials")))));
+    forEach("users", (name, stored) -> users.put(name, withPolicies(token(stored))));
     List<AccessToken> all = new ArrayList<>(users.values());
-    forEach(
-        "service-accounts",
-        Loss.USERS,
-        (name, stored) -> all.add(serviceAccount(stored.path("credentials"), root)));
+    forEach("service-accounts", (name, stored) -> all.add(serviceAccount(stored, root)));
     all.removeIf(token -> token.isExpired(now));
-    return new SavedSettings.Users(all, policies);
+    return new SavedSettings.Users(all, policies.supported());
   }
 
-  private void load(String key, List<MinioVersion> versions) throws IOException {
-    try {
-      if (!key.startsWith(FOLDER + "/sts/")) {
-        documents.put(
-            key.substring(FOLDER.length() + 1),
-            WireJson.read(MinioDrives.contentOf(versions), JsonNode.class));
-      }
-    } catch (Loss.Found e) {
-      lose(key, e);
-    } catch (IOException e) {
-      lose(key, Loss.ENCRYPTED.because("only MinIO can decrypt it."));
+  /** For each member of a disabled group, one such group. MinIO refuses all their requests. */
+  Map<String, String> lockedOut() {
+    Map<String, String> all = new TreeMap<>();
+    for (String member : groupsByMember.keySet()) {
+      disabledGroupOf(member).ifPresent(group -> all.put(member, group));
     }
+    return all;
   }
 
-  private void lose(String key, Loss.Found loss) {
-    isWhole = false;
-    losses.add(key, loss);
+  private Optional<String> disabledGroupOf(String member) {
+    return groupsByMember.get(member).stream()
+        .filter(group -> groups.get(group).path("status").asText().equals("disabled"))
+        .findFirst();
   }
 
-  private void forEach(String folder, Loss kind, BiConsumer<String, JsonNode> action) {
-    documents.forEach(
-        (key, document) -> {
-          if (key.startsWith(folder + "/") && key.lastIndexOf('/') > folder.length()) {
-            String name = key.substring(folder.length() + 1, key.lastIndexOf('/'));
-            try {
-              action.accept(name, document);
-            } catch (KittenException | IllegalArgumentException | DateTimeException e) {
-              losses.add(name, kind.because(e.getMessage()));
-            }
-          }
-        });
+  private void forEach(String folder, BiConsumer<String, JsonNode> action) {
+    files
+        .below(folder)
+        .forEach(
+            (name, document) -> {
+              try {
+                action.accept(name, document.path("credentials"));
+              } catch (KittenException | IllegalArgumentException | DateTimeException e) {
+                findings.lose(name, Loss.USERS.because(e));
+              }
+            });
   }
 
   /** Its id is the same in each run, so that a second one adds nothing. */
@@ -134,7 +117,7 @@ final class MinioUsers {
             random);
     Instant end = Instant.parse(credentials.path("expiration").asText(Instant.EPOCH.toString()));
     return new AccessToken(
-            AccessToken.hashOf(drives.deployment() + made.accessKey())
+            AccessToken.hashOf(deployment + made.accessKey())
                 .toString()
                 .substring(0, made.id().length()),
             made.name(),
@@ -151,50 +134,28 @@ final class MinioUsers {
   }
 
   private AccessToken withPolicies(AccessToken user) {
-    List<String> names = new ArrayList<>(attachedTo("users/" + user.accessKey()));
-    forEach(
-        "groups",
-        Loss.USERS,
-        (group, stored) -> {
-          if (!stored.path("status").asText().equals("disabled")
-              && stored
-                  .path("members")
-                  .valueStream()
-                  .anyMatch(it -> it.asText().equals(user.accessKey()))) {
-            names.addAll(attachedTo("groups/" + group));
-          }
-        });
-    // MinIO ignores the name of a policy that was deleted.
-    names.removeIf(
-        name ->
-            name.equals("diagnostics")
-                || (!isStored(name) && !UserPolicy.all(PrefixRules.NONE).containsKey(name)));
-    AccessToken attached = user.with(user.account().withPolicies(names));
-    try {
-      if (names.stream().anyMatch(name -> isStored(name) && !policies.containsKey(name))) {
-        throw KittenException.invalid("One of its policies stays behind.");
-      }
-      Grants unused = UserPolicy.grantsOf(attached, PrefixRules.NONE.withPolicies(policies, now));
-      return attached;
-    } catch (KittenException e) {
-      losses.add("all rights of " + user.accessKey(), Loss.POLICIES.because(e.getMessage()));
+    String name = user.accessKey();
+    List<String> owners = new ArrayList<>(List.of("users/" + name));
+    groupsByMember.get(name).forEach(group -> owners.add("groups/" + group));
+    Set<String> attached = new LinkedHashSet<>();
+    owners.forEach(owner -> attached.addAll(files.attachedTo(owner)));
+    Optional<String> disabled = disabledGroupOf(name);
+    if (disabled.isPresent()) {
+      findings.note(
+          name,
+          "gets no rights, because its group %s is disabled. Its policies were: %s."
+              .formatted(
+                  disabled.get(), attached.isEmpty() ? "none" : String.join(", ", attached)));
       return user;
     }
-  }
-
-  private boolean isStored(String policy) {
-    return documents.containsKey("policies/" + policy + "/policy.json");
-  }
-
-  private List<String> attachedTo(String owner) {
-    return Splitter.on(',')
-        .trimResults()
-        .omitEmptyStrings()
-        .splitToList(
-            documents
-                .getOrDefault("policydb/" + owner + ".json", MissingNode.getInstance())
-                .path("policy")
-                .asText());
+    // Only the group's own document lists its members.
+    if (hasUnknownGroup || owners.stream().map(IamFiles::mappingOf).anyMatch(files::isUnknown)) {
+      findings.lose(
+          "all rights of " + name,
+          Loss.USERS.because("a file that cannot be read may limit this user."));
+      return user;
+    }
+    return policies.attach(user, attached);
   }
 
   private AccessToken serviceAccount(JsonNode credentials, Optional<String> root) {
@@ -220,7 +181,7 @@ final class MinioUsers {
           new String(
               Base64.getDecoder().decode(claims.path("sessionPolicy").asText()),
               StandardCharsets.UTF_8);
-      UserPolicy unused = UserPolicy.of(policy);
+      policies.requireSupported(credentials.path("accessKey").asText(), policy);
     }
     AccessToken token = token(credentials);
     return token.with(

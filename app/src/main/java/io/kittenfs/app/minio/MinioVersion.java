@@ -1,77 +1,32 @@
 package io.kittenfs.app.minio;
 
 import com.google.common.collect.Multimaps;
-import com.google.common.io.ByteStreams;
-import com.google.common.math.IntMath;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.app.minio.XlMeta.Layout;
 import io.kittenfs.app.minio.XlMeta.Shard;
 import io.kittenfs.app.minio.XlMeta.Version;
-import io.kittenfs.client.Body;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
-import java.math.RoundingMode;
-import java.nio.channels.Channels;
-import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
-/**
- * A version with its shards on all drives. It writes only bytes whose hash is right.
- *
- * @param hasQuorum whether so many drives agree that MinIO would show it
- */
-record MinioVersion(Version facts, List<Shard> shards, boolean hasQuorum) implements Body {
-  /** The versions of one key, the newest first. A drive that was away may have outdated ones. */
-  static List<MinioVersion> allOf(List<XlMeta> copies, int drivesOfSet) {
-    List<MinioVersion> all = new ArrayList<>();
-    for (Collection<Shard> ofId :
-        Multimaps.index(
-                copies.stream().flatMap(copy -> copy.shards().stream()).toList(),
-                shard -> shard.version().id())
-            .asMap()
-            .values()) {
-      all.add(
-          Multimaps.index(
-                  ofId,
-                  shard ->
-                      List.of(
-                          shard.version().nanos(),
-                          shard.version().layout(),
-                          shard.version().headers()))
-              .asMap()
-              .values()
-              .stream()
-              .map(
-                  alike -> {
-                    Version facts = alike.iterator().next().version();
-                    return new MinioVersion(
-                        facts,
-                        ofId.stream()
-                            .filter(shard -> shard.version().layout().equals(facts.layout()))
-                            .toList(),
-                        alike.size()
-                            >= facts
-                                .layout()
-                                .map(Layout::dataShards)
-                                .orElse((drivesOfSet + 1) / 2));
-                  })
-              .max(
-                  Comparator.comparing(MinioVersion::hasQuorum)
-                      .thenComparingLong(it -> it.facts.nanos()))
-              .orElseThrow());
-    }
-    all.sort(Comparator.comparingLong((MinioVersion it) -> it.facts.nanos()).reversed());
-    return all;
+/** A version with its shards on all drives. It gives out its last bytes only after their proof. */
+record MinioVersion(Version facts, List<Shard> shards, State state) {
+  /** What the {@link Quorum} of the drives says. */
+  enum State {
+    SERVED,
+    /** It may exist, but too few drives have it. */
+    IN_DOUBT,
+    REMNANT
   }
+
+  /** With {@code --no-compat}, MinIO gives out a random UUID as the ETag. */
+  private static final String UUID_AS_ETAG = ".{12}4...[89ab].{15}";
 
   boolean isMarker() {
     return facts.layout().isEmpty();
@@ -81,9 +36,18 @@ record MinioVersion(Version facts, List<Shard> shards, boolean hasQuorum) implem
     return facts.id().equals(XlMeta.NULL);
   }
 
-  /** Throws unless its bytes are plain, and all their files are there. */
+  long size() {
+    return facts.size();
+  }
+
+  /** What messages call it. */
+  String name(String key) {
+    return key + (isNull() ? "" : " (version " + facts.id() + ")");
+  }
+
+  /** Throws unless its bytes are plain, and enough of their files are there. */
   void requireReadable() throws Loss.Found {
-    if (!hasQuorum) {
+    if (state != State.SERVED) {
       throw Loss.DAMAGED.because("too few drives agree on it.");
     }
     Map<String, String> internal = facts.internal();
@@ -96,96 +60,99 @@ record MinioVersion(Version facts, List<Shard> shards, boolean hasQuorum) implem
     if (internal.getOrDefault("x-minio-internal-transition-status", "").equals("complete")) {
       throw Loss.TIERED.because("its bytes are in another store.");
     }
-    if (length() == 0) {
-      return;
-    }
-    for (Shard shard : dataShards()) {
-      for (Map.Entry<Long, Long> part : facts.layout().orElseThrow().parts().entrySet()) {
-        Path file = shard.fileOf(part.getKey());
-        if (shard.inlineAt().isEmpty()
-            && part.getValue() > 0
-            && (Files.isSymbolicLink(file.getParent())
-                || !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))) {
-          throw lost(file + " is missing.", null);
+    if (size() > 0) {
+      for (Map.Entry<Long, Long> part : layout().parts().entrySet()) {
+        if (part.getValue() > 0) {
+          requireFiles(part.getKey());
         }
       }
     }
   }
 
-  private Loss.Found lost(String why, Exception cause) {
-    return shards.stream()
-            .anyMatch(shard -> shard.index() > facts.layout().orElseThrow().dataShards())
-        ? Loss.PARITY.because(
-            why + " MinIO may repair that: mc admin heal --recursive --scan deep.", cause)
-        : Loss.DAMAGED.because(why, cause);
-  }
-
-  private List<Shard> dataShards() throws Loss.Found {
-    List<Shard> data = new ArrayList<>();
-    while (data.size() < facts.layout().orElseThrow().dataShards()) {
-      data.add(
-          shards.stream()
-              .filter(shard -> shard.index() == data.size() + 1)
-              .findAny()
-              .orElseThrow(() -> lost("a drive lacks its shard.", null)));
+  private void requireFiles(long part) throws Loss.Found {
+    int found = 0;
+    Path missing = null;
+    for (Shard shard : followingNoLink()) {
+      if (shard.inlineAt().isEmpty()
+          && !Files.isRegularFile(shard.fileOf(part), LinkOption.NOFOLLOW_LINKS)) {
+        missing = shard.fileOf(part);
+      } else if (++found == layout().dataShards()) {
+        return;
+      }
     }
-    return data;
+    throw BlockReader.tooFewShards(
+        layout(), missing == null ? "its directory is a link." : missing + " is missing.");
   }
 
-  @Override
-  public long length() {
-    return facts.size();
+  private List<Shard> followingNoLink() {
+    return shards.stream()
+        .filter(shard -> shard.inlineAt().isPresent() || !Files.isSymbolicLink(shard.directory()))
+        .toList();
   }
 
-  @Override
-  public boolean canSend() {
-    return true;
+  private Layout layout() {
+    return facts.layout().orElseThrow();
   }
 
   byte[] bytes() throws IOException {
     ByteArrayOutputStream all = new ByteArrayOutputStream();
-    writeTo(all);
+    copyTo(all);
     return all.toByteArray();
   }
 
-  @Override
-  public void writeTo(OutputStream out) throws IOException {
-    if (length() == 0) {
-      return;
+  /**
+   * Writes its bytes. The last block is held back until all are proved, so that a receiver who
+   * knows the size never takes wrong bytes for the object.
+   *
+   * @throws Loss.Found if they cannot be read, or are wrong
+   */
+  @CanIgnoreReturnValue
+  Proof copyTo(OutputStream out) throws IOException {
+    if (size() == 0) {
+      return Proof.DIGEST;
     }
-    Layout layout = facts.layout().orElseThrow();
-    byte[] buffer = new byte[shardBytes((int) Math.min(layout.blockBytes(), length()))];
-    for (Map.Entry<Long, Long> part : layout.parts().entrySet()) {
-      long position = 0;
-      for (long left = part.getValue(); left > 0; left -= layout.blockBytes()) {
-        int ofBlock = (int) Math.min(layout.blockBytes(), left);
-        int size = shardBytes(ofBlock);
-        for (Shard shard : dataShards()) {
-          read(shard.fileOf(part.getKey()), shard.inlineAt().orElse(0L) + position, buffer, size);
-          // The last shards are padded.
-          out.write(buffer, 0, Math.max(0, Math.min(size, ofBlock)));
-          ofBlock -= size;
-        }
-        position += HighwayHash.BYTES + size;
+    List<RecordedDigest> digests = digests();
+    List<RecordedDigest.Comparison> comparisons =
+        digests.stream().map(digest -> digest.compare(layout().parts().values())).toList();
+    OutputStream compared = OutputStream.nullOutputStream();
+    for (RecordedDigest.Comparison comparison : comparisons) {
+      compared = comparison.watching(compared);
+    }
+    boolean mustMatch = digests.stream().anyMatch(digest -> !mayBeRandom(digest));
+    boolean hasWitness = !mustMatch;
+    BlockReader blocks =
+        new BlockReader(layout(), Multimaps.index(followingNoLink(), Shard::number), size());
+    while (blocks.next()) {
+      blocks.writeTo(compared);
+      if (!mustMatch && !blocks.compareWithParity()) {
+        hasWitness = false;
+      }
+      if (blocks.hasNext()) {
+        blocks.writeTo(out);
       }
     }
+    boolean matches = comparisons.stream().anyMatch(RecordedDigest.Comparison::matches);
+    if (mustMatch && !matches) {
+      throw Loss.DAMAGED.because(
+          "its bytes do not match the ETag or checksum that MinIO recorded.");
+    }
+    blocks.writeTo(out);
+    return matches ? Proof.DIGEST : hasWitness ? Proof.PARITY : Proof.NONE;
   }
 
-  private int shardBytes(int ofBlock) {
-    return IntMath.divide(ofBlock, facts.layout().orElseThrow().dataShards(), RoundingMode.CEILING);
+  private List<RecordedDigest> digests() {
+    return Stream.concat(
+            RecordedDigest.ofEtag(facts.etag()).stream(),
+            RecordedDigest.ofChecksum(MinioHeaders.checksum(facts)).stream())
+        .filter(digest -> digest.parts() == 0 || digest.parts() == layout().parts().size())
+        .toList();
   }
 
-  private void read(Path file, long position, byte[] buffer, int size) throws Loss.Found {
-    byte[] hash = new byte[HighwayHash.BYTES];
-    try (SeekableByteChannel channel = Files.newByteChannel(file, LinkOption.NOFOLLOW_LINKS)) {
-      InputStream in = Channels.newInputStream(channel.position(position));
-      ByteStreams.readFully(in, hash);
-      ByteStreams.readFully(in, buffer, 0, size);
-    } catch (IOException e) {
-      throw lost(file + " cannot be read to its end.", e);
-    }
-    if (!Arrays.equals(hash, HighwayHash.of(buffer, size))) {
-      throw lost(file + " has a wrong checksum.", null);
-    }
+  /** Older releases add "-1" to a random ETag. Only a real upload in parts has an actual size. */
+  private boolean mayBeRandom(RecordedDigest digest) {
+    return digest.algorithm().equals("md5")
+        && (facts.etag().matches(UUID_AS_ETAG)
+            || (digest.parts() == 1
+                && !facts.internal().containsKey("x-minio-internal-actual-size")));
   }
 }

@@ -25,27 +25,36 @@ final class Survey {
   Duration longestLock = Duration.ZERO;
   private long objects;
 
-  Survey(MinioDrives drives, Losses losses, Instant now) throws IOException {
+  Survey(MinioDrives drives, Findings findings, Instant now) throws IOException {
     fingerprint = drives.fingerprintOfSystem();
     for (String bucket : drives.buckets()) {
-      if (BucketName.isValid(bucket)) {
-        BucketSettings settings = MinioBucket.settings(drives, bucket, losses);
-        buckets.put(bucket, settings);
-        if (settings.lock().mode() != null) {
-          noteLock(settings.lock().length());
-        }
-        fingerprint +=
-            drives.walk(
-                bucket,
-                (key, found) ->
-                    ImportedVersion.allOf(key, found, now, losses::add)
-                        .forEach(version -> add(bucket, version, now)),
-                losses::add);
+      if (drives.isRemnant(bucket)) {
+        findings.count("bucket " + bucket, DriveWalk.REMNANT);
+        fingerprint += drives.fingerprint(bucket);
+      } else if (BucketName.isValid(bucket)) {
+        walk(drives, bucket, findings, now);
       } else {
-        losses.add(bucket, Loss.UNSUPPORTED.because("no bucket can have this name."));
-        fingerprint += drives.walk(bucket, (key, found) -> {}, (name, loss) -> {});
+        findings.lose(bucket, Loss.UNSUPPORTED.because("no bucket can have this name."));
+        fingerprint += drives.fingerprint(bucket);
       }
     }
+  }
+
+  private void walk(MinioDrives drives, String bucket, Findings findings, Instant now)
+      throws IOException {
+    BucketSettings settings = MinioBucket.settings(drives, bucket, findings);
+    buckets.put(bucket, settings);
+    if (settings.lock().mode() != null) {
+      noteLock(settings.lock().length());
+    }
+    drives.walk(
+        bucket,
+        (key, found) -> {
+          fingerprint += MinioDrives.fingerprint(key, found);
+          ImportedVersion.allOf(key, found, now, findings)
+              .forEach(version -> add(bucket, version, now));
+        },
+        findings);
   }
 
   private void noteLock(Duration length) {
@@ -54,7 +63,7 @@ final class Survey {
 
   private void add(String bucket, ImportedVersion version, Instant now) {
     versions++;
-    bytes += version.source().length();
+    bytes += version.source().size();
     objects += version.place().ended().isEmpty() && !version.source().isMarker() ? 1 : 0;
     ObjectLock lock = ObjectLock.of(version.fields());
     lock.period().ifPresent(period -> noteLock(Duration.between(now, period.until())));

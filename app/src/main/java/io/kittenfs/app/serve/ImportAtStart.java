@@ -5,107 +5,59 @@ import com.google.common.collect.Lists;
 import io.kittenfs.api.ClusterProblem;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
+import io.kittenfs.app.home.ThisProgram;
 import io.kittenfs.app.minio.Loss;
 import io.kittenfs.app.minio.MinioDrives;
 import io.kittenfs.app.minio.MinioImport;
-import io.kittenfs.files.SyncedFile;
 import io.kittenfs.http.server.ImportState;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.model.ChosenKeys;
-import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
- * The import of {@code serve --minio}. A file in the store keeps it closed from before the first
- * write until the last. Thread-safe.
+ * The import of {@code serve --minio}. Its {@link ImportRecord} keeps the store closed from before
+ * the first write until the last. Thread-safe.
  */
 final class ImportAtStart implements ImportState {
-  /** Where the store is on a drive of MinIO. No bucket can have this name. */
-  private static final String FOLDER = ".kittenfs-data";
-
-  private static final String FILE = "minio-import.json";
-
-  private final List<Path> files;
+  private final List<Path> disks;
   private final List<Path> drives;
-  private final Optional<Saved> before;
+  private volatile Optional<ImportRecord> record;
   private volatile Optional<MinioImport> running = Optional.empty();
-  private volatile boolean isComplete;
-  private volatile Optional<ClusterProblem> advice = Optional.empty();
+  private volatile boolean hasFoundNoKeys;
+  private volatile boolean isReviewed;
+  private volatile Optional<ClusterProblem> laterWrites = Optional.empty();
 
-  /** The content of that file. */
-  record Saved(
-      List<String> drives, long fingerprint, String stamp, boolean complete, String leftBehind) {}
-
-  private ImportAtStart(List<Path> files, List<Path> drives, Optional<Saved> before) {
-    this.files = files;
+  private ImportAtStart(List<Path> disks, List<Path> drives, Optional<ImportRecord> record) {
+    this.disks = disks;
     this.drives = drives;
-    this.before = before;
-    this.isComplete = before.filter(Saved::complete).isPresent();
+    this.record = record;
   }
 
-  /** The directory of the store on a volume that may be, or have been, one of MinIO. */
-  static Path storeOn(Path volume, boolean isMinio) {
-    boolean hasStore =
-        Stream.of("worker/identity.json", "master/registry/CURRENT", "cluster-secret")
-            .map(volume::resolve)
-            .anyMatch(Files::isRegularFile);
-    return !hasStore
-            && (Files.isDirectory(volume.resolve(FOLDER))
-                || (isMinio && MinioDrives.isDrive(volume)))
-        ? volume.resolve(FOLDER)
-        : volume;
-  }
-
-  /**
-   * Empty for a store that has nothing to do with MinIO's drives. Each disk has the file, since any
-   * may be lost.
-   */
+  /** Empty for a store that has nothing to do with MinIO's drives. */
   static Optional<ImportAtStart> of(Collection<Path> disks, List<Path> named) throws IOException {
-    List<Path> files = disks.stream().map(disk -> disk.resolve(FILE)).toList();
-    Optional<Saved> saved = Optional.empty();
-    Optional<IOException> unreadable = Optional.empty();
-    for (Path file : files) {
-      if (Files.exists(file) && saved.filter(Saved::complete).isEmpty()) {
-        try {
-          saved = Optional.of(WireJson.read(Files.readAllBytes(file), Saved.class));
-        } catch (IOException e) {
-          unreadable =
-              Optional.of(
-                  new IOException(
-                      file
-                          + " cannot be read, so it is unknown whether the import from MinIO has ended. If it has, move that file and MinIO's "
-                          + MinioDrives.SYSTEM
-                          + " away.",
-                      e));
-        }
-      }
-    }
-    if (saved.isEmpty() && unreadable.isPresent()) {
-      throw unreadable.get();
-    }
+    Optional<ImportRecord> saved = ImportRecord.read(disks);
     List<Path> drives =
         named.isEmpty()
             ? saved.stream().flatMap(it -> it.drives().stream()).map(Path::of).toList()
             : named.stream().map(drive -> drive.toAbsolutePath().normalize()).toList();
     return drives.isEmpty()
         ? Optional.empty()
-        : Optional.of(new ImportAtStart(files, drives, saved));
+        : Optional.of(new ImportAtStart(List.copyOf(disks), drives, saved));
   }
 
   @Override
   public boolean isRunning() {
-    return !isComplete;
+    return record.filter(ImportRecord::complete).isEmpty();
   }
 
   @Override
@@ -114,19 +66,18 @@ final class ImportAtStart implements ImportState {
         + running.map(MinioImport::progress).orElse("it counts the objects.");
   }
 
-  @Override
-  public Optional<ClusterProblem> advice() {
-    return advice.filter(any -> drives.stream().anyMatch(MinioDrives::isDrive));
-  }
-
   /** Imports what is missing, and opens the store. */
   void complete(RemoteKeys keys, S3Settings settings, Set<Loss> accepted, PrintWriter messages)
       throws IOException {
     messages.println(
         "Importing the data of MinIO from " + names() + ". Its files stay as they are.");
-    if (before.isEmpty() && !keys.isEmpty("")) {
+    if (record.isEmpty() && !keys.isEmpty("")) {
       throw new CommandFailure(
           "This store has objects already. Start it without MinIO's drives, and run kittenfs restore.");
+    }
+    hasFoundNoKeys = true;
+    if (record.filter(ImportRecord::needsRepair).isPresent()) {
+      throw startAgain("KittenFS 1.2.0 began this import, and may have stored wrong bytes.");
     }
     String stamp = MinioDrives.stamp(drives);
     MinioImport work =
@@ -137,82 +88,160 @@ final class ImportAtStart implements ImportState {
             messages,
             InstantSource.system(),
             new SecureRandom());
-    if (before.filter(it -> it.fingerprint() != work.fingerprint()).isPresent()) {
-      throw new CommandFailure(
-          "MinIO's data have changed since this import began. Nobody has used the new store, so empty "
-              + Joiner.on(", ").join(Lists.transform(files, Path::getParent))
-              + " and start again.");
+    if (record
+        .filter(
+            it ->
+                it.lacksProofs()
+                    ? !it.stamp().equals(stamp)
+                    : it.fingerprint() != work.fingerprint())
+        .isPresent()) {
+      throw startAgain("MinIO's data have changed since this import began.");
     }
-    work.requirePossible(Optional.of(settings.maxRetention()));
+    work.prepare(keys, Optional.of(settings.maxRetention()));
     running = Optional.of(work);
     save(work, stamp, false);
     work.run(keys);
+    isReviewed = true;
     save(work, stamp, true);
-    advise(work.leftBehind());
-    isComplete = true;
     running = Optional.empty();
   }
 
+  private CommandFailure startAgain(String why) {
+    return new CommandFailure(
+        why
+            + " Nobody has used the new store, so empty "
+            + Joiner.on(", ").join(disks)
+            + " and start again.");
+  }
+
   private void save(MinioImport work, String stamp, boolean isDone) throws IOException {
-    for (Path file : files) {
-      SyncedFile.replace(
-          file,
-          WireJson.write(
-              new Saved(
-                  Lists.transform(drives, Path::toString),
-                  work.fingerprint(),
-                  stamp,
-                  isDone,
-                  work.leftBehind())));
+    ImportRecord next =
+        new ImportRecord(
+            Lists.transform(drives, Path::toString),
+            work.fingerprint(),
+            stamp,
+            isDone,
+            work.leftBehind(),
+            work.unproved(),
+            null);
+    // From the first attempt on, a disk may have the record.
+    hasFoundNoKeys = false;
+    for (Path disk : disks) {
+      next.writeTo(disk);
     }
+    record = Optional.of(next);
+  }
+
+  /** Whether the import was refused before its first write, in a store without keys. */
+  boolean hasLeftStoreEmpty() {
+    return hasFoundNoKeys && record.isEmpty();
   }
 
   private String names() {
     return Joiner.on(", ").join(drives);
   }
 
-  private void advise(String leftBehind) {
-    advice =
-        Optional.of(
-            new ClusterProblem(
-                ADVICE,
-                "The files of MinIO are still in "
-                    + names()
-                    + "."
-                    + (leftBehind.isEmpty()
-                        ? ""
-                        : " Only they have what was left behind: " + leftBehind + "."),
-                "Keep them: an import from several drives can store wrong bytes."));
+  private boolean hasDrives() {
+    return drives.stream().anyMatch(MinioDrives::isDrive);
   }
 
-  /** After an earlier import, looks whether MinIO has written since. That may take a walk. */
+  @Override
+  public Optional<ClusterProblem> problem() {
+    return record
+        .filter(it -> it.complete() && it.needsRepair())
+        .map(
+            it ->
+                new ClusterProblem(
+                    UNPROVED,
+                    "KittenFS 1.2.0 imported this store from several drives of MinIO, so some objects may have wrong bytes.",
+                    hasDrives()
+                        ? "Keep MinIO's files. To compare and repair the objects, run: kittenfs repair-import "
+                            + Joiner.on(' ').join(Lists.transform(drives, ThisProgram::quoted))
+                        : "MinIO's files are no longer in "
+                            + names()
+                            + ". Run kittenfs repair-import with a copy of those drives, or without arguments if there is none."));
+  }
+
+  @Override
+  public synchronized void markCompared() throws IOException {
+    Optional<ImportRecord> next =
+        record.filter(ImportRecord::complete).map(ImportRecord::asCompared);
+    if (next.isEmpty()) {
+      return;
+    }
+    List<IOException> failures = new ArrayList<>();
+    for (Path disk : disks) {
+      try {
+        next.get().writeTo(disk);
+      } catch (IOException e) {
+        failures.add(e);
+      }
+    }
+    if (failures.size() == disks.size()) {
+      throw failures.get(0);
+    }
+    record = next;
+  }
+
+  @Override
+  public Optional<ClusterProblem> advice() {
+    return isReviewed && hasDrives()
+        ? laterWrites.or(() -> record.filter(it -> !it.needsRepair()).map(this::adviceOnFiles))
+        : Optional.empty();
+  }
+
+  private ClusterProblem adviceOnFiles(ImportRecord saved) {
+    String text = "The files of MinIO are still in " + names() + ".";
+    if (!saved.leftBehind().isEmpty()) {
+      return new ClusterProblem(
+          ADVICE,
+          text + " Only they have what was left behind: " + saved.leftBehind() + ".",
+          "Keep them as long as you may need that.");
+    }
+    return new ClusterProblem(
+        ADVICE,
+        text
+            + (saved.lacksProofs() || saved.unproved() == 0
+                ? ""
+                : " The import could not prove %,d versions.".formatted(saved.unproved())),
+        "When you have a backup and no longer need to go back, delete "
+            + MinioDrives.SYSTEM
+            + " and the directories of the buckets there."
+            + (disks.get(0).endsWith(StoreDirectories.FOLDER)
+                ? " Keep " + StoreDirectories.FOLDER + "."
+                : ""));
+  }
+
+  /** After the import, warns of its problem, and of MinIO's writes since. That may take a walk. */
   void review(Consumer<String> warnings) {
-    before
-        .filter(saved -> saved.complete() && drives.stream().anyMatch(MinioDrives::isDrive))
-        .ifPresent(
-            saved -> {
-              if (isUnchanged(saved)) {
-                advise(saved.leftBehind());
-                return;
-              }
-              ClusterProblem changed =
-                  new ClusterProblem(
-                      ADVICE,
-                      "MinIO has written to "
-                          + names()
-                          + " since the import, and KittenFS lacks those changes.",
-                      "Keep its files, and copy what you need with mc mirror.");
-              advice = Optional.of(changed);
-              warnings.accept(changed.text() + " " + changed.remedy());
-            });
+    Consumer<ClusterProblem> warn = it -> warnings.accept(it.text() + " " + it.remedy());
+    problem().ifPresent(warn);
+    laterWrites =
+        record
+            .filter(saved -> hasDrives() && !saved.stamp().equals(MinioDrives.stamp(drives)))
+            .flatMap(this::describeLaterWrites)
+            .map(
+                text ->
+                    new ClusterProblem(
+                        ADVICE, text, "Keep its files, and copy what you need with mc mirror."));
+    isReviewed = true;
+    laterWrites.ifPresent(warn);
   }
 
-  private boolean isUnchanged(Saved saved) {
+  private Optional<String> describeLaterWrites(ImportRecord saved) {
+    String unknown = "MinIO may have written to " + names() + " since the import.";
     try {
-      return saved.stamp().equals(MinioDrives.stamp(drives))
-          || saved.fingerprint() == new MinioDrives(drives).fingerprint();
+      if (saved.lacksProofs()) {
+        return Optional.of(unknown);
+      }
+      return saved.fingerprint() == new MinioDrives(drives).fingerprint()
+          ? Optional.empty()
+          : Optional.of(
+              "MinIO has written to "
+                  + names()
+                  + " since the import, and KittenFS lacks those changes.");
     } catch (IOException e) {
-      return false;
+      return Optional.of(unknown);
     }
   }
 }

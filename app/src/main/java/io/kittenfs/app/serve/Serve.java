@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -228,6 +229,7 @@ public final class Serve implements Callable<Integer> {
       if (plan.importing().filter(ImportAtStart::isRunning).isPresent()
           && !runImport(
               plan, server.address().port(), settings.master().orElseThrow().http().s3())) {
+        removeIfUnused(plan, server);
         return CommandFailure.FAILED;
       }
       report.printReady(server, placement, list, plan.before());
@@ -254,8 +256,21 @@ public final class Serve implements Callable<Integer> {
     }
   }
 
-  private Optional<ImportAtStart> planImport(ServerDisks disks, List<Path> volumes)
-      throws IOException {
+  /** Otherwise its disks and its number of copies would bind the next start. */
+  private static void removeIfUnused(Plan plan, KittenServer server) throws IOException {
+    Collection<Path> disks = plan.nodes().disks().used().values();
+    // On a drive of MinIO, a store has never served a client before its import.
+    boolean hasNeverServed =
+        plan.before().isNew()
+            || disks.stream().allMatch(it -> it.endsWith(StoreDirectories.FOLDER));
+    if (hasNeverServed && plan.importing().orElseThrow().hasLeftStoreEmpty()) {
+      server.close();
+      StoreDirectories.remove(disks);
+    }
+  }
+
+  private Optional<ImportAtStart> planImport(
+      ServerDisks disks, List<Path> volumes, List<Path> given) throws IOException {
     Optional<ImportAtStart> found =
         ImportAtStart.of(
             disks.used().values(),
@@ -264,7 +279,7 @@ public final class Serve implements Callable<Integer> {
                     .filter(
                         it ->
                             MinioDrives.isDrive(it)
-                                && !ImportAtStart.storeOn(it, isMinio).equals(it))
+                                && given.contains(it.resolve(StoreDirectories.FOLDER)))
                     .toList()
                 : Ellipses.expandAll(restored));
     if (found.filter(ImportAtStart::isRunning).isPresent()) {
@@ -326,12 +341,11 @@ public final class Serve implements Callable<Integer> {
     }
     List<Path> typed = directories.isEmpty() ? List.of(Path.of("kittenfs-data")) : directories;
     List<Path> volumes = isMinio ? Ellipses.expandAll(typed) : typed;
-    List<Path> given =
-        volumes.stream().map(volume -> ImportAtStart.storeOn(volume, isMinio)).toList();
+    List<Path> given = StoreDirectories.on(volumes, isMinio, this::warn);
     Capacities limits = Capacities.parse(capacities, given);
     ServerDisks disks = new ServerDisks(given, UUID::randomUUID, new SystemScheduler(), this::warn);
     Path directory = disks.home();
-    Optional<ImportAtStart> importing = planImport(disks, volumes);
+    Optional<ImportAtStart> importing = planImport(disks, volumes, given);
     if (isMinio) {
       replaceMinio(disks);
     }

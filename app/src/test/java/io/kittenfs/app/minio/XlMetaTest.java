@@ -76,6 +76,8 @@ class XlMetaTest {
                         new byte[16],
                         "DDir",
                         "../../../../../a",
+                        "EcDist",
+                        List.of(1),
                         "EcM",
                         1,
                         "EcBSize",
@@ -112,24 +114,19 @@ class XlMetaTest {
                       Map.of("null", new byte[44]))),
               random);
       try {
-        for (MinioVersion version :
-            MinioVersion.allOf(
-                List.of(XlMeta.parse(FILE, new ByteArrayInputStream(file), file.length)), 1)) {
-          assertThat(MinioHeaders.of(version).size()).isLessThan(file.length);
-          version
-              .facts()
+        for (XlMeta.Shard shard :
+            new XlMeta(new Drive(Path.of("drive"), List.of("only"), 0, false), FILE)
+                .parse(new ByteArrayInputStream(file), file.length)) {
+          assertThat(MinioHeaders.of("key", shard.version(), Findings.IGNORED).size())
+              .isLessThan(file.length);
+          shard
+              .version()
               .layout()
               .ifPresent(
                   layout ->
                       assertThat(layout.parts().keySet())
                           .allMatch(
-                              part ->
-                                  version
-                                      .shards()
-                                      .get(0)
-                                      .fileOf(part)
-                                      .normalize()
-                                      .startsWith(FILE.getParent())));
+                              part -> shard.fileOf(part).normalize().startsWith(FILE.getParent())));
           outcomes.add("read");
         }
       } catch (Loss.Found e) {

@@ -1,6 +1,7 @@
 package io.kittenfs.http.server;
 
 import io.kittenfs.api.ClusterProblem;
+import java.io.IOException;
 import java.util.Optional;
 
 /** What the nodes of a server know of an import at its start. Methods are called on any thread. */
@@ -11,6 +12,9 @@ public interface ImportState {
   /** The type of the {@link #advice}. */
   String ADVICE = "minio-files";
 
+  /** The type of the {@link #problem}. */
+  String UNPROVED = "import-unproved";
+
   /** Whether the server must serve no client yet. Does not wait. */
   default boolean isRunning() {
     return false;
@@ -20,6 +24,14 @@ public interface ImportState {
   default String progress() {
     return "";
   }
+
+  /** That the imported objects may have wrong bytes. */
+  default Optional<ClusterProblem> problem() {
+    return Optional.empty();
+  }
+
+  /** Ends the {@link #problem} for good, because the objects were compared with their source. */
+  default void markCompared() throws IOException {}
 
   /** What to do with the source afterwards. */
   default Optional<ClusterProblem> advice() {

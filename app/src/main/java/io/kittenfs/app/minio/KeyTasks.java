@@ -1,0 +1,30 @@
+package io.kittenfs.app.minio;
+
+import io.kittenfs.app.client.BoundedPool;
+import java.util.List;
+
+/** Works on several keys of MinIO at once, within a small heap. Closing waits for all of them. */
+final class KeyTasks implements AutoCloseable {
+  /** Small objects share their syncs. */
+  private static final int PARALLELISM = 32;
+
+  /** A task holds a block and its parity, so one with so many bytes counts as a further task. */
+  private static final int BYTES_PER_WEIGHT = 256 << 10;
+
+  private static final int VERSIONS_PER_WEIGHT = 16;
+  private static final int MAX_WEIGHT = 8;
+
+  private final BoundedPool threads = new BoundedPool(PARALLELISM, PARALLELISM);
+
+  /** Waits until there is room for a task that reads these versions, and starts it. */
+  void run(List<MinioVersion> versions, Runnable task) {
+    long largest = versions.stream().mapToLong(MinioVersion::size).max().orElse(0);
+    long weight = 1 + largest / BYTES_PER_WEIGHT + versions.size() / VERSIONS_PER_WEIGHT;
+    threads.taking((int) Math.min(MAX_WEIGHT, weight)).execute(task);
+  }
+
+  @Override
+  public void close() {
+    threads.close();
+  }
+}

@@ -1,0 +1,53 @@
+package io.kittenfs.app.minio;
+
+import com.google.common.hash.Funnels;
+import com.google.common.hash.HashCode;
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
+import io.kittenfs.client.Body;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+
+/** The bytes of a version as the body of a request. Wrong bytes break the request off. */
+final class ProvedBody implements Body {
+  private final MinioVersion source;
+  private volatile Proof proof = Proof.NONE;
+
+  ProvedBody(MinioVersion source) {
+    this.source = source;
+  }
+
+  /** What proved the bytes, once they have been read. */
+  Proof proof() {
+    return proof;
+  }
+
+  /** The same bytes, read now. */
+  Body inMemory() throws IOException {
+    ByteArrayOutputStream all = new ByteArrayOutputStream(Math.toIntExact(length()));
+    writeTo(all);
+    return Body.of(all.toByteArray());
+  }
+
+  HashCode readSha256() throws IOException {
+    Hasher hasher = Hashing.sha256().newHasher();
+    writeTo(Funnels.asOutputStream(hasher));
+    return hasher.hash();
+  }
+
+  @Override
+  public long length() {
+    return source.size();
+  }
+
+  @Override
+  public boolean canSend() {
+    return true;
+  }
+
+  @Override
+  public void writeTo(OutputStream out) throws IOException {
+    proof = source.copyTo(out);
+  }
+}

@@ -1,0 +1,83 @@
+package io.kittenfs.app.serve;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kittenfs.app.minio.MinioDrives;
+import io.kittenfs.files.SyncedFile;
+import io.kittenfs.wire.WireJson;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a store knows of the import at its first start. Each disk has this file, since any may be
+ * lost.
+ *
+ * @param fingerprint of the drives when it began; not comparable if 1.2.0 wrote it
+ * @param unproved how many versions had neither a digest nor parity; null if 1.2.0 wrote it, which
+ *     proved none
+ * @param compared true after {@code kittenfs repair-import}; otherwise null
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+record ImportRecord(
+    List<String> drives,
+    long fingerprint,
+    String stamp,
+    boolean complete,
+    String leftBehind,
+    Long unproved,
+    Boolean compared) {
+  private static final String FILE = "minio-import.json";
+
+  /** The most advanced record on some disks; empty if none has one. */
+  static Optional<ImportRecord> read(Collection<Path> disks) throws IOException {
+    Optional<ImportRecord> best = Optional.empty();
+    Optional<IOException> unreadable = Optional.empty();
+    for (Path disk : disks) {
+      Path file = disk.resolve(FILE);
+      try {
+        if (Files.exists(file)) {
+          ImportRecord found = WireJson.read(Files.readAllBytes(file), ImportRecord.class);
+          best = best.filter(it -> it.stage() >= found.stage()).or(() -> Optional.of(found));
+        }
+      } catch (IOException e) {
+        unreadable =
+            Optional.of(
+                new IOException(
+                    file
+                        + " cannot be read, so it is unknown whether the import from MinIO has ended. If it has, move that file and MinIO's "
+                        + MinioDrives.SYSTEM
+                        + " away.",
+                    e));
+      }
+    }
+    if (best.isEmpty() && unreadable.isPresent()) {
+      throw unreadable.get();
+    }
+    return best;
+  }
+
+  private int stage() {
+    return compared != null ? 2 : complete ? 1 : 0;
+  }
+
+  void writeTo(Path disk) throws IOException {
+    SyncedFile.replace(disk.resolve(FILE), WireJson.write(this));
+  }
+
+  /** Whether 1.2.0 made the import. */
+  boolean lacksProofs() {
+    return unproved == null;
+  }
+
+  /** Whether objects may have wrong bytes. With one drive, shards have no order to mistake. */
+  boolean needsRepair() {
+    return lacksProofs() && compared == null && drives.size() > 1;
+  }
+
+  ImportRecord asCompared() {
+    return new ImportRecord(drives, fingerprint, stamp, complete, leftBehind, unproved, true);
+  }
+}

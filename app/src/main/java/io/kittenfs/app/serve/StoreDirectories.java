@@ -1,0 +1,74 @@
+package io.kittenfs.app.serve;
+
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import io.kittenfs.app.client.NodeDirectories;
+import io.kittenfs.app.minio.MinioDrives;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Where a store lies on volumes that may be, or have been, the drives of MinIO. */
+final class StoreDirectories {
+  /** The directory of the store on a drive of MinIO. No bucket can have this name. */
+  static final String FOLDER = ".kittenfs-data";
+
+  private StoreDirectories() {}
+
+  /** One directory for each volume, except for failed drives of MinIO at the first start. */
+  static List<Path> on(List<Path> volumes, boolean isMinio, Consumer<String> warnings) {
+    if (!isMinio
+        || volumes.stream().noneMatch(MinioDrives::isDrive)
+        || volumes.stream().anyMatch(it -> hasStore(it) || hasStore(it.resolve(FOLDER)))) {
+      return volumes.stream().map(volume -> on(volume, isMinio)).toList();
+    }
+    List<Path> all = new ArrayList<>();
+    for (Path volume : volumes) {
+      if (Files.notExists(volume) || volume.toFile().list() != null) {
+        // Also on an empty drive: MinIO would take the files of the store for buckets.
+        all.add(volume.resolve(FOLDER));
+      } else {
+        warnings.accept(volume + " cannot be read, so the store does not use it.");
+      }
+    }
+    return all;
+  }
+
+  private static Path on(Path volume, boolean isMinio) {
+    return !hasStore(volume)
+            && (Files.isDirectory(volume.resolve(FOLDER))
+                || (isMinio && MinioDrives.isDrive(volume)))
+        ? volume.resolve(FOLDER)
+        : volume;
+  }
+
+  private static boolean hasStore(Path directory) {
+    return Stream.of("worker/identity.json", "master/registry/CURRENT", "cluster-secret")
+        .map(directory::resolve)
+        .anyMatch(Files::isRegularFile);
+  }
+
+  /** Deletes the files of a store that has stopped, and each directory that is empty then. */
+  static void remove(Collection<Path> directories) throws IOException {
+    for (Path directory : directories) {
+      List<Path> own = new ArrayList<>();
+      try (Stream<Path> entries = Files.list(directory)) {
+        for (Path entry : entries.toList()) {
+          if (NodeDirectories.isOfNode(entry)) {
+            own.add(entry);
+          }
+        }
+      }
+      for (Path entry : own) {
+        MoreFiles.deleteRecursively(entry, RecursiveDeleteOption.ALLOW_INSECURE);
+      }
+      // It fails for a mount point, and for a directory with other files.
+      boolean unused = directory.toFile().delete();
+    }
+  }
+}
