@@ -28,6 +28,7 @@ import io.kittenfs.app.disks.ConfirmTime;
 import io.kittenfs.app.disks.PurgeToken;
 import io.kittenfs.app.disks.ReplaceDisk;
 import io.kittenfs.app.home.Certificate;
+import io.kittenfs.app.minio.RepairImport;
 import io.kittenfs.app.mirror.Mirror;
 import io.kittenfs.app.mirror.Watch;
 import io.kittenfs.app.serve.Serve;
@@ -155,6 +156,7 @@ public final class Main {
     all.put("replace-disk", () -> new ReplaceDisk());
     all.put("confirm-time", () -> new ConfirmTime(context.clock()));
     all.put("purge-token", () -> new PurgeToken(context));
+    all.put("repair-import", () -> new RepairImport(context));
     all.put("up", () -> ofNodes(new Up(environment), environment));
     all.put("start", () -> ofNodes(new Start(environment), environment));
     all.put("down", () -> ofNodes(new Down(environment), environment));

@@ -55,7 +55,7 @@ public final class TimeParameters {
             .orElseThrow(
                 () ->
                     KittenException.invalid(
-                        "Give ?version= as 16 hex digits, and ?kind= as version, marker or held. Nothing was stored.")),
+                        "Give ?version= as 16 hex digits, and ?kind= as version, marker, held or repair. Nothing was stored.")),
         query.flag("null_version"),
         query.get("ended_at").map(text -> parse("ended_at", text)),
         new GivenOrigin(

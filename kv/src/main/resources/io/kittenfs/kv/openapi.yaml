@@ -846,6 +846,14 @@ paths:
                   left_out: {type: array, description: "not restored because the cluster has decided otherwise, with the reason", items: {type: string}}
                   failed: {type: array, items: {type: object, properties: {name: {type: string}, detail: {type: string}}}}
         default: {$ref: "#/components/responses/Problem"}
+  /import:compared:
+    post:
+      tags: [cluster]
+      x-node: master
+      summary: End the problem import-unproved, as kittenfs repair-import does when it has finished
+      responses:
+        "204": {description: the store no longer has that problem}
+        default: {$ref: "#/components/responses/Problem"}
   /whoami:
     get:
       tags: [cluster]

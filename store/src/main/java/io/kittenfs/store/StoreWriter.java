@@ -23,6 +23,7 @@ import io.kittenfs.store.command.IdempotentPut;
 import io.kittenfs.store.command.JoinCommand;
 import io.kittenfs.store.command.LockCommand;
 import io.kittenfs.store.command.PutCommand;
+import io.kittenfs.store.command.RepairCommand;
 import io.kittenfs.store.command.StoreCommand;
 import io.kittenfs.store.command.TagCommand;
 import io.kittenfs.store.command.TagVersionCommand;
@@ -149,6 +150,10 @@ final class StoreWriter {
 
   private void checkWritable(Key key, PutRequest request) {
     submitter.requireWritable();
+    if (request.times().isRepair()
+        && commands.options().commonFormat().getAsInt() < RepairCommand.FORMAT) {
+      throw Releases.notUpgraded();
+    }
     request.ttl().ifPresent(StoreWriter::checkTtl);
     view.writable(key.hash().slot(slots));
   }
@@ -190,6 +195,9 @@ final class StoreWriter {
     if (expires.isPresent() && expires.get() <= put.nowMillis()) {
       throw new KittenException(
           ErrorCode.GONE, "This value has expired already. Nothing was stored.");
+    }
+    if (times.isRepair()) {
+      return new RepairCommand(times.version().orElseThrow().id().value(), put);
     }
     if (times.version().isPresent()) {
       return new AddVersionCommand(times, put);

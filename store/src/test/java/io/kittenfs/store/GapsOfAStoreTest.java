@@ -125,7 +125,7 @@ class GapsOfAStoreTest {
 
   @Test
   void theHistoryOfAnUpgradedStoreIsCompleteFromTheUpgrade() throws IOException {
-    format.set(Releases.PREVIOUS_FORMAT);
+    format.set(5);
     try (Store store = open(true)) {
       Instant before = storeAndDestroy(store, "box/a");
       assertThat(isKnown(store, "box/a", now.get())).isFalse();

@@ -81,7 +81,7 @@ class HistoryModelTest {
   @TempDir Path directory;
 
   @ParameterizedTest
-  @ValueSource(ints = {Releases.PREVIOUS_FORMAT, Releases.FORMAT})
+  @ValueSource(ints = {5, Releases.FORMAT})
   void historiesAreThoseOfTheModel(int format) throws IOException {
     for (long seed : Effort.seeds(1).toArray()) {
       try (Store one = open(seed + "a", format);

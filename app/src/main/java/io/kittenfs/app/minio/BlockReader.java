@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -128,6 +129,15 @@ final class BlockReader {
     int length = shardBytes(blockBytes);
     for (int number = 1, left = blockBytes; left > 0; number++, left -= length) {
       out.write(buffer(number), 0, Math.min(length, left));
+    }
+  }
+
+  /** Writes what the block would be if these were the numbers of its data shards. */
+  void writeTo(OutputStream out, List<Integer> order) throws IOException {
+    int length = shardBytes(blockBytes);
+    for (int i = 0, left = blockBytes; left > 0; i++, left -= length) {
+      ReedSolomon.compute(order.get(i), good, buffer(0), length);
+      out.write(buffer(0), 0, Math.min(length, left));
     }
   }
 

@@ -6,6 +6,7 @@ import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.client.Value;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.error.ErrorCode;
+import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.GivenOrigin;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.GivenVersion;
@@ -13,6 +14,7 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.VersionId;
+import io.kittenfs.model.Versioning;
 import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -38,7 +40,7 @@ record ImportedVersion(
     Optional<Instant> ended = Optional.empty();
     for (MinioVersion version : versions) {
       long nanos = version.facts().nanos();
-      long millis = nanos / NANOS_PER_MILLI;
+      long millis = version.millis();
       try {
         if (millis < 1 || millis > now.toEpochMilli()) {
           throw Loss.UNSUPPORTED.because(
@@ -90,7 +92,8 @@ record ImportedVersion(
   }
 
   /** Stores it unless the store has its bytes already. It replaces nothing. */
-  Proof store(RemoteKeys keys, boolean hasVersions) throws IOException {
+  Proof store(RemoteKeys keys, BucketSettings bucket) throws IOException {
+    boolean hasVersions = bucket.versioning() != Versioning.OFF;
     if (source.size() > SMALL_BYTES) {
       Optional<String> there = storedDigest(keys, hasVersions);
       if (there.isPresent()) {
@@ -100,7 +103,7 @@ record ImportedVersion(
     Map<String, String> headers =
         new HashMap<>(
             Maps.transformValues(
-                fields.values(),
+                (bucket.lock().enabled() ? fields : fields.withoutLock()).values(),
                 bytes ->
                     new String(
                         bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8)));

@@ -43,6 +43,8 @@ final class MinioHeaders {
           "Content-Language",
           RepresentationFields.CACHE_CONTROL);
 
+  private static final int CRC64 = 256;
+
   /** By their bits in the first number of a stored checksum. */
   private static final ImmutableMap<Integer, Checksum> CHECKSUMS =
       ImmutableMap.of(
@@ -54,7 +56,7 @@ final class MinioHeaders {
           new Checksum("crc32", 4),
           16,
           new Checksum("crc32c", 4),
-          256,
+          CRC64,
           new Checksum("crc64nvme", 8));
 
   private static final int OF_PARTS = 64;
@@ -212,10 +214,12 @@ final class MinioHeaders {
         if ((type & known.getKey()) != 0) {
           byte[] sum = new byte[known.getValue().bytes()];
           bytes.get(sum);
+          // CRC-64 has no form for parts, whatever the bits say.
+          boolean isOfParts = (type & (OF_PARTS | OF_WHOLE | CRC64)) == OF_PARTS;
           return known.getValue().name()
               + "="
               + BaseEncoding.base64().encode(sum)
-              + ((type & (OF_PARTS | OF_WHOLE)) == OF_PARTS ? "-" + number(bytes) : "");
+              + (isOfParts ? "-" + number(bytes) : "");
         }
       }
     } catch (BufferUnderflowException e) {

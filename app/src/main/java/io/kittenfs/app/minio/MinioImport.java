@@ -15,7 +15,6 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.master.registry.RestoreSettings;
 import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.PrefixRules;
-import io.kittenfs.model.Versioning;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.SavedSettings;
 import java.io.IOException;
@@ -60,7 +59,7 @@ public final class MinioImport {
   private volatile boolean isStopped;
 
   private interface Step {
-    Proof apply(ImportedVersion version, boolean hasVersions) throws IOException;
+    Proof apply(ImportedVersion version, BucketSettings bucket) throws IOException;
   }
 
   /**
@@ -95,7 +94,7 @@ public final class MinioImport {
 
   /** Proves every object as the import would, and writes nothing. */
   public void check() throws IOException {
-    forEach((version, hasVersions) -> version.source().copyTo(OutputStream.nullOutputStream()));
+    forEach((version, bucket) -> version.source().copyTo(OutputStream.nullOutputStream()));
     requireWhole("Nothing was written.");
     messages.println("Checked: " + result());
   }
@@ -126,7 +125,7 @@ public final class MinioImport {
       createIfMissing(keys, bucket);
     }
     send(keys, all -> BucketSettings.NONE.with(all.versioning()).with(all.lock()), null, false);
-    forEach((version, hasVersions) -> version.store(keys, hasVersions));
+    forEach((version, bucket) -> version.store(keys, bucket));
     requireWhole("The import is not complete; repeat it to continue.");
     // Last, since a quota may be exceeded, lifecycle rules count versions, and these objects are no
     // events.
@@ -263,7 +262,6 @@ public final class MinioImport {
     AtomicLong seen = new AtomicLong();
     try (KeyTasks tasks = new KeyTasks()) {
       for (Map.Entry<String, BucketSettings> bucket : survey.buckets.entrySet()) {
-        boolean hasVersions = bucket.getValue().versioning() != Versioning.OFF;
         drives.walk(
             bucket.getKey(),
             (key, found) -> {
@@ -274,7 +272,7 @@ public final class MinioImport {
               List<ImportedVersion> versions =
                   ImportedVersion.allOf(key, found, begun, Findings.IGNORED);
               seen.addAndGet(versions.size());
-              tasks.run(found, () -> apply(step, versions, hasVersions));
+              tasks.run(found, () -> apply(step, versions, bucket.getValue()));
               report();
             },
             Findings.IGNORED);
@@ -286,11 +284,11 @@ public final class MinioImport {
   }
 
   /** After a failure, older versions wait: none could be placed above them if they are locked. */
-  private void apply(Step step, List<ImportedVersion> versions, boolean hasVersions) {
+  private void apply(Step step, List<ImportedVersion> versions, BucketSettings bucket) {
     boolean hasNewer = false;
     for (ImportedVersion version : versions) {
       try {
-        Proof proof = step.apply(hasNewer ? version : version.asNewest(losses), hasVersions);
+        Proof proof = step.apply(hasNewer ? version : version.asNewest(losses), bucket);
         hasNewer = true;
         if (!version.source().isMarker()) {
           proofs.add(proof);

@@ -2,9 +2,7 @@ package io.kittenfs.app.minio;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Splitter;
-import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.Iterables;
-import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Maps;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.AccessToken;
@@ -23,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
@@ -44,9 +41,7 @@ final class MinioUsers {
   private final RandomGenerator random;
   private final IamFiles files;
   private final MinioPolicies policies;
-  private final SortedMap<String, JsonNode> groups;
-  private final boolean hasUnknownGroup;
-  private final ListMultimap<String, String> groupsByMember = ArrayListMultimap.create();
+  private final MinioGroups groups;
   private final Map<String, AccessToken> users = new TreeMap<>();
 
   MinioUsers(MinioDrives drives, Findings findings, Instant now, RandomGenerator random)
@@ -57,11 +52,7 @@ final class MinioUsers {
     this.random = random;
     this.files = new IamFiles(drives, findings);
     this.policies = new MinioPolicies(files, findings, now);
-    this.groups = files.below("groups");
-    this.hasUnknownGroup = files.isUnknown("groups");
-    groups.forEach(
-        (group, stored) ->
-            stored.path("members").forEach(member -> groupsByMember.put(member.asText(), group)));
+    this.groups = new MinioGroups(files);
   }
 
   /**
@@ -69,7 +60,7 @@ final class MinioUsers {
    */
   SavedSettings.Users read(Optional<String> root) {
     files.reportForeignMappings();
-    for (String group : groups.keySet()) {
+    for (String group : groups.names()) {
       findings.count("group " + group, "KittenFS has no groups; members get the group's policies.");
     }
     forEach("users", (name, stored) -> users.put(name, withPolicies(token(stored))));
@@ -77,21 +68,6 @@ final class MinioUsers {
     forEach("service-accounts", (name, stored) -> all.add(serviceAccount(stored, root)));
     all.removeIf(token -> token.isExpired(now));
     return new SavedSettings.Users(all, policies.supported());
-  }
-
-  /** For each member of a disabled group, one such group. MinIO refuses all their requests. */
-  Map<String, String> lockedOut() {
-    Map<String, String> all = new TreeMap<>();
-    for (String member : groupsByMember.keySet()) {
-      disabledGroupOf(member).ifPresent(group -> all.put(member, group));
-    }
-    return all;
-  }
-
-  private Optional<String> disabledGroupOf(String member) {
-    return groupsByMember.get(member).stream()
-        .filter(group -> groups.get(group).path("status").asText().equals("disabled"))
-        .findFirst();
   }
 
   private void forEach(String folder, BiConsumer<String, JsonNode> action) {
@@ -136,10 +112,10 @@ final class MinioUsers {
   private AccessToken withPolicies(AccessToken user) {
     String name = user.accessKey();
     List<String> owners = new ArrayList<>(List.of("users/" + name));
-    groupsByMember.get(name).forEach(group -> owners.add("groups/" + group));
+    groups.of(name).forEach(group -> owners.add("groups/" + group));
     Set<String> attached = new LinkedHashSet<>();
     owners.forEach(owner -> attached.addAll(files.attachedTo(owner)));
-    Optional<String> disabled = disabledGroupOf(name);
+    Optional<String> disabled = groups.disabledOf(name);
     if (disabled.isPresent()) {
       findings.note(
           name,
@@ -148,8 +124,8 @@ final class MinioUsers {
                   disabled.get(), attached.isEmpty() ? "none" : String.join(", ", attached)));
       return user;
     }
-    // Only the group's own document lists its members.
-    if (hasUnknownGroup || owners.stream().map(IamFiles::mappingOf).anyMatch(files::isUnknown)) {
+    if (groups.isAnyUnknown()
+        || owners.stream().map(IamFiles::mappingOf).anyMatch(files::isUnknown)) {
       findings.lose(
           "all rights of " + name,
           Loss.USERS.because("a file that cannot be read may limit this user."));

@@ -1,6 +1,10 @@
 package io.kittenfs.app.minio;
 
 import com.google.common.collect.Multimaps;
+import com.google.common.hash.Funnels;
+import com.google.common.hash.HashCode;
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.app.minio.XlMeta.Layout;
 import io.kittenfs.app.minio.XlMeta.Shard;
@@ -13,6 +17,9 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A version with its shards on all drives. It gives out its last bytes only after their proof. */
@@ -38,6 +45,11 @@ record MinioVersion(Version facts, List<Shard> shards, State state) {
 
   long size() {
     return facts.size();
+  }
+
+  /** Its time, since 1970. */
+  long millis() {
+    return TimeUnit.NANOSECONDS.toMillis(facts.nanos());
   }
 
   /** What messages call it. */
@@ -114,14 +126,10 @@ record MinioVersion(Version facts, List<Shard> shards, State state) {
     List<RecordedDigest> digests = digests();
     List<RecordedDigest.Comparison> comparisons =
         digests.stream().map(digest -> digest.compare(layout().parts().values())).toList();
-    OutputStream compared = OutputStream.nullOutputStream();
-    for (RecordedDigest.Comparison comparison : comparisons) {
-      compared = comparison.watching(compared);
-    }
+    OutputStream compared = RecordedDigest.feeding(comparisons);
     boolean mustMatch = digests.stream().anyMatch(digest -> !mayBeRandom(digest));
     boolean hasWitness = !mustMatch;
-    BlockReader blocks =
-        new BlockReader(layout(), Multimaps.index(followingNoLink(), Shard::number), size());
+    BlockReader blocks = blocks();
     while (blocks.next()) {
       blocks.writeTo(compared);
       if (!mustMatch && !blocks.compareWithParity()) {
@@ -138,6 +146,37 @@ record MinioVersion(Version facts, List<Shard> shards, State state) {
     }
     blocks.writeTo(out);
     return matches ? Proof.DIGEST : hasWitness ? Proof.PARITY : Proof.NONE;
+  }
+
+  /**
+   * The SHA-256 of the bytes that KittenFS 1.2.0 has read for it, if that took the shards in
+   * another order. It believed the number that each drive has recorded.
+   */
+  Optional<HashCode> misreadSha256() throws IOException {
+    if (size() == 0 || shards.stream().allMatch(it -> it.number() == it.recordedNumber())) {
+      return Optional.empty();
+    }
+    List<Integer> order =
+        IntStream.rangeClosed(1, layout().dataShards()).mapToObj(this::shardRecordedAs).toList();
+    Hasher hasher = Hashing.sha256().newHasher();
+    BlockReader blocks = blocks();
+    while (blocks.next()) {
+      blocks.writeTo(Funnels.asOutputStream(hasher), order);
+    }
+    return Optional.of(hasher.hash());
+  }
+
+  /** If that drive has failed since, it is taken to have recorded its position, as the others. */
+  private int shardRecordedAs(int number) {
+    return shards.stream()
+        .filter(shard -> shard.recordedNumber() == number)
+        .findFirst()
+        .map(Shard::number)
+        .orElse(layout().distribution().get(number - 1));
+  }
+
+  private BlockReader blocks() {
+    return new BlockReader(layout(), Multimaps.index(followingNoLink(), Shard::number), size());
   }
 
   private List<RecordedDigest> digests() {

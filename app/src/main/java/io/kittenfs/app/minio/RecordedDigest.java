@@ -3,8 +3,10 @@ package io.kittenfs.app.minio;
 import com.google.common.hash.HashCode;
 import com.google.common.io.BaseEncoding;
 import io.kittenfs.model.Checksum;
+import java.io.OutputStream;
 import java.util.Collection;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -47,6 +49,15 @@ record RecordedDigest(String algorithm, HashCode value, int parts) {
   /** Starts to compare it with the bytes of an object whose parts have these sizes. */
   Comparison compare(Collection<Long> partSizes) {
     return new Comparison(this, partSizes.iterator());
+  }
+
+  /** A stream that passes its bytes to some comparisons. */
+  static OutputStream feeding(List<Comparison> comparisons) {
+    OutputStream all = OutputStream.nullOutputStream();
+    for (Comparison comparison : comparisons) {
+      all = comparison.watching(all);
+    }
+    return all;
   }
 
   /** Receives all bytes of one object. Not thread-safe. */

@@ -52,7 +52,7 @@ final class Survey {
         (key, found) -> {
           fingerprint += MinioDrives.fingerprint(key, found);
           ImportedVersion.allOf(key, found, now, findings)
-              .forEach(version -> add(bucket, version, now));
+              .forEach(version -> add(bucket, version, findings, now));
         },
         findings);
   }
@@ -61,20 +61,36 @@ final class Survey {
     longestLock = Comparators.max(longestLock, length);
   }
 
-  private void add(String bucket, ImportedVersion version, Instant now) {
+  private void add(String bucket, ImportedVersion version, Findings findings, Instant now) {
     versions++;
     bytes += version.source().size();
     objects += version.place().ended().isEmpty() && !version.source().isMarker() ? 1 : 0;
-    ObjectLock lock = ObjectLock.of(version.fields());
-    lock.period().ifPresent(period -> noteLock(Duration.between(now, period.until())));
-    // Its settings may be damaged.
-    BucketSettings settings = buckets.get(bucket);
-    if (!lock.isNone() && !settings.lock().enabled()) {
-      buckets.put(bucket, settings.with(Versioning.ENABLED).with(LockRule.ON));
-    } else if (settings.versioning() == Versioning.OFF
+    // The settings may be damaged.
+    if (buckets.get(bucket).versioning() == Versioning.OFF
         && (!version.source().isNull() || version.source().isMarker())) {
-      buckets.put(bucket, settings.with(Versioning.ENABLED));
+      buckets.put(bucket, buckets.get(bucket).with(Versioning.ENABLED));
     }
+    ObjectLock lock = ObjectLock.of(version.fields());
+    if (!lock.isNone() && keepsLock(bucket, version, findings)) {
+      lock.period().ifPresent(period -> noteLock(Duration.between(now, period.until())));
+    }
+  }
+
+  /** In MinIO, a copy has the lock of its source even in a bucket without object lock. */
+  private boolean keepsLock(String bucket, ImportedVersion version, Findings findings) {
+    BucketSettings settings = buckets.get(bucket);
+    if (settings.versioning() != Versioning.ENABLED) {
+      findings.count(
+          version.name(),
+          "the lock stays behind, because the bucket %s does not keep versions.".formatted(bucket));
+      return false;
+    }
+    if (!settings.lock().enabled()) {
+      findings.note(
+          "bucket " + bucket, "gets object lock, because some of its objects are locked.");
+      buckets.put(bucket, settings.with(LockRule.ON));
+    }
+    return true;
   }
 
   /** For one copy. */

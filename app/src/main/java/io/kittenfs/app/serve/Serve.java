@@ -227,9 +227,7 @@ public final class Serve implements Callable<Integer> {
         start(plan, plan.importing().map(settings::with).orElse(settings), report);
     if (server.awaitReady()) {
       if (plan.importing().filter(ImportAtStart::isRunning).isPresent()
-          && !runImport(
-              plan, server.address().port(), settings.master().orElseThrow().http().s3())) {
-        removeIfUnused(plan, server);
+          && !runImport(plan, server, settings.master().orElseThrow().http().s3())) {
         return CommandFailure.FAILED;
       }
       report.printReady(server, placement, list, plan.before());
@@ -238,7 +236,9 @@ public final class Serve implements Callable<Integer> {
     return report.awaitEnd();
   }
 
-  private boolean runImport(Plan plan, int port, S3Settings s3) {
+  /** Returns whether it has succeeded. Otherwise it stops the server. */
+  private boolean runImport(Plan plan, KittenServer server, S3Settings s3) throws IOException {
+    int port = server.address().port();
     PrintWriter messages = command.commandLine().getErr();
     try {
       plan.importing()
@@ -251,20 +251,25 @@ public final class Serve implements Callable<Integer> {
       return true;
     } catch (IOException | RuntimeException | Error e) {
       // Errors, too: the nodes would stay alive and closed for ever.
-      messages.println(ClientCommand.printable(CommandFailure.of(e).getMessage()));
+      try {
+        server.close();
+        removeIfUnused(plan);
+      } finally {
+        // Last, so that the log of the stop does not hide it.
+        messages.println(ClientCommand.printable(CommandFailure.of(e).getMessage()));
+      }
       return false;
     }
   }
 
   /** Otherwise its disks and its number of copies would bind the next start. */
-  private static void removeIfUnused(Plan plan, KittenServer server) throws IOException {
+  private static void removeIfUnused(Plan plan) throws IOException {
     Collection<Path> disks = plan.nodes().disks().used().values();
     // On a drive of MinIO, a store has never served a client before its import.
     boolean hasNeverServed =
         plan.before().isNew()
             || disks.stream().allMatch(it -> it.endsWith(StoreDirectories.FOLDER));
     if (hasNeverServed && plan.importing().orElseThrow().hasLeftStoreEmpty()) {
-      server.close();
       StoreDirectories.remove(disks);
     }
   }

@@ -46,6 +46,11 @@ public record GivenTimes(
     return new GivenTimes(Optional.empty(), expires);
   }
 
+  /** Whether the value replaces the bytes of an entry, and so takes no further room. */
+  public boolean isRepair() {
+    return version.filter(place -> place.kind() == GivenVersion.Kind.REPAIR).isPresent();
+  }
+
   /** Whether no time is given. */
   public boolean isEmpty() {
     return modified.isEmpty() && expires.isEmpty() && version.isEmpty();

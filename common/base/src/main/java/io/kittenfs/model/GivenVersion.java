@@ -36,7 +36,10 @@ public record GivenVersion(
   public enum Kind implements WireName {
     VERSION,
     MARKER,
-    HELD
+    HELD,
+
+    /** The right bytes for the entry that has this id already. */
+    REPAIR
   }
 
   /** The parameters of a PUT that give it. */

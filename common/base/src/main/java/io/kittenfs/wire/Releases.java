@@ -11,13 +11,13 @@ import java.util.regex.Pattern;
  */
 public final class Releases {
   /** The format of data directories and commands that this release writes. */
-  public static final int FORMAT = 6;
+  public static final int FORMAT = 7;
 
   /** The format of the previous release. */
-  public static final int PREVIOUS_FORMAT = 5;
+  public static final int PREVIOUS_FORMAT = 6;
 
-  private static final String PREVIOUS = "1.1.0";
-  private static final Pattern BEFORE_PREVIOUS = Pattern.compile("(0|1\\.0)\\..*");
+  private static final String PREVIOUS = "1.2.0";
+  private static final Pattern BEFORE_PREVIOUS = Pattern.compile("(0|1\\.[01])\\..*");
 
   private Releases() {}
 

@@ -91,7 +91,7 @@ public final class MapCache {
   }
 
   boolean hasFormat6() {
-    return commonFormat.getAsInt() >= Releases.FORMAT;
+    return commonFormat.getAsInt() >= Releases.PREVIOUS_FORMAT;
   }
 
   /** As {@link io.kittenfs.keys.ClusterKeys#areDisksEncrypted}. */

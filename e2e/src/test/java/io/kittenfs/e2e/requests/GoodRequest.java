@@ -145,6 +145,7 @@ record GoodRequest(String node, String method, String target, Optional<String> g
       master DELETE /tokens/{key}
       master GET /settings:backup
       master POST /settings:restore?dry_run=true with {"sealed_tokens": "AAEC", "public_folders": {"read": ["a/"], "list": []}, "lifecycle_rules": [{"id": "a", "prefix": "a/", "days": 1, "enabled": true, "in_filter": true}]}
+      master POST /import:compared
       master DELETE /delete/{key}
       master POST /
       master POST /heartbeat with {"process": "a", "incarnation": 1, "index": null, "url": "http://127.0.0.1:1", "createdAt": "2026-01-01T00:00:00Z", "figures": null, "view": null, "heard": null, "slots": null, "moves": null, "groups": [], "uuid": 1}

@@ -175,7 +175,7 @@ public final class MasterNode implements Closeable {
 
   /** Refuses with CONFLICT while a worker runs a release that does not read format 6. */
   public void requireFormat6() {
-    if (commonFormat() < Releases.FORMAT) {
+    if (commonFormat() < Releases.PREVIOUS_FORMAT) {
       throw Releases.notUpgraded();
     }
   }

@@ -105,6 +105,7 @@ public final class AdminRoutes {
     Routes forwarded = routes.wrappedBy(proxy::toActing);
     forwarded
         .delete("/clear", this::clear)
+        .post(ImportState.COMPARED, this::markImportCompared)
         .get(FIGURES, exchange -> node.answer(exchange, this::figures));
     forwarded.openTo(Access.EVERYBODY).getReady(this::ready);
     forwarded
@@ -180,13 +181,19 @@ public final class AdminRoutes {
     return Stream.of(
             problems,
             buckets.problems(readableBy(exchange)),
-            notifier.problems(readableBy(exchange)))
+            notifier.problems(readableBy(exchange)),
+            importing.problem().filter(any -> control.mayRead(exchange, "")).stream().toList())
         .flatMap(List::stream)
         .toList();
   }
 
   private Predicate<String> readableBy(Exchange exchange) {
     return bucket -> control.mayRead(exchange, bucket + "/");
+  }
+
+  private void markImportCompared(Exchange exchange) throws IOException {
+    importing.markCompared();
+    exchange.status(204);
   }
 
   private void open(Exchange exchange) throws IOException {

@@ -192,6 +192,17 @@ final class History {
     }
   }
 
+  /**
+   * Replaces the record of the present value. It keeps its id, and gets a new version, so that its
+   * ETag changes and the feed reports it.
+   */
+  void revise(HistoryEntry present, StoredRecord changed) {
+    Origin origin = changed.metadata().origin().withEnd(present.id(), "");
+    replace(
+        present, changed.withOrigin(origin).withVersion(transaction.nextVersion(time.millis())));
+    transaction.changed(slot, state, key.hash(), key);
+  }
+
   /** Gives a version other fields. Its value and its id stay. */
   void rewrite(HistoryEntry entry, StoredRecord changed) {
     transaction.writeKeepingValue(

@@ -30,7 +30,8 @@ public record IdempotentPut(
     Preconditions.checkArgument(
         put instanceof PutCommand
             || put instanceof DatedPutCommand
-            || put instanceof AddVersionCommand,
+            || put instanceof AddVersionCommand
+            || put instanceof RepairCommand,
         "only a put is remembered");
   }
 

@@ -55,7 +55,10 @@ public final class StoreCodec implements CommandCodec {
   /** The last version in directories of format 5. */
   private static final byte WITHOUT_GAPS = 8;
 
-  private static final byte NEWEST_VERSION = 9;
+  /** The last version in directories of format 6. */
+  private static final byte WITHOUT_REPAIR = 9;
+
+  private static final byte NEWEST_VERSION = 10;
   private static final int HEADER_BYTES = 2;
 
   private record Format(byte version, int tag, Class<?> type, Part<?> fields) {}
@@ -127,8 +130,9 @@ public final class StoreCodec implements CommandCodec {
           format(WITHOUT_GAPS, 68, TagVersionCommand.class),
           format(WITHOUT_GAPS, 69, LockCommand.class),
           format(WITHOUT_GAPS, 70, TimedCommand.class),
-          format(NEWEST_VERSION, 71, GapsCommand.Begin.class),
-          format(NEWEST_VERSION, 72, GapsCommand.Merge.class));
+          format(WITHOUT_REPAIR, 71, GapsCommand.Begin.class),
+          format(WITHOUT_REPAIR, 72, GapsCommand.Merge.class),
+          format(NEWEST_VERSION, 73, RepairCommand.class));
 
   private static final Map<Integer, Format> BY_TAG = Maps.uniqueIndex(FORMATS, Format::tag);
   private static final Map<Class<?>, Format> BY_TYPE = Maps.uniqueIndex(FORMATS, Format::type);

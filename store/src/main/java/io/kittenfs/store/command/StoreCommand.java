@@ -22,6 +22,7 @@ public sealed interface StoreCommand<R> extends Command<R>
         RetiringCommand,
         RemoveCommand,
         PurgeCommand,
+        RepairCommand,
         RestoreCommand,
         AddVersionCommand,
         TagVersionCommand,

@@ -221,7 +221,11 @@ public final class StoreKeys implements KeyOperations {
           .buckets()
           .quotas()
           .ofPut(key, options.fields(), 0, options.change().holds())
-          .filter(any -> joins.isEmpty() && !isRepeat(store, key, options.change()))
+          .filter(
+              any ->
+                  joins.isEmpty()
+                      && !options.times().isRepair()
+                      && !isRepeat(store, key, options.change()))
           .ifPresent(any -> writer.checkSizeWith(arrival::expect));
       RepresentationFields fields = bodies.write(key, options, body, writer);
       return commit(store, key, request(writer.finish(), fields, options, joins));
@@ -260,6 +264,9 @@ public final class StoreKeys implements KeyOperations {
 
   /** The bytes of joined parts count already. */
   private static Optional<QuotaGuard.Demand> demand(Store store, Key key, PutRequest request) {
+    if (request.times().isRepair()) {
+      return Optional.empty();
+    }
     if (UploadName.idIn(key).isPresent()) {
       return store
           .buckets()

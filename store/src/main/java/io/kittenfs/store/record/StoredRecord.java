@@ -87,7 +87,12 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
 
   /** This record with the bytes that a twin has. */
   public StoredRecord withBytesOf(StoredRecord twin) {
-    return withValue(twin.value, false);
+    return withBytes(twin.value);
+  }
+
+  /** This record with other bytes, and their size and digest. */
+  public StoredRecord withBytes(StagedValue other) {
+    return withValue(other, false);
   }
 
   private StoredRecord withValue(StagedValue other, boolean isLink) {

@@ -26,8 +26,8 @@
  * slots. Only the previous release may run beside this one ({@code Releases}), but rows and logs of
  * all formats are read. Format 2 added given times; 3 the registry, held values and tags; 4
  * trailers, joined blobs and the feed; 5 histories, the counters and quotas of buckets, and the two
- * indexes below; 6 timelines, gaps and twins. Format 6 also changes what older commands do, so each
- * store turns it on by a command in its log ({@code GapsCommand}).
+ * indexes below; 6 timelines, gaps and twins; 7 the repair of imported bytes. Format 6 also changes
+ * what older commands do, so each store turns it on by a command in its log ({@code GapsCommand}).
  *
  * <h2>Histories</h2>
  *

@@ -331,7 +331,7 @@ class RegistrationTest {
     RegistrationStatus status = registration.registerNow();
 
     assertThat(status.state()).isEqualTo(State.REFUSED);
-    assertThat(status.detail()).contains("Stop all machines", "one at a time to 1.1.0");
+    assertThat(status.detail()).contains("Stop all machines", "one at a time to 1.2.0");
     assertThat(identity.index()).isEmpty();
   }
 
@@ -339,7 +339,8 @@ class RegistrationTest {
   @CsvSource({
     "0.1.0-SNAPSHOT+61637424, REFUSED",
     "1.0.0+d9ff3631, REFUSED",
-    "1.1.0+21462f2e, REGISTERED"
+    "1.1.0+21462f2e, REFUSED",
+    "1.2.0+882c5f2f, REGISTERED"
   })
   void asksAMasterThatNamesNoFormatForItsVersion(String version, State expected) {
     master.version = version;

@@ -15,6 +15,9 @@ public interface ImportState {
   /** The type of the {@link #problem}. */
   String UNPROVED = "import-unproved";
 
+  /** The route that calls {@link #markCompared}. */
+  String COMPARED = "/import:compared";
+
   /** Whether the server must serve no client yet. Does not wait. */
   default boolean isRunning() {
     return false;

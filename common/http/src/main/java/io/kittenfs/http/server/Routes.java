@@ -19,6 +19,7 @@ import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.access.BrowserGuard;
 import io.kittenfs.http.access.UrlSignature;
 import io.kittenfs.http.request.Accept;
+import io.kittenfs.model.GivenVersion;
 import io.kittenfs.model.PastBucket;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.Traffic;
@@ -356,7 +357,9 @@ public final class Routes {
         path,
         (exchange, key, body) -> {
           exchange.query().requireOnly(known);
-          return nonBlocking.answer(exchange, key, body);
+          return isRepair(exchange)
+              ? NonBlockingRoute.NEEDS_THREAD
+              : nonBlocking.answer(exchange, key, body);
         });
     return putKey(path, route, parameters);
   }
@@ -431,8 +434,20 @@ public final class Routes {
         path,
         (exchange, key) -> {
           exchange.query().requireOnly(known);
+          if (isRepair(exchange)) {
+            control.requireSecretBesideLocks(exchange);
+          }
           route.handle(exchange, key);
         });
+  }
+
+  /** Whether a request replaces the bytes of a version, which may be locked. */
+  private static boolean isRepair(Exchange exchange) {
+    return exchange
+        .query()
+        .get("kind")
+        .filter(GivenVersion.Kind.REPAIR.wireName()::equals)
+        .isPresent();
   }
 
   private Routes add(String method, String path, KeyRoute route) {

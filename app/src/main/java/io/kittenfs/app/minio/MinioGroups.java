@@ -1,0 +1,53 @@
+package io.kittenfs.app.minio;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.MultimapBuilder;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The groups of MinIO, and their members. */
+final class MinioGroups {
+  private final Map<String, JsonNode> documents;
+  private final ListMultimap<String, String> byMember =
+      MultimapBuilder.treeKeys().arrayListValues().build();
+  private final boolean isAnyUnknown;
+
+  MinioGroups(IamFiles files) {
+    this.documents = files.below("groups");
+    this.isAnyUnknown = files.isUnknown("groups");
+    documents.forEach(
+        (group, stored) ->
+            stored.path("members").forEach(member -> byMember.put(member.asText(), group)));
+  }
+
+  Set<String> names() {
+    return documents.keySet();
+  }
+
+  Set<String> members() {
+    return byMember.keySet();
+  }
+
+  List<String> of(String member) {
+    return byMember.get(member);
+  }
+
+  /**
+   * A disabled group of a user. MinIO refuses all requests of such a user, whatever its policies.
+   */
+  Optional<String> disabledOf(String member) {
+    return of(member).stream()
+        .filter(group -> documents.get(group).path("status").asText().equals("disabled"))
+        .findFirst();
+  }
+
+  /**
+   * Whether a group cannot be read. Any user may be in it, since only the group lists its members.
+   */
+  boolean isAnyUnknown() {
+    return isAnyUnknown;
+  }
+}

@@ -1,0 +1,104 @@
+package io.kittenfs.app.minio;
+
+import com.google.common.collect.ConcurrentHashMultiset;
+import com.google.common.collect.Multiset;
+import io.kittenfs.app.client.ClientCommand;
+import io.kittenfs.app.client.CommandFailure;
+import io.kittenfs.app.client.FailureLog;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.model.WireName;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** Prints and counts what {@link RepairImport} finds. Thread-safe. */
+final class RepairReport {
+  /** What has become of a version. */
+  enum Outcome implements WireName {
+    RIGHT,
+    REPAIRED,
+    WRONG,
+    /** It may be right or wrong. */
+    UNKNOWN
+  }
+
+  /** A step that may fail. */
+  interface Step {
+    void run() throws IOException;
+  }
+
+  private final PrintWriter messages;
+  private final FailureLog failures;
+  private final Multiset<Outcome> outcomes = ConcurrentHashMultiset.create();
+  private final AtomicReference<CommandFailure> fatal = new AtomicReference<>();
+
+  RepairReport(PrintWriter messages) {
+    this.messages = messages;
+    this.failures = new FailureLog(messages);
+  }
+
+  /** Counts a version without naming it. */
+  void count(Outcome outcome) {
+    outcomes.add(outcome);
+  }
+
+  void add(Outcome outcome, String name, String why) {
+    count(outcome);
+    print(outcome.wireName() + ": " + name + ": " + why);
+  }
+
+  boolean has(Outcome outcome) {
+    return outcomes.contains(outcome);
+  }
+
+  void print(String line) {
+    messages.println(ClientCommand.printable(line));
+  }
+
+  /** Runs a step, and names its failure. */
+  void attempt(String name, Step step) {
+    try {
+      step.run();
+    } catch (IOException | RuntimeException | Error e) {
+      // Errors, too: a version that was not compared must not count as right.
+      CommandFailure failure = CommandFailure.of(e);
+      if (failure.concernsAllKeys() || failure.is(ErrorCode.FORBIDDEN)) {
+        fatal.set(failure);
+      } else {
+        failures.add(name, failure);
+      }
+    }
+  }
+
+  /** Throws after a failure that the next key would meet as well. */
+  void requireUsableStore() throws CommandFailure {
+    CommandFailure failure = fatal.get();
+    if (failure != null) {
+      throw failure;
+    }
+  }
+
+  void requireNoFailure() throws CommandFailure {
+    if (failures.count() > 0) {
+      throw new CommandFailure(
+          "%,d keys failed. Repeat this command to continue.".formatted(failures.count()),
+          failures.exitCode());
+    }
+  }
+
+  boolean isAllRight() {
+    return !has(Outcome.WRONG) && !has(Outcome.UNKNOWN);
+  }
+
+  void printSummary() {
+    messages.printf(
+        "Imported versions: %,d right, %,d repaired, %,d wrong, %,d unknown.%n",
+        outcomes.count(Outcome.RIGHT),
+        outcomes.count(Outcome.REPAIRED),
+        outcomes.count(Outcome.WRONG),
+        outcomes.count(Outcome.UNKNOWN));
+    if (has(Outcome.REPAIRED)) {
+      messages.println("Earlier backups and downloads still have the wrong bytes.");
+    }
+  }
+}

@@ -1,0 +1,96 @@
+package io.kittenfs.store.command;
+
+import com.google.common.base.Preconditions;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.Refusal;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.VersionId;
+import io.kittenfs.store.record.BlobValue;
+import io.kittenfs.store.record.HistoryEntry;
+import io.kittenfs.store.record.KeyHistory;
+import io.kittenfs.store.record.Layer;
+import io.kittenfs.store.record.Stored;
+import io.kittenfs.store.record.StoredRecord;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Replaces the bytes of an entry in the history of a key with others of the same size. Its id,
+ * times, lock and headers stay, and the former bytes are gone. Twins share the new bytes.
+ *
+ * <p>It overrules locks, so its routes need the cluster's secret while any bucket has one.
+ *
+ * @param id the value of the entry's {@link VersionId}
+ * @param put a {@link PutCommand}, of whose fields only the MD5 and the checksum are used
+ */
+public record RepairCommand(long id, StoreCommand<Stored> put) implements StoreCommand<Stored> {
+  /** The first format of data directories that has this command. */
+  public static final int FORMAT = 7;
+
+  /** Checks what is read from a log. */
+  public RepairCommand {
+    Preconditions.checkArgument(put instanceof PutCommand, "only a put has bytes");
+  }
+
+  @Override
+  public Stored apply(StoreTransaction transaction) {
+    PutCommand right = (PutCommand) put;
+    History history = History.of(transaction, right.slot(), right.key(), right.nowMillis());
+    KeyHistory entries = history.entries();
+    HistoryEntry entry = find(entries);
+    Metadata wrong = entries.withBytes(entry).readable().metadata();
+    if (wrong.size() != right.value().size()) {
+      throw new Refusal(
+          ErrorCode.CONFLICT, "A repair cannot change the size of a version. Nothing was stored.");
+    }
+    if (Arrays.equals(wrong.digest().asBytes(), right.value().digest())) {
+      return new Stored(wrong, false, true);
+    }
+    transaction.locks().overrule();
+    List<HistoryEntry> sharing = new ArrayList<>(entries.twins(entry));
+    sharing.add(entry);
+    for (HistoryEntry member : sharing) {
+      StoredRecord repaired = repaired(member, right);
+      if (member.layer() == Layer.VALUES) {
+        history.revise(member, repaired);
+      } else {
+        history.replace(member, repaired);
+      }
+    }
+    assert history.isConsistent() : right.key();
+    KeyHistory after = history.entries();
+    return new Stored(after.withBytes(find(after)).readable().metadata(), false);
+  }
+
+  private HistoryEntry find(KeyHistory entries) {
+    return entries
+        .find(new VersionId(id), KeyHistory.ALL)
+        .filter(entry -> !entry.isMarker())
+        .orElseThrow(
+            () ->
+                new Refusal(
+                    ErrorCode.NOT_FOUND, "The key has no such version. Nothing was stored."));
+  }
+
+  private static StoredRecord repaired(HistoryEntry member, PutCommand right) {
+    Map<String, String> fields = new HashMap<>(member.metadata().fields().values());
+    for (String digest : List.of(RepresentationFields.MD5, RepresentationFields.S3_CHECKSUM)) {
+      fields.computeIfPresent(digest, right.fields().values()::getOrDefault);
+    }
+    StoredRecord described =
+        new StoredRecord(
+            member.metadata().withFields(new RepresentationFields(fields)),
+            member.record().value());
+    return member.isLink() ? described : described.withBytes(right.value());
+  }
+
+  @Override
+  public Stream<BlobValue> blobs() {
+    return put.blobs();
+  }
+}
