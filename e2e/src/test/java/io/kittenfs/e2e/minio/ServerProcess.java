@@ -11,11 +11,13 @@ import io.kittenfs.http.RawClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A process of MinIO, or one of KittenFS in its place, on loopback. */
@@ -27,20 +29,19 @@ final class ServerProcess implements AutoCloseable {
 
   private final int port;
   private final Process process;
+  private final Path log;
 
-  private ServerProcess(ProcessBuilder command, int port, Path data) throws IOException {
-    Path log = data.resolveSibling(data.getFileName() + ".log");
+  private ServerProcess(ProcessBuilder command, int port, Path data, Predicate<ServerProcess> ready)
+      throws IOException {
+    this.log = data.resolveSibling(data.getFileName() + ".log");
     this.port = port;
     this.process = command.redirectErrorStream(true).redirectOutput(log.toFile()).start();
     try {
       await()
           .atMost(Duration.ofMinutes(2))
           .ignoreException(UncheckedIOException.class)
-          .until(
-              () ->
-                  !process.isAlive()
-                      || client().send("GET", "/minio/health/cluster").status() == 200);
-      assertThat(process.isAlive()).as("%s", Files.readString(log)).isTrue();
+          .until(() -> !process.isAlive() || ready.test(this));
+      assertThat(process.isAlive()).as("%s", log()).isTrue();
     } catch (RuntimeException | AssertionError e) {
       close();
       throw e;
@@ -53,12 +54,26 @@ final class ServerProcess implements AutoCloseable {
   static ServerProcess kittenfs(Path data, Map<String, String> more, String... prefix)
       throws IOException {
     int port = LeasedPorts.next();
+    ProcessBuilder command = serve(data, port, more);
+    command.command(Stream.concat(Stream.of(prefix), command.command().stream()).toList());
+    return new ServerProcess(command, port, data, ServerProcess::isHealthy);
+  }
+
+  /** KittenFS in a new directory, after it has imported these drives of MinIO. */
+  static ServerProcess kittenfsFrom(Path drives, Path data, Map<String, String> more)
+      throws IOException {
+    int port = LeasedPorts.next();
+    ProcessBuilder command = serve(data, port, more);
+    command.command().add("--restore=" + drives);
+    return new ServerProcess(command, port, data, ServerProcess::isHealthy);
+  }
+
+  private static ProcessBuilder serve(Path data, int port, Map<String, String> more) {
     ProcessBuilder command =
         AppJar.command(
             VARIABLES, "serve", "--minio", data.toString(), "--host=127.0.0.1", "--port=" + port);
     command.environment().putAll(more);
-    command.command(Stream.concat(Stream.of(prefix), command.command().stream()).toList());
-    return new ServerProcess(command, port, data);
+    return command;
   }
 
   /** Skips the test if MinIO is not installed. */
@@ -74,11 +89,25 @@ final class ServerProcess implements AutoCloseable {
   /** The same with further variables. */
   static ServerProcess minio(String program, Path data, Map<String, String> more)
       throws IOException, InterruptedException {
+    return minio(program, data, more, ServerProcess::isHealthy);
+  }
+
+  /** The same for drives of which some may be offline, so that MinIO never reports health. */
+  static ServerProcess degradedMinio(String program, Path data, Map<String, String> more)
+      throws IOException, InterruptedException {
+    return minio(program, data, more, ServerProcess::hasLoadedUsersAndBuckets);
+  }
+
+  private static ServerProcess minio(
+      String program, Path data, Map<String, String> more, Predicate<ServerProcess> ready)
+      throws IOException, InterruptedException {
     Programs.run(program, "");
     int port = LeasedPorts.next();
+    // MinIO stores this argument, and needs a write quorum to start with another.
+    String drives = data.getFileName().toString();
     ProcessBuilder command =
-        new ProcessBuilder(
-            program, "server", "--quiet", "--address=127.0.0.1:" + port, data.toString());
+        new ProcessBuilder(program, "server", "--quiet", "--address=127.0.0.1:" + port, drives)
+            .directory(data.getParent().toFile());
     command.environment().putAll(VARIABLES);
     command.environment().putAll(more);
     command
@@ -96,7 +125,21 @@ final class ServerProcess implements AutoCloseable {
                 "off",
                 "HOME",
                 data.getParent().toString()));
-    return new ServerProcess(command, port, data);
+    return new ServerProcess(command, port, data, ready);
+  }
+
+  private boolean isHealthy() {
+    return client().send("GET", "/minio/health/cluster").status() == 200;
+  }
+
+  private boolean hasLoadedUsersAndBuckets() {
+    return client().send("GET", "/minio/health/cluster").header("x-minio-server-status") == null
+        && root().s3("GET", "/minio/admin/v3/list-canned-policies", "").status() == 200;
+  }
+
+  /** All that the process has printed so far. */
+  String log() throws IOException {
+    return new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
   }
 
   String url() {

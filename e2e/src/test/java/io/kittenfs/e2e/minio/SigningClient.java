@@ -44,6 +44,11 @@ record SigningClient(RawClient client, String accessKey, String secretKey, Insta
 
   /** All header lines of such a request. */
   String[] signed(String method, String target, String body, String... headers) {
+    return signed(method, target, body.getBytes(UTF_8), headers);
+  }
+
+  /** The same for a body that is no text. */
+  String[] signed(String method, String target, byte[] body, String... headers) {
     SdkHttpRequest.Builder request =
         SdkHttpRequest.builder().method(SdkHttpMethod.fromValue(method));
     List<String> sent = new ArrayList<>();
@@ -59,15 +64,13 @@ record SigningClient(RawClient client, String accessKey, String secretKey, Insta
       }
     }
     request.uri(URI.create("http://" + host + target));
-    sent.add(
-        "Content-MD5: "
-            + Base64.getEncoder().encodeToString(Digests.of("MD5").digest(body.getBytes(UTF_8))));
+    sent.add("Content-MD5: " + Base64.getEncoder().encodeToString(Digests.of("MD5").digest(body)));
     AwsV4HttpSigner.create()
         .sign(
             it ->
                 it.identity(AwsBasicCredentials.create(accessKey, secretKey))
                     .request(request.build())
-                    .payload(ContentStreamProvider.fromUtf8String(body))
+                    .payload(ContentStreamProvider.fromByteArray(body))
                     .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, "s3")
                     .putProperty(AwsV4HttpSigner.SIGNING_CLOCK, clock.withZone(ZoneOffset.UTC))
                     .putProperty(AwsV4HttpSigner.REGION_NAME, "us-east-1")
