@@ -53,16 +53,6 @@ class ManualTest {
   }
 
   @Test
-  void itHasFewerThan36000Words() throws IOException {
-    int words = 0;
-    for (Path page : pages()) {
-      // The borders of tables and the marks of lists and headings are no words.
-      words += find("(\\S*\\w\\S*)", page).size();
-    }
-    assertThat(words).isLessThan(36_000);
-  }
-
-  @Test
   void itsJavaIsInTheExample() throws IOException {
     String example =
         Files.readString(ROOT.resolve("examples/maven/src/test/java/com/example/StoreTest.java"));

@@ -257,7 +257,7 @@ paths:
       summary: Add an entry to the history of a key, with its id; for restores
       parameters:
         - {name: version, in: query, required: true, schema: {type: string}}
-        - {name: kind, in: query, schema: {enum: [version, marker, held], default: version}}
+        - {name: kind, in: query, description: "repair replaces the bytes of the entry with this id; beside object lock, it needs the cluster's secret", schema: {enum: [version, marker, held, repair], default: version}}
         - {name: null_version, in: query, description: whether S3 calls it null, schema: {type: boolean}}
         - {name: stored_by, in: query, description: the token that stored it, schema: {type: string}}
         - {name: ended_by, in: query, description: the token that deleted or replaced it, schema: {type: string}}

@@ -194,6 +194,9 @@ final class TokenUser {
             .filter(it -> it.path("required").asBoolean() || random.nextInt(3) == 0)
             .map(it -> it.path("name").asText() + "=" + value(route, it, target))
             .collect(Collectors.joining("&"));
+    if (query.contains("kind=repair")) {
+      query = query.replaceFirst("\\bversion=\\w+", "version=" + target.id());
+    }
     String path =
         route
             .path()

@@ -162,7 +162,9 @@ record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioni
         !entry.isForUndo() && !metadata.hasId(),
         entry.layer() == Layer.HELD || origin.is(Origin.Trait.HELD),
         // Without versions, a restore keeps this time, and otherwise the id.
-        origin.born() == 0 && (entry.layer() != Layer.VALUES || versioning.get() == Versioning.OFF)
+        (entry.layer() == Layer.VALUES
+                ? versioning.get() == Versioning.OFF && !metadata.hasId()
+                : origin.born() == 0)
             ? metadata.modified()
             : Metadata.timeOf(metadata.id()),
         hasEnded

@@ -1,6 +1,7 @@
 package io.kittenfs.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.common.base.Strings;
@@ -12,6 +13,7 @@ import io.kittenfs.fixture.Effort;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.model.GivenTimes;
+import io.kittenfs.model.GivenVersion;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.Metadata;
@@ -74,6 +76,7 @@ class HistoryModelTest {
     UNDO,
     RESTORE,
     TAG,
+    REPAIR,
     RARE,
     MOVE
   }
@@ -192,6 +195,8 @@ class HistoryModelTest {
                     version ->
                         assertThat(store.tag(key, Optional.of(version.versionId()), "step=" + step))
                             .isPresent());
+        case REPAIR ->
+            entry.filter(it -> it.text() != null).ifPresent(wrong -> repair(key, history, wrong));
         case RARE -> {
           Removal removal = any(List.of(Removal.HELD, Removal.HELD, Removal.FOREVER));
           var unused = store.remove(key, ChangeOptions.NONE, removal);
@@ -203,6 +208,10 @@ class HistoryModelTest {
 
     private void put(Key key, ModelHistory history, boolean holds) {
       String text = step + "x".repeat(random.nextInt(4) == 0 ? SlotFixture.INLINE_MAX : 0);
+      history.change(put(key, text, GivenTimes.NONE, holds).id(), text, versioning, holds);
+    }
+
+    private Metadata put(Key key, String text, GivenTimes times, boolean holds) {
       try (ValueWriter writer = store.newValue()) {
         writer.write(text.getBytes(StandardCharsets.UTF_8), 0, text.length());
         PutRequest request =
@@ -212,10 +221,25 @@ class HistoryModelTest {
                 new Precondition.None(),
                 Optional.empty(),
                 Optional.empty(),
-                GivenTimes.NONE,
+                times,
                 holds);
-        history.change(store.put(key, request).metadata().id(), text, versioning, holds);
+        return store.put(key, request).metadata();
       }
+    }
+
+    private void repair(Key key, ModelHistory history, Entry wrong) {
+      String text = Character.toString('a' + random.nextInt(26)) + wrong.text().substring(1);
+      GivenTimes place =
+          GivenTimes.NONE.with(
+              new GivenVersion(
+                  new VersionId(wrong.id()), GivenVersion.Kind.REPAIR, false, Optional.empty()));
+      if (!store.parts.view.hasFormat6()) {
+        assertThatThrownBy(() -> put(key, text, place, false)).hasMessageContaining("same release");
+        return;
+      }
+      assertThatThrownBy(() -> put(key, text + "+", place, false)).hasMessageContaining("size");
+      assertThat(put(key, text, place, false).id()).isEqualTo(wrong.id());
+      history.repair(wrong, text);
     }
 
     private void delete(Key key, ModelHistory history, Step kind) {

@@ -123,6 +123,15 @@ final class ModelHistory {
         .ifPresent(newest -> put(newest.in(Place.PRESENT)));
   }
 
+  /** Gives an entry other bytes, and all that share them. Nothing else changes. */
+  void repair(Entry wrong, String text) {
+    entries.replaceAll(
+        (id, it) ->
+            it.bytes() == wrong.bytes()
+                ? new Entry(id, it.place(), it.isNull(), text, it.bytes())
+                : it);
+  }
+
   Usage usage() {
     Set<Long> counted = new HashSet<>(undone);
     return entries.values().stream()

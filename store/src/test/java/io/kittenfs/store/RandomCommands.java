@@ -42,6 +42,7 @@ import io.kittenfs.store.command.MoveOutCommand;
 import io.kittenfs.store.command.PurgeCommand;
 import io.kittenfs.store.command.PutCommand;
 import io.kittenfs.store.command.RemoveCommand;
+import io.kittenfs.store.command.RepairCommand;
 import io.kittenfs.store.command.RestoreCommand;
 import io.kittenfs.store.command.RetiringCommand;
 import io.kittenfs.store.command.RevokeCommand;
@@ -195,7 +196,10 @@ public final class RandomCommands {
                     .with(
                         new GivenVersion(
                             version(),
-                            choices.of(GivenVersion.Kind.values()),
+                            choices.of(
+                                GivenVersion.Kind.VERSION,
+                                GivenVersion.Kind.MARKER,
+                                GivenVersion.Kind.HELD),
                             flag(),
                             optional(this::time))),
                 put()));
@@ -208,6 +212,7 @@ public final class RandomCommands {
     add(
         TimedCommand.class,
         () -> new TimedCommand<>(anyLong(), anyLong(), anyLong(), anyLong(), put()));
+    add(RepairCommand.class, () -> new RepairCommand(anyLong(), put()));
     add(JoinCommand.class, () -> new JoinCommand(key(), key(), put()));
     add(CheckpointCommand.class, () -> new CheckpointCommand(anyLong(), flag()));
   }

@@ -12,6 +12,7 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -121,14 +122,7 @@ record DriveWalk(List<Drive> drives, Visitor visitor, Findings findings) {
       throws IOException {
     List<Place> done = new ArrayList<>();
     for (Place directory : directories) {
-      DirectoryStream<Path> entries;
-      try {
-        entries = Files.newDirectoryStream(directory.path());
-      } catch (IOException e) {
-        failed.put(directory.drive(), unreadable(e));
-        continue;
-      }
-      try (entries) {
+      try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory.path())) {
         for (Path entry : entries) {
           Path name = entry.getFileName();
           boolean isOwnFile =
@@ -144,6 +138,8 @@ record DriveWalk(List<Drive> drives, Visitor visitor, Findings findings) {
           }
         }
         done.add(directory);
+      } catch (FileSystemException e) {
+        failed.put(directory.drive(), unreadable(e));
       } catch (DirectoryIteratorException e) {
         failed.put(directory.drive(), unreadable(e.getCause()));
       }
@@ -208,7 +204,8 @@ record DriveWalk(List<Drive> drives, Visitor visitor, Findings findings) {
         drives.stream()
             .filter(drive -> drive.set().equals(set) && !failed.contains(drive))
             .filter(
-                drive -> !drive.isHealing() || having.stream().anyMatch(it -> it.drive() == drive))
+                drive ->
+                    !drive.isHealing() || having.stream().anyMatch(it -> it.drive().equals(drive)))
             .count();
     return new Quorum(set.size(), set.size() - (int) known);
   }

@@ -115,14 +115,19 @@ final class MinioPolicies {
     if (unsupported.contains(name)) {
       throw KittenException.invalid("That policy stays behind.");
     }
-    Grants unused =
-        UserPolicy.grantsOf(
-            user.with(
-                user.account()
-                    .withPolicies(List.of(name))
-                    .withPolicy(denials.isEmpty() ? null : new PolicyDocument(denials).text())),
-            PrefixRules.NONE.withPolicies(
-                supported.containsKey(name) ? Map.of(name, supported.get(name)) : Map.of(), now));
+    try {
+      Grants unused =
+          UserPolicy.grantsOf(
+              user.with(
+                  user.account()
+                      .withPolicies(List.of(name))
+                      .withPolicy(denials.isEmpty() ? null : new PolicyDocument(denials).text())),
+              PrefixRules.NONE.withPolicies(
+                  supported.containsKey(name) ? Map.of(name, supported.get(name)) : Map.of(), now));
+    } catch (KittenException e) {
+      throw KittenException.invalid(
+          "A Deny in the user's policies may limit it. " + e.getMessage());
+    }
   }
 
   /** Checks the policy of a service account, and names what it no longer allows. */

@@ -7,7 +7,14 @@
  *
  * <p>Each key is a directory with a file {@code xl.meta}, on all drives of one set. It lists the
  * versions, and has the bytes of small ones. Others are in {@code DATA_DIRECTORY/part.N}. Each
- * block of a part is cut into data shards, one for a drive, and each shard follows its HighwayHash.
- * Settings and users are such objects below {@code .minio.sys}.
+ * block of a part is cut into data shards and gets parity shards, one shard for each drive, and
+ * each shard follows its HighwayHash. Settings and users are such objects below {@code .minio.sys}.
+ *
+ * <p>{@code DriveWalk} finds the keys, {@code Quorum} decides which versions MinIO shows, and
+ * {@code BlockReader} reads them. The hash of a shard says nothing about its place, so {@code
+ * MinioVersion} proves the whole before it gives out the last bytes.
+ *
+ * <p>{@link io.kittenfs.app.minio.RepairImport} mends stores that 1.2.0 imported without that
+ * proof.
  */
 package io.kittenfs.app.minio;

@@ -85,7 +85,7 @@ class ImportFromMinioIT {
     try (ServerProcess server =
         ServerProcess.kittenfs(volume, Map.of("_JAVA_OPTIONS", "-Xmx128m"))) {
       assertShowsAll(server);
-      server.run(directory, "mc", "kittenfs status | grep 'files of MinIO are still in'");
+      server.run(directory, "mc", "kittenfs status | grep 'delete .minio.sys'");
     }
     try (ServerProcess minio = ServerProcess.minio(volume)) {
       assertShowsAll(minio);
@@ -204,7 +204,7 @@ class ImportFromMinioIT {
           directory,
           "mc",
           """
-    fails kittenfs restore old1 old2 old3 2>refusal
+    fails kittenfs restore old1 2>refusal
     grep 'has 4 drives' refusal
     fails kittenfs restore old? 2>refusal
     grep -e '--leave-behind compressed,files,policies' refusal

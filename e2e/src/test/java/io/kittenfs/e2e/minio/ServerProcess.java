@@ -59,6 +59,19 @@ final class ServerProcess implements AutoCloseable {
     return new ServerProcess(command, port, data, ServerProcess::isHealthy);
   }
 
+  /** An earlier release of KittenFS. */
+  static ServerProcess kittenfs(Path jar, Path data) throws IOException {
+    int port = LeasedPorts.next();
+    ProcessBuilder command = serve(data, port, Map.of());
+    List<String> words = command.command();
+    command.command(
+        Stream.concat(
+                Stream.of(words.get(0), "-jar", jar.toString()),
+                words.stream().skip(words.indexOf("serve")))
+            .toList());
+    return new ServerProcess(command, port, data, ServerProcess::isHealthy);
+  }
+
   /** KittenFS in a new directory, after it has imported these drives of MinIO. */
   static ServerProcess kittenfsFrom(Path drives, Path data, Map<String, String> more)
       throws IOException {

@@ -46,11 +46,11 @@ class CommandFormatTest {
     Map<String, String> written = new LinkedHashMap<>();
     SampleCommands.ALL.forEach(
         (name, command) -> written.put(name, HEX.encode(codec.encode(command))));
-    assertThat(written).containsExactlyEntriesOf(golden(9));
+    assertThat(written).containsExactlyEntriesOf(golden(10));
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9})
+  @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
   void whatWasWrittenReads(int version) throws IOException {
     golden(version)
         .forEach(

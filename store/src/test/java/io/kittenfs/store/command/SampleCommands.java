@@ -295,6 +295,7 @@ final class SampleCommands {
             List.of(
                 IncomingRecord.of(
                     Layer.VERSIONS, record(key, type, inline).withOrigin(origin).asLink()))));
+    all.put("RepairCommand", new RepairCommand(move, put));
     return all;
   }
 

@@ -1,0 +1,53 @@
+package io.kittenfs.e2e.minio;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Before its first write, an import says what the store will lack, and a refusal binds nothing. */
+@EnabledOnOs(OS.LINUX)
+class RefusedImportIT {
+  @TempDir private Path directory;
+
+  private Path fill(String drives) throws Exception {
+    try (ServerProcess minio = ServerProcess.minio(directory.resolve(drives))) {
+      minio.root().s3("PUT", "/box", "");
+      for (int key = 0; key < 10; key++) {
+        assertThat(minio.root().s3("PUT", "/box/" + key, "x".repeat(10_000_000)).status())
+            .isEqualTo(200);
+      }
+    }
+    return directory.resolve(drives);
+  }
+
+  @Test
+  void oneCopyFitsAfterThreeWereRefused() throws Exception {
+    Path drives = fill("old{1...4}");
+    Map<String, String> small = Map.of("KITTEN_CAPACITY", "70MB", "KITTEN_MIN_FREE", "1MB");
+
+    assertThatThrownBy(() -> ServerProcess.kittenfs(drives, small))
+        .hasMessageContainingAll("Nothing was written", "--replicas 1");
+    assertThat(directory).isDirectoryRecursivelyContaining("glob:**/xl.meta");
+    assertThat(directory.resolve("old1/.kittenfs-data")).doesNotExist();
+
+    Map<String, String> oneCopy = new HashMap<>(small);
+    oneCopy.put("KITTEN_REPLICAS", "1");
+    try (ServerProcess server = ServerProcess.kittenfs(drives, oneCopy)) {
+      assertThat(server.root().s3("HEAD", "/box/9", "").status()).isEqualTo(200);
+    }
+  }
+
+  @Test
+  void twoDrivesAreSaidToLoseTheirMirror() throws Exception {
+    try (ServerProcess server = ServerProcess.kittenfs(fill("old{1...2}"), Map.of())) {
+      assertThat(server.log()).containsSubsequence("this store cannot", "Imported:");
+    }
+  }
+}
