@@ -109,6 +109,17 @@ public final class ServerDisks {
     warnOfSharedFileSystems();
   }
 
+  /** Whether the list of disks in a directory names a path. False if it cannot be read. */
+  public static boolean lists(Path directory, Path disk) {
+    try {
+      return DiskList.read(directory).stream()
+          .flatMap(list -> list.disks().stream())
+          .anyMatch(entry -> Path.of(entry.path()).equals(disk.toAbsolutePath().normalize()));
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
   private Optional<DiskFault> tryWrite(Path directory, int bytes) {
     Path data = FoundDisk.existingPart(directory.resolve("worker"));
     return data.startsWith(directory)

@@ -36,7 +36,7 @@ record DriveWalk(List<Drive> drives, Visitor visitor, Findings findings) {
 
   /** The note for what MinIO has deleted or never acknowledged. */
   static final String REMNANT =
-      "is left on a minority of the drives, so MinIO does not show it either.";
+      "not imported, because too few drives have it for MinIO to show it.";
 
   /** Receives each key with its versions, the newest first. */
   interface Visitor {

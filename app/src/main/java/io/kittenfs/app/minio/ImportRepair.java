@@ -4,13 +4,16 @@ import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
-import io.kittenfs.api.VersionEntry;
 import io.kittenfs.app.client.KeyVersions;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.minio.RepairReport.Outcome;
+import io.kittenfs.model.Account;
 import io.kittenfs.model.BucketName;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.wire.TokenInfo;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -35,6 +38,7 @@ final class ImportRepair {
   private final MinioDrives drives;
   private final RemoteKeys keys;
   private final RepairReport report;
+  private final Instant now;
   private final boolean isDryRun;
 
   /**
@@ -50,9 +54,16 @@ final class ImportRepair {
   private final Set<String> named = ConcurrentHashMap.newKeySet();
 
   private final LongAdder absent = new LongAdder();
-  private final LongAccumulator newestMillis = new LongAccumulator(Math::max, 0);
 
-  ImportRepair(MinioDrives drives, RemoteKeys keys, RepairReport report, boolean isDryRun) {
+  /**
+   * When the store wrote an object that it has from the drives, so that all imported objects are
+   * older. The times on the drives cannot show that, since their newest objects may be gone.
+   */
+  private final LongAccumulator importMillis = new LongAccumulator(Math::min, Long.MAX_VALUE);
+
+  ImportRepair(
+      MinioDrives drives, RemoteKeys keys, RepairReport report, Instant now, boolean isDryRun) {
+    this.now = now;
     this.drives = drives;
     this.keys = keys;
     this.report = report;
@@ -102,9 +113,12 @@ final class ImportRepair {
   }
 
   private void compare(String key, List<MinioVersion> versions) throws IOException {
-    List<StoredEntry> history = new ArrayList<>();
-    new KeyVersions(keys).historyOf(key).map(StoredEntry::new).forEach(history::add);
-    reportInventedMarker(history);
+    List<StoredEntry> history = historyOf(key);
+    Optional<InventedMarker> invented = InventedMarker.above(history);
+    if (invented.isPresent()) {
+      repair(invented.get(), versions);
+      history = historyOf(key);
+    }
     ListMultimap<String, StoredEntry> bySource = ArrayListMultimap.create();
     for (StoredEntry entry : history) {
       if (entry.hasBytes()) {
@@ -112,7 +126,6 @@ final class ImportRepair {
       }
     }
     for (MinioVersion version : versions) {
-      newestMillis.accumulate(version.millis());
       if (version.size() > 0) {
         compare(version, bySource.get(version.facts().id()));
       }
@@ -140,6 +153,9 @@ final class ImportRepair {
     remember(version.millis(), version.size());
     remember(version.millis(), right.asLong());
     for (StoredEntry entry : imports) {
+      if (!entry.hasIdOfMinio()) {
+        importMillis.accumulate(Metadata.timeOf(entry.id()).toEpochMilli());
+      }
       // MinIO may have given the version a new time since.
       if (entry.millis() != version.millis()) {
         remember(entry.millis(), right.asLong());
@@ -147,22 +163,33 @@ final class ImportRepair {
       if (entry.sha256().equals(Optional.of(right))) {
         report.count(Outcome.RIGHT);
       } else {
-        repair(entry, version, "its bytes differed from MinIO's.");
+        repair(entry, version, "the import stored other bytes than MinIO has.");
       }
     }
   }
 
-  /** 1.2.0 put one above a version whose successor it left behind. It has the very next id. */
-  private void reportInventedMarker(List<StoredEntry> history) {
-    if (history.size() > 1
-        && history.get(0).entry().kind() == VersionEntry.Kind.MARKER
-        && history.get(0).entry().storedBy() == null
-        && history.get(1).hasIdOfMinio()
-        && history.get(0).id() == history.get(1).id() + 1) {
+  private List<StoredEntry> historyOf(String key) throws IOException {
+    List<StoredEntry> history = new ArrayList<>();
+    new KeyVersions(keys).historyOf(key).map(StoredEntry::new).forEach(history::add);
+    return history;
+  }
+
+  private void repair(InventedMarker invented, List<MinioVersion> versions) throws IOException {
+    String name = invented.marker().name();
+    String why = "the import hid it under a delete marker that nobody made.";
+    try {
+      List<ImportedVersion> missing = invented.missingOf(versions, now);
+      if (!isDryRun) {
+        String bucket = invented.bucket();
+        invented.replace(keys, missing, MinioBucket.settings(drives, bucket, Findings.IGNORED));
+      }
+      report.add(isDryRun ? Outcome.WRONG : Outcome.REPAIRED, name, why);
+    } catch (Loss.Found e) {
       report.add(
           Outcome.WRONG,
-          history.get(0).name(),
-          "the import hid it under a delete marker that nobody made. kittenfs undo brings it back.");
+          name,
+          "%s MinIO's newest version cannot be imported: %s Store it again from its source."
+              .formatted(why, e.getMessage()));
     }
   }
 
@@ -192,13 +219,12 @@ final class ImportRepair {
               if (misread.contains(digest) && (isFromDrives || entry.size() >= MIN_BYTES_OF_COPY)) {
                 copies.put(entry.sha256().orElseThrow(), entry);
               } else if (entry.hasIdOfMinio()
-                  || (entry.mayBeImported() && entry.millis() <= newestMillis.get())) {
+                  || (entry.mayBeImported() && entry.millis() <= importMillis.get())) {
                 report.add(Outcome.UNKNOWN, entry.name(), "MinIO's files do not have it.");
               }
             });
     if (fromDrives.sum() == 0 && report.isAllRight()) {
-      report.add(
-          Outcome.UNKNOWN,
+      report.addDoubt(
           "all objects",
           "the store has nothing from these drives. Check that they are the right ones.");
     }
@@ -222,7 +248,7 @@ final class ImportRepair {
         continue;
       }
       for (StoredEntry copy : wrong.map(it -> take(it, version, copies)).orElse(List.of())) {
-        repair(copy, version, "it had the wrong bytes of " + version.name(key) + ".");
+        repair(copy, version, "it was copied from the wrong bytes of " + version.name(key) + ".");
       }
     }
   }
@@ -238,16 +264,27 @@ final class ImportRepair {
     return taken;
   }
 
+  /** 1.2.0 gave the members of a disabled group their other policies. */
   private void reportDisabledGroups() throws IOException {
     MinioGroups groups = new MinioGroups(new IamFiles(drives, Findings.IGNORED));
-    for (String user : groups.members()) {
-      groups
-          .disabledOf(user)
-          .ifPresent(
-              group ->
-                  report.print(
-                      "note: MinIO refused %s, because the group %s is disabled, but 1.2.0 imported the user's other policies. To lock the user out: mc admin user disable ALIAS %1$s"
-                          .formatted(user, group)));
+    if (groups.members().stream().allMatch(user -> groups.disabledOf(user).isEmpty())) {
+      return;
+    }
+    for (TokenInfo user : keys.ask("/tokens", TokenInfo[].class)) {
+      if (user.belongsToUser()
+          && user.account() != null
+          && !user.account().policies().isEmpty()
+          && !user.is(Account.Flag.DISABLED)) {
+        String name = user.token().accessKey();
+        groups
+            .disabledOf(name)
+            .ifPresent(
+                group ->
+                    report.addDoubt(
+                        "user " + name,
+                        "has rights here, but had none in MinIO, where its group %s is disabled. To lock it out: mc admin user disable ALIAS %s"
+                            .formatted(group, name)));
+      }
     }
   }
 }

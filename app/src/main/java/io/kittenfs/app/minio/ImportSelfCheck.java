@@ -1,5 +1,6 @@
 package io.kittenfs.app.minio;
 
+import com.google.common.hash.HashCode;
 import io.kittenfs.app.client.BoundedPool;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.minio.RepairReport.Outcome;
@@ -8,7 +9,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
 
 /**
@@ -16,9 +19,20 @@ import java.util.stream.LongStream;
  * checksum, and the ETag of an upload in parts. It computed any other ETag from the bytes that it
  * stored, so such an ETag proves nothing.
  */
-record ImportSelfCheck(RemoteKeys keys, RepairReport report) {
+final class ImportSelfCheck {
   private static final int PARALLELISM = 8;
   private static final long MIB = 1 << 20;
+
+  private final RemoteKeys keys;
+  private final RepairReport report;
+
+  /** The names of the entries that do not match, by their SHA-256. */
+  private final Map<HashCode, String> mismatches = new ConcurrentHashMap<>();
+
+  ImportSelfCheck(RemoteKeys keys, RepairReport report) {
+    this.keys = keys;
+    this.report = report;
+  }
 
   void run() throws IOException {
     try (BoundedPool threads = new BoundedPool(PARALLELISM, PARALLELISM)) {
@@ -31,6 +45,9 @@ record ImportSelfCheck(RemoteKeys keys, RepairReport report) {
               });
     }
     report.requireUsableStore();
+    if (!mismatches.isEmpty()) {
+      StoredEntry.allIn(keys).filter(entry -> !entry.mayBeImported()).forEach(this::reportIfCopy);
+    }
     if (report.has(Outcome.UNKNOWN)) {
       report.print(
           "Without MinIO's files, only a checksum or the ETag of an upload in parts can show whether an object is right. Compare the others with their source, for example with rclone check.");
@@ -47,14 +64,26 @@ record ImportSelfCheck(RemoteKeys keys, RepairReport report) {
       report.count(Outcome.UNKNOWN);
     } else if (matches(entry, recorded.get())) {
       report.count(Outcome.RIGHT);
-    } else if (recorded.get().parts() <= 1) {
-      report.add(Outcome.WRONG, entry.name(), "its bytes do not match MinIO's checksum or ETag.");
     } else {
-      report.add(
-          Outcome.UNKNOWN,
-          entry.name(),
-          "is probably wrong: its bytes do not match its ETag with any usual size of parts.");
+      entry.sha256().ifPresent(digest -> mismatches.put(digest, entry.name()));
+      if (recorded.get().parts() <= 1) {
+        report.add(Outcome.WRONG, entry.name(), "its bytes do not match MinIO's checksum or ETag.");
+      } else {
+        report.add(
+            Outcome.UNKNOWN,
+            entry.name(),
+            "its bytes do not match its ETag with any usual size of parts, so they are probably wrong.");
+      }
     }
+  }
+
+  private void reportIfCopy(StoredEntry entry) {
+    entry
+        .sha256()
+        .map(mismatches::get)
+        .ifPresent(
+            source ->
+                report.add(Outcome.UNKNOWN, entry.name(), "has the same bytes as " + source + "."));
   }
 
   private boolean matches(StoredEntry entry, RecordedDigest digest) throws IOException {

@@ -62,7 +62,10 @@ record ImportedVersion(
                     version.isNull(),
                     ended,
                     GivenOrigin.NONE.by(GivenOrigin.ofMinio(version.facts().id()), "")));
-        all.add(all.isEmpty() ? next.asNewest(findings) : next);
+        if (all.isEmpty()) {
+          next.noteIfRaised(findings);
+        }
+        all.add(all.isEmpty() ? next.asNewest() : next);
       } catch (Loss.Found e) {
         findings.lose(version.name(key), e);
       }
@@ -75,16 +78,20 @@ record ImportedVersion(
    * This version after all newer ones have stayed behind. With an end, it would get a delete marker
    * that nobody made, and a lifecycle rule could then erase it.
    */
-  ImportedVersion asNewest(Findings findings) {
-    if (place.ended().isPresent() && !source.isMarker()) {
-      findings.note(name(), "becomes the present object if the newer versions stay behind.");
-    }
+  ImportedVersion asNewest() {
     return new ImportedVersion(
         key,
         source,
         fields,
         new GivenVersion(
             place.id(), place.kind(), place.isNull(), Optional.empty(), place.origin()));
+  }
+
+  /** Says so if it was an old version in MinIO. Call it once this is known to be the newest. */
+  void noteIfRaised(Findings findings) {
+    if (place.ended().isPresent() && !source.isMarker()) {
+      findings.note(name(), "becomes the present object if the newer versions stay behind.");
+    }
   }
 
   String name() {

@@ -22,6 +22,11 @@ public enum Loss implements WireName {
   UNSUPPORTED,
   /** One header of an object that comes along. Accepting {@link #UNSUPPORTED} includes it. */
   HEADERS,
+  /**
+   * The proof by the ETag of an upload in parts, which {@code --no-compat} makes random. No refusal
+   * suggests it, because damage looks the same.
+   */
+  ETAGS,
   /** Files that MinIO has not written. */
   FILES,
   POLICIES,

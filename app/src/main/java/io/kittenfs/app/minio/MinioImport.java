@@ -1,6 +1,7 @@
 package io.kittenfs.app.minio;
 
 import com.google.common.collect.ConcurrentHashMultiset;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multiset;
 import io.kittenfs.api.ClusterStatus;
@@ -94,9 +95,13 @@ public final class MinioImport {
 
   /** Proves every object as the import would, and writes nothing. */
   public void check() throws IOException {
-    forEach((version, bucket) -> version.source().copyTo(OutputStream.nullOutputStream()));
+    forEach(MinioImport::prove);
     requireWhole("Nothing was written.");
     messages.println("Checked: " + result());
+  }
+
+  private static Proof prove(ImportedVersion version, BucketSettings bucket) throws IOException {
+    return version.source().copyTo(OutputStream.nullOutputStream());
   }
 
   /**
@@ -115,7 +120,7 @@ public final class MinioImport {
     send(keys, UnaryOperator.identity(), users, true);
     if (drives.areSeveral() && copies == 1) {
       messages.println(
-          "Warning: MinIO could survive the loss of a drive, but this store cannot: it keeps one copy of each object. Three copies need three disks; with two, use a mirror such as RAID 1.");
+          "Warning: MinIO could survive the loss of a drive, but this store cannot: it keeps one copy of each object. Give it three disks, or put it on a mirror such as RAID 1.");
     }
   }
 
@@ -142,7 +147,7 @@ public final class MinioImport {
         + "."
         + (unproved() == 0
             ? ""
-            : " %,d could not be proved, because MinIO recorded no digest and has no parity of them."
+            : " %,d could not be proved, because MinIO recorded no digest, and these drives have no parity of them."
                 .formatted(unproved()))
         + (leftBehind().isEmpty() ? "" : " Left behind: " + leftBehind() + ".");
   }
@@ -270,7 +275,13 @@ public final class MinioImport {
                     "The import is not complete; repeat it to continue.", failures.exitCode());
               }
               List<ImportedVersion> versions =
-                  ImportedVersion.allOf(key, found, begun, Findings.IGNORED);
+                  ImportedVersion.allOf(
+                      key,
+                      losses.accepts(Loss.ETAGS)
+                          ? Lists.transform(found, MinioVersion::withRandomParts)
+                          : found,
+                      begun,
+                      Findings.IGNORED);
               seen.addAndGet(versions.size());
               tasks.run(found, () -> apply(step, versions, bucket.getValue()));
               report();
@@ -286,9 +297,13 @@ public final class MinioImport {
   /** After a failure, older versions wait: none could be placed above them if they are locked. */
   private void apply(Step step, List<ImportedVersion> versions, BucketSettings bucket) {
     boolean hasNewer = false;
+    Step next = step;
     for (ImportedVersion version : versions) {
       try {
-        Proof proof = step.apply(hasNewer ? version : version.asNewest(losses), bucket);
+        Proof proof = next.apply(hasNewer ? version : version.asNewest(), bucket);
+        if (!hasNewer) {
+          version.noteIfRaised(losses);
+        }
         hasNewer = true;
         if (!version.source().isMarker()) {
           proofs.add(proof);
@@ -298,7 +313,8 @@ public final class MinioImport {
       } catch (Loss.Found e) {
         losses.lose(version.name(), e);
         if (!losses.accepts(e.kind)) {
-          return;
+          // The refusal names all that is lost.
+          next = MinioImport::prove;
         }
       } catch (IOException | RuntimeException | Error e) {
         // Errors, too: the key must not be missing unnoticed.

@@ -22,8 +22,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A version with its shards on all drives. It gives out its last bytes only after their proof. */
-record MinioVersion(Version facts, List<Shard> shards, State state) {
+/**
+ * A version with its shards on all drives. It gives out its last bytes only after their proof.
+ *
+ * @param mayHaveRandomParts whether the operator has said that the ETags of parts may be random
+ */
+record MinioVersion(Version facts, List<Shard> shards, State state, boolean mayHaveRandomParts) {
   /** What the {@link Quorum} of the drives says. */
   enum State {
     SERVED,
@@ -34,6 +38,10 @@ record MinioVersion(Version facts, List<Shard> shards, State state) {
 
   /** With {@code --no-compat}, MinIO gives out a random UUID as the ETag. */
   private static final String UUID_AS_ETAG = ".{12}4...[89ab].{15}";
+
+  MinioVersion withRandomParts() {
+    return new MinioVersion(facts, shards, state, true);
+  }
 
   boolean isMarker() {
     return facts.layout().isEmpty();
@@ -142,7 +150,10 @@ record MinioVersion(Version facts, List<Shard> shards, State state) {
     boolean matches = comparisons.stream().anyMatch(RecordedDigest.Comparison::matches);
     if (mustMatch && !matches) {
       throw Loss.DAMAGED.because(
-          "its bytes do not match the ETag or checksum that MinIO recorded.");
+          "its bytes do not match the ETag or checksum that MinIO recorded."
+              + (digests.stream().allMatch(it -> it.parts() > 0 && it.algorithm().equals("md5"))
+                  ? " If MinIO ran with --no-compat, see the manual."
+                  : ""));
     }
     blocks.writeTo(out);
     return matches ? Proof.DIGEST : hasWitness ? Proof.PARITY : Proof.NONE;
@@ -191,6 +202,7 @@ record MinioVersion(Version facts, List<Shard> shards, State state) {
   private boolean mayBeRandom(RecordedDigest digest) {
     return digest.algorithm().equals("md5")
         && (facts.etag().matches(UUID_AS_ETAG)
+            || (mayHaveRandomParts && digest.parts() > 0)
             || (digest.parts() == 1
                 && !facts.internal().containsKey("x-minio-internal-actual-size")));
   }

@@ -55,7 +55,8 @@ record Quorum(int drives, int unknown) {
                   ? MinioVersion.State.SERVED
                   : isRemnant(ofId.size())
                       ? MinioVersion.State.REMNANT
-                      : MinioVersion.State.IN_DOUBT));
+                      : MinioVersion.State.IN_DOUBT,
+              false));
     }
     return all;
   }

@@ -52,7 +52,13 @@ public final class RepairImport extends ClientCommand {
     if (drives.isEmpty()) {
       new ImportSelfCheck(keys, report).run();
     } else {
-      new ImportRepair(new MinioDrives(expandedDrives()), keys, report, isDryRun).run();
+      new ImportRepair(
+              new MinioDrives(expandedDrives()),
+              keys,
+              report,
+              context().clock().instant(),
+              isDryRun)
+          .run();
     }
     report.printSummary();
     report.requireNoFailure();
@@ -61,7 +67,7 @@ public final class RepairImport extends ClientCommand {
     }
     if (!report.isAllRight() && !acceptsLoss) {
       throw new CommandFailure(
-          "Not all objects are known to be right. Store them again from their source if you can. To end the problem in kittenfs status all the same, add --accept-loss.");
+          "Not everything is known to be right. Correct what is named above, and repeat this. To end the problem in kittenfs status without that, add --accept-loss.");
     }
     keys.ask(Call.of("POST", ImportState.COMPARED));
     return 0;

@@ -31,6 +31,7 @@ final class RepairReport {
   private final FailureLog failures;
   private final Multiset<Outcome> outcomes = ConcurrentHashMultiset.create();
   private final AtomicReference<CommandFailure> fatal = new AtomicReference<>();
+  private volatile boolean hasDoubts;
 
   RepairReport(PrintWriter messages) {
     this.messages = messages;
@@ -45,6 +46,12 @@ final class RepairReport {
   void add(Outcome outcome, String name, String why) {
     count(outcome);
     print(outcome.wireName() + ": " + name + ": " + why);
+  }
+
+  /** Names something other than a version that the operator must look at. */
+  void addDoubt(String name, String why) {
+    hasDoubts = true;
+    print("check: " + name + ": " + why);
   }
 
   boolean has(Outcome outcome) {
@@ -87,7 +94,7 @@ final class RepairReport {
   }
 
   boolean isAllRight() {
-    return !has(Outcome.WRONG) && !has(Outcome.UNKNOWN);
+    return !has(Outcome.WRONG) && !has(Outcome.UNKNOWN) && !hasDoubts;
   }
 
   void printSummary() {

@@ -72,6 +72,10 @@ record StoredEntry(VersionEntry entry) {
     return Strings.nullToEmpty(entry.storedBy()).startsWith(GivenOrigin.ofMinio(""));
   }
 
+  boolean hasIdOf(MinioVersion version) {
+    return GivenOrigin.ofMinio(version.facts().id()).equals(entry.storedBy());
+  }
+
   /**
    * Whether an import may have stored it. Without versions, the only trace is that it has an ETag
    * of S3 and a time from before its write, which no S3 client can give it.
@@ -94,10 +98,7 @@ record StoredEntry(VersionEntry entry) {
     }
     boolean isSameTime = millis() == version.millis();
     // MinIO gives the id null to any number of objects, one after the other.
-    return hasIdOfMinio()
-        ? entry.storedBy().equals(GivenOrigin.ofMinio(version.facts().id()))
-            && (isSameTime || !version.isNull())
-        : isSameTime;
+    return hasIdOfMinio() ? hasIdOf(version) && (isSameTime || !version.isNull()) : isSameTime;
   }
 
   Value open(RemoteKeys keys, String method) throws IOException {

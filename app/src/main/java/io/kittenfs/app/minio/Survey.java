@@ -29,7 +29,7 @@ final class Survey {
     fingerprint = drives.fingerprintOfSystem();
     for (String bucket : drives.buckets()) {
       if (drives.isRemnant(bucket)) {
-        findings.count("bucket " + bucket, DriveWalk.REMNANT);
+        findings.note("bucket " + bucket, DriveWalk.REMNANT);
         fingerprint += drives.fingerprint(bucket);
       } else if (BucketName.isValid(bucket)) {
         walk(drives, bucket, findings, now);

@@ -3,6 +3,7 @@ package io.kittenfs.app.serve;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import io.kittenfs.app.client.NodeDirectories;
+import io.kittenfs.app.disks.ServerDisks;
 import io.kittenfs.app.minio.MinioDrives;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,23 +21,33 @@ final class StoreDirectories {
 
   private StoreDirectories() {}
 
-  /** One directory for each volume, except for failed drives of MinIO at the first start. */
+  /** One directory for each volume, except for failed drives of MinIO that it never used. */
   static List<Path> on(List<Path> volumes, boolean isMinio, Consumer<String> warnings) {
-    if (!isMinio
-        || volumes.stream().noneMatch(MinioDrives::isDrive)
-        || volumes.stream().anyMatch(it -> hasStore(it) || hasStore(it.resolve(FOLDER)))) {
-      return volumes.stream().map(volume -> on(volume, isMinio)).toList();
-    }
+    List<Path> stores =
+        volumes.stream().map(it -> on(it, isMinio)).filter(StoreDirectories::hasStore).toList();
+    boolean isBesideMinio = isMinio && volumes.stream().anyMatch(MinioDrives::isDrive);
     List<Path> all = new ArrayList<>();
     for (Path volume : volumes) {
-      if (Files.notExists(volume) || volume.toFile().list() != null) {
+      Path folder = volume.resolve(FOLDER);
+      // A drive that is not mounted cannot show where its part of the store lies.
+      if (hasStore(volume) || isListed(volume, stores)) {
+        all.add(volume);
+      } else if (isListed(folder, stores)) {
+        all.add(folder);
+      } else if (!isBesideMinio) {
+        all.add(on(volume, isMinio));
+      } else if (Files.notExists(volume) || volume.toFile().list() != null) {
         // Also on an empty drive: MinIO would take the files of the store for buckets.
-        all.add(volume.resolve(FOLDER));
+        all.add(folder);
       } else {
         warnings.accept(volume + " cannot be read, so the store does not use it.");
       }
     }
     return all;
+  }
+
+  private static boolean isListed(Path disk, List<Path> stores) {
+    return stores.stream().anyMatch(store -> ServerDisks.lists(store, disk));
   }
 
   private static Path on(Path volume, boolean isMinio) {

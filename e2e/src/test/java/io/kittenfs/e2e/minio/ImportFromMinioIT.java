@@ -14,9 +14,11 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -172,7 +174,11 @@ class ImportFromMinioIT {
           .forEach(
               (target, answers) -> {
                 if (target.matches("/\\w+/.*")) {
-                  assertThat(answers.rightValue()).as(target).isEqualTo(404);
+                  // Without its newest version, a key answers with an older one.
+                  Set<Object> allowed = new HashSet<>(Set.of(404));
+                  allowed.addAll(
+                      Maps.filterKeys(expected, it -> it.startsWith(target + "?")).values());
+                  assertThat(answers.rightValue()).as(target).isIn(allowed);
                   assertThat(named).contains(URI.create(target).getPath().substring(1));
                 }
               });

@@ -54,6 +54,8 @@ class ProofOfImportsIT {
     done
     fails kittenfs restore --check old? 2>checked
     test "$(grep -c '^damaged: box/.*do not match the ETag' checked)" = 2
+    fails kittenfs restore --check old? --leave-behind etags 2>checked
+    test "$(grep '^damaged:' checked | cut -d ' ' -f 2)" = box/whole
     fails kittenfs restore old?
     test -z "$(kittenfs ls -r --versions kv:box/)"
     kittenfs restore old? --leave-behind damaged 2>named

@@ -3,6 +3,7 @@ package io.kittenfs.e2e.minio;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -41,6 +42,19 @@ class RefusedImportIT {
     oneCopy.put("KITTEN_REPLICAS", "1");
     try (ServerProcess server = ServerProcess.kittenfs(drives, oneCopy)) {
       assertThat(server.root().s3("HEAD", "/box/9", "").status()).isEqualTo(200);
+    }
+  }
+
+  @Test
+  void aDriveThatIsNotMountedGetsNoNewStore() throws Exception {
+    Path drives = fill("old{1...4}");
+    ServerProcess.kittenfs(drives, Map.of()).close();
+    Files.move(directory.resolve("old4"), directory.resolve("unmounted"));
+    Files.createDirectory(directory.resolve("old4"));
+
+    try (ServerProcess server = ServerProcess.kittenfs(drives, Map.of())) {
+      assertThat(server.root().s3("HEAD", "/box/9", "").status()).isEqualTo(200);
+      assertThat(directory.resolve("old4")).isEmptyDirectory();
     }
   }
 

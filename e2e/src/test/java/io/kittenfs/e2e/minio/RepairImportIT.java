@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A store that 1.2.0 imported with wrong bytes is reported, and one command repairs it. */
 @EnabledOnOs(OS.LINUX)
 class RepairImportIT {
-  private static final Path RELEASE =
+  static final Path RELEASE =
       Path.of(System.getProperty("kittenfs.releases", ""), "882c5f2f", "kittenfs.jar")
           .toAbsolutePath();
 
@@ -24,8 +24,11 @@ class RepairImportIT {
   private static final String PRELUDE =
       """
       mc alias set s $URL "$AWS_ACCESS_KEY_ID" "$AWS_SECRET_ACCESS_KEY"
-      wrong() { for i in $(seq 20); do kittenfs cat "kv:$1/$i" | cmp -s - src/$i || echo $i; done; }
-      history() { kittenfs ls -r --versions --json kv: | sed -E 's/"(etag|digest|md5)":"([^"\\]|\\.)*"//g'; }
+      wrong() {
+        rm -rf got && mc mirror --quiet "s/$1" got >/dev/null
+        for i in $(seq 20); do cmp -s got/$i src/$i || echo $i; done
+      }
+      history() { kittenfs ls -r --versions --json kv: | sed -E 's/"(etag|digest|md5)":[^,]*,//g'; }
       """;
 
   @TempDir private Path directory;
@@ -44,6 +47,10 @@ class RepairImportIT {
     mkdir src
     for i in $(seq 20); do head -c 600000 /dev/urandom >src/$i; done
     head -c 17000000 /dev/urandom >big
+    mc admin user add s ann a-long-password
+    mc admin policy attach s readwrite --user ann
+    mc admin group add s former ann
+    mc admin group disable s former
     mc mb s/plain s/parts
     mc mb --with-lock s/locked
     mc cp -r src/ s/plain
@@ -62,7 +69,7 @@ class RepairImportIT {
       }
       minio.run(directory, "mc", PRELUDE + "mc retention set -r --versions compliance 2d s/locked");
     }
-    try (ServerProcess earlier = ServerProcess.kittenfs(RELEASE, drives)) {
+    try (ServerProcess earlier = ServerProcess.kittenfs(RELEASE, drives, Map.of())) {
       earlier.run(
           directory,
           "mc",
@@ -109,9 +116,19 @@ class RepairImportIT {
     grep '^wrong: kv:plain/renamed' found
     fails kittenfs repair-import old? 2>refusal
     grep 'no token may do it' refusal
-    fails kittenfs status --check
+    fails kittenfs repair-import --accept-loss
 
-    KITTEN_TOKEN=$(cat old1/.kittenfs-data/cluster-secret) kittenfs repair-import old?
+    # Drives that have lost their newest objects do not show that all is right.
+    mkdir part && cp -a old? part && rm -r part/old?/{plain/20,locked/20,parts/4}
+    fails kittenfs repair-import --dry-run part/old? 2>found
+    test "$(grep -cE '^unknown: kv:(plain/20|parts/4):' found)" = 2
+
+    export KITTEN_TOKEN=$(cat old1/.kittenfs-data/cluster-secret)
+    fails kittenfs repair-import old? 2>found
+    grep '^check: user ann' found
+    fails kittenfs status --check
+    mc admin user disable s ann
+    kittenfs repair-import old?
     history | diff before -
     set -- $(cat wrong-plain)
     kittenfs cat kv:plain/renamed | cmp src/$1 -
@@ -162,7 +179,7 @@ class RepairImportIT {
     fails kittenfs repair-import 2>found
     grep 'Without MinIO.s files' found
     for i in 1 2 3 4; do
-      if mc cat s/parts/$i | cmp -s big -; then fails grep "kv:parts/$i" found; else grep "kv:parts/$i: is probably wrong" found; fi
+      if mc cat s/parts/$i | cmp -s big -; then fails grep "kv:parts/$i" found; else grep "kv:parts/$i: .*probably wrong" found; fi
     done
     grep 'probably wrong' found
     fails kittenfs status --check

@@ -60,9 +60,9 @@ final class ServerProcess implements AutoCloseable {
   }
 
   /** An earlier release of KittenFS. */
-  static ServerProcess kittenfs(Path jar, Path data) throws IOException {
+  static ServerProcess kittenfs(Path jar, Path data, Map<String, String> more) throws IOException {
     int port = LeasedPorts.next();
-    ProcessBuilder command = serve(data, port, Map.of());
+    ProcessBuilder command = serve(data, port, more);
     List<String> words = command.command();
     command.command(
         Stream.concat(

@@ -192,6 +192,8 @@ public final class AdminRoutes {
   }
 
   private void markImportCompared(Exchange exchange) throws IOException {
+    // MinIO's files may be the only right copy of a locked version.
+    control.requireSecretBesideLocks(exchange);
     importing.markCompared();
     exchange.status(204);
   }

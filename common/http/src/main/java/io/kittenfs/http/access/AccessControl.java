@@ -198,7 +198,7 @@ public final class AccessControl {
         && rules().haveLocks()) {
       throw new KittenException(
           ErrorCode.FORBIDDEN,
-          "This could give up locked versions, so no token may do it. Send the cluster's secret, from the file cluster-secret, as the token. Nothing was changed.");
+          "This could affect locked versions, so no token may do it. Send the cluster's secret, from the file cluster-secret, as the token. Nothing was changed.");
     }
   }
 
