@@ -12,6 +12,10 @@ record Fact(String subject, String aspect) {
     return subject.replaceFirst(" (null|[0-9a-f-]{36})$", "");
   }
 
+  String bucket() {
+    return subject.replaceFirst("/.*", "");
+  }
+
   @Override
   public String toString() {
     return subject + ": " + aspect;

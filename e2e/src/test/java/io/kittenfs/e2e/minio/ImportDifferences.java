@@ -17,6 +17,8 @@ import java.util.stream.Collectors;
  */
 record ImportDifferences(
     Map<Fact, String> minio, Map<Fact, String> kittenfs, LossCauses causes, String output) {
+  private static final String LOCK_HEADERS = "x-amz-object-lock-.*";
+
   /** The values are empty where a server lacks the fact. */
   private record Difference(Fact fact, String theirs, String ours) {
     boolean is(String aspects) {
@@ -66,6 +68,14 @@ record ImportDifferences(
                     && (isUnreadable(it.fact.subject()) || it.fact.subject().equals(it.name()))
                     && !isInventedMarker(it)),
         new Allowed(
+            "MinIO copies a lock into a bucket without object lock. With a note, that bucket gets object lock, or the copy loses its lock.",
+            it ->
+                (it.is("lock|retention|hold")
+                        ? it.theirs.isEmpty()
+                        : it.is(LOCK_HEADERS) && it.isLost())
+                    && hasOnlyCopiedLocks(it.fact.bucket())
+                    && isNamed(LossCauses.NOTE, "bucket " + it.fact.bucket())),
+        new Allowed(
             "A header in Latin-1 arrives in UTF-8, with a note.",
             it -> it.ours.equals(inUtf8(it.theirs)) && isNamed(LossCauses.NOTE, it.name())),
         new Allowed(
@@ -101,6 +111,12 @@ record ImportDifferences(
                     && isNamed("policies", it.name().replace(AdminWrites.ACCOUNT, ""))));
   }
 
+  private boolean hasOnlyCopiedLocks(String bucket) {
+    return !minio.containsKey(new Fact(bucket, "lock"))
+        && minio.keySet().stream()
+            .anyMatch(it -> it.bucket().equals(bucket) && it.aspect().matches(LOCK_HEADERS));
+  }
+
   private boolean isUnreadable(String subject) {
     return StoreFacts.UNREADABLE.equals(minio.get(new Fact(subject, "status")));
   }
@@ -128,6 +144,8 @@ record ImportDifferences(
   /** The causes of losses that the import has not named. */
   List<String> unnamed() {
     return causes.names().entries().stream()
+        // A write that was never acknowledged is no loss.
+        .filter(it -> !it.getValue().contains(MinioEvents.INTERRUPTED))
         .filter(it -> !isNamed(it.getKey(), it.getValue()))
         .map(it -> it.getValue() + ": no line of the kind " + it.getKey() + " names it")
         .toList();

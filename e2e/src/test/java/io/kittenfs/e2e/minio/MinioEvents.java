@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /** The steps of an {@link ImportHistory} that kill, heal or upgrade MinIO, or change its drives. */
 final class MinioEvents {
-  private static final String INTERRUPTED = "interrupted/";
+  static final String INTERRUPTED = "interrupted/";
   private static final int WRITERS = 4;
 
   private final ImportHistory history;

@@ -12,6 +12,11 @@ record ObjectName(String bucket, String key, String version) {
     return new ObjectName(bucket, key, "");
   }
 
+  /** A write that returned no id has created the version {@code null}. */
+  ObjectName withVersion() {
+    return version.isEmpty() ? new ObjectName(bucket, key, "null") : this;
+  }
+
   /** The target of a request for it. */
   String target() {
     return "/%s/%s%s"

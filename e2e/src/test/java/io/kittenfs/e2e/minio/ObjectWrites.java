@@ -48,9 +48,7 @@ record ObjectWrites(ImportHistory history, Choices choices, ObjectOptions option
     if (choices.nextBoolean()) {
       return name.present();
     }
-    return name.version().isEmpty() && choices.nextBoolean()
-        ? new ObjectName(name.bucket(), name.key(), "null")
-        : name;
+    return name.version().isEmpty() && choices.nextBoolean() ? name.withVersion() : name;
   }
 
   private ObjectName locked() {
@@ -231,7 +229,7 @@ record ObjectWrites(ImportHistory history, Choices choices, ObjectOptions option
     String id = SigningClient.uploadId(begun);
     StringBuilder parts = new StringBuilder();
     int number = 0;
-    for (int left = choices.of(1, 1, 2, 2, 3); left > 0; left--) {
+    for (int left = choices.of(1, 1, 1, 1, 2, 2, 2, 3); left > 0; left--) {
       number += choices.of(1, 1, 6);
       S3Request part = part(name, left == 1, last == Operation.UPLOAD_PART_COPY);
       addChecksum(part, algorithm);

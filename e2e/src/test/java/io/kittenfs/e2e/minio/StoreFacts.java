@@ -157,7 +157,7 @@ final class StoreFacts {
   /** Reads these versions, and the present version of each of their keys. */
   void readObjects(Collection<ObjectName> names) {
     names.stream()
-        .flatMap(it -> Stream.of(it, it.present()))
+        .flatMap(it -> Stream.of(it, it.present(), it.withVersion()))
         .distinct()
         .parallel()
         .forEach(this::read);
