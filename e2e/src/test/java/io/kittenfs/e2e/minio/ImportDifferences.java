@@ -102,13 +102,13 @@ record ImportDifferences(
                     && it.isLost()
                     && causes.holds(it.name(), AdminWrites.PATTERN)
                     && (isNamed("policies", AdminWrites.PATTERN)
-                        || isNamed("policies", it.name()))),
+                        || isNamed("policies,users", it.name()))),
         new Allowed(
             "A user with a Deny that cannot be kept loses all rights, and is named.",
             it ->
                 it.isLost()
                     && causes.holdsDeny(it.name())
-                    && isNamed("policies", it.name().replace(AdminWrites.ACCOUNT, ""))));
+                    && isNamed("policies,users", it.name().replace(AdminWrites.ACCOUNT, ""))));
   }
 
   private boolean hasOnlyCopiedLocks(String bucket) {

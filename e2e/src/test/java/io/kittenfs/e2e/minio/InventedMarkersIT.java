@@ -32,8 +32,9 @@ class InventedMarkersIT {
     mc mb --with-lock s/locked
     mc retention set --default compliance 1d s/locked
     head -c 3000000 /dev/urandom >newest
+    echo older >older
     for key in box/key box/lost locked/key; do
-      echo older | mc pipe s/$key
+      mc cp older s/$key
       mc cp newest s/$key
     done
     """);

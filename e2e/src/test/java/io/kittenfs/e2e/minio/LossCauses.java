@@ -23,6 +23,9 @@ final class LossCauses {
   /** The names of all policies that apply to an access key. */
   private final SetMultimap<String, String> policies = HashMultimap.create();
 
+  /** A service account stays behind whole if its own policy does. */
+  private final boolean hasUnsupportedAccount;
+
   LossCauses(ServerProcess oracle, Map<Fact, String> facts, AdminWrites writes) {
     facts.forEach(this::add);
     for (String bucket : BucketWrites.BUCKETS) {
@@ -47,6 +50,9 @@ final class LossCauses {
       }
     }
     writes.policiesOfAccounts().forEach(policies::put);
+    hasUnsupportedAccount =
+        writes.policiesOfAccounts().values().stream()
+            .anyMatch(it -> isUnsupported(it) || hasDeny(it));
   }
 
   private void add(Fact fact, String value) {
@@ -85,6 +91,9 @@ final class LossCauses {
     kinds.remove(NOTE);
     if (policies.values().stream().anyMatch(it -> isUnsupported(it) || hasDeny(it))) {
       kinds.add("policies");
+    }
+    if (hasUnsupportedAccount) {
+      kinds.add("users");
     }
     return String.join(",", kinds);
   }

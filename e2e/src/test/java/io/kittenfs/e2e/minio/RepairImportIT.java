@@ -28,6 +28,9 @@ class RepairImportIT {
         rm -rf got && mc mirror --quiet "s/$1" got >/dev/null
         for i in $(seq 20); do cmp -s got/$i src/$i || echo $i; done
       }
+      digests() {
+        kittenfs ls -r --versions --json kv: | grep -v '^{"key":"[.]s3/' | grep -o 'sha-256:[0-9a-f]*' | cut -c 9-
+      }
       history() { kittenfs ls -r --versions --json kv: | sed -E 's/"(etag|digest|md5)":[^,]*,//g'; }
       """;
 
@@ -141,8 +144,8 @@ class RepairImportIT {
 
     # No old version has wrong bytes, and none comes back with undo or from a backup.
     sha256sum src/* big <(echo later) | cut -c 1-64 >right
-    digests() { kittenfs ls -r --versions --json kv: | grep -o 'sha-256:[0-9a-f]*' | cut -c 9-; }
-    test -z "$(digests | grep -vxFf right)"
+    digests >stored
+    fails grep -vxFf right stored
     kittenfs undo kv:plain/$1
     kittenfs undo kv:plain/$3
     test -z "$(wrong plain)"
@@ -156,10 +159,11 @@ class RepairImportIT {
       other.run(
           directory,
           "mc",
-          """
+          PRELUDE
+              + """
     kittenfs restore full.tar next.tar
-    kittenfs ls -r --versions --json kv: | grep -o 'sha-256:[0-9a-f]*' | cut -c 9- >restored
-    test -z "$(grep -vxFf right restored)"
+    digests >restored
+    fails grep -vxFf right restored
     """);
     }
   }
@@ -183,7 +187,7 @@ class RepairImportIT {
     done
     grep 'probably wrong' found
     fails kittenfs status --check
-    kittenfs repair-import --accept-loss
+    KITTEN_TOKEN=$(cat old1/.kittenfs-data/cluster-secret) kittenfs repair-import --accept-loss
     kittenfs status >status
     fails grep 'wrong bytes' status
     """);
