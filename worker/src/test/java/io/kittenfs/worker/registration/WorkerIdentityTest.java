@@ -128,7 +128,7 @@ class WorkerIdentityTest {
 
     assertThat(Files.readString(directory.resolve("identity.json")))
         .contains("\"engine\":\"java\"")
-        .contains("\"format_version\":6");
+        .contains("\"format_version\":7");
   }
 
   @Test
@@ -191,10 +191,10 @@ class WorkerIdentityTest {
   void aDirectoryOfALaterFormatIsLeftAlone() throws IOException {
     start();
     Path file = directory.resolve("identity.json");
-    String later = Files.readString(file).replace("\"format_version\":6", "\"format_version\":7");
+    String later = Files.readString(file).replace("\"format_version\":7", "\"format_version\":8");
     Files.writeString(file, later);
 
-    assertThatThrownBy(this::start).hasMessageContaining("format 7");
+    assertThatThrownBy(this::start).hasMessageContaining("format 8");
     assertThat(Files.readString(file)).isEqualTo(later);
   }
 
@@ -219,7 +219,7 @@ class WorkerIdentityTest {
         .isEqualTo(
             before
                 .replace("\"incarnation\":6", "\"incarnation\":7")
-                .replace("\"format_version\":1", "\"format_version\":6"));
+                .replace("\"format_version\":1", "\"format_version\":7"));
   }
 
   private static ClusterView viewWith(UUID worker, int index) {
