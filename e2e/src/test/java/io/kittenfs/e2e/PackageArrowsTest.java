@@ -521,6 +521,7 @@ class PackageArrowsTest {
             "app",
             "tls",
             "app.mirror",
+            "app.minio",
             "app.serve",
             "app.disks",
             "app.cp",
