@@ -4,13 +4,17 @@ import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
+import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.KeyVersions;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.minio.RepairReport.Outcome;
+import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.Account;
 import io.kittenfs.model.BucketName;
+import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.Versioning;
 import io.kittenfs.wire.TokenInfo;
 import java.io.IOException;
 import java.time.Instant;
@@ -174,17 +178,27 @@ final class ImportRepair {
     return history;
   }
 
+  /** Stores the versions that MinIO has above the hidden one. The marker stays in the history. */
   private void repair(InventedMarker invented, List<MinioVersion> versions) throws IOException {
     String name = invented.marker().name();
     String why = "the import hid it under a delete marker that nobody made.";
     try {
       List<ImportedVersion> missing = invented.missingOf(versions, now);
-      if (!isDryRun) {
-        String bucket = invented.bucket();
-        invented.replace(keys, missing, MinioBucket.settings(drives, bucket, Findings.IGNORED));
+      if (missing.isEmpty()) {
+        report.add(Outcome.WRONG, name, why + " kittenfs undo brings it back.");
+      } else if (isDryRun) {
+        report.add(Outcome.WRONG, name, why);
+      } else {
+        BucketSettings bucket = MinioBucket.settings(drives, invented.bucket(), Findings.IGNORED);
+        for (ImportedVersion version : missing) {
+          version.store(keys, bucket.with(Versioning.ENABLED));
+        }
+        report.add(Outcome.REPAIRED, name, why);
       }
-      report.add(isDryRun ? Outcome.WRONG : Outcome.REPAIRED, name, why);
-    } catch (Loss.Found e) {
+    } catch (Loss.Found | CommandFailure e) {
+      if (e instanceof CommandFailure failure && !failure.is(ErrorCode.FORBIDDEN)) {
+        throw failure;
+      }
       report.add(
           Outcome.WRONG,
           name,

@@ -1,11 +1,6 @@
 package io.kittenfs.app.minio;
 
 import io.kittenfs.api.VersionEntry;
-import io.kittenfs.app.client.RemoteKeys;
-import io.kittenfs.client.internal.Call;
-import io.kittenfs.model.BucketSettings;
-import io.kittenfs.model.Versioning;
-import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +28,7 @@ record InventedMarker(StoredEntry marker, StoredEntry hidden) {
   }
 
   /**
-   * The versions of MinIO that belong in its place, the newest first.
+   * The versions of MinIO that belong above it, the newest first.
    *
    * @throws Loss.Found if the key would then differ from MinIO's present object
    */
@@ -47,14 +42,5 @@ record InventedMarker(StoredEntry marker, StoredEntry hidden) {
       throw Loss.DAMAGED.because("MinIO's files lack some of its versions.");
     }
     return newer;
-  }
-
-  /** Stores the missing versions, and removes the marker. */
-  void replace(RemoteKeys keys, List<ImportedVersion> missing, BucketSettings bucket)
-      throws IOException {
-    for (ImportedVersion version : missing) {
-      version.store(keys, bucket.with(Versioning.ENABLED));
-    }
-    keys.ask(Call.ofVersion("DELETE", marker.entry().key(), marker.entry().version()));
   }
 }

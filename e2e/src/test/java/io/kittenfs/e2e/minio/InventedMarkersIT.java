@@ -19,7 +19,7 @@ class InventedMarkersIT {
   @TempDir private Path directory;
 
   @Test
-  void theRepairBringsTheNewestVersionAndRemovesTheMarker() throws Exception {
+  void theRepairBringsTheNewestVersionOrSaysWhyNot() throws Exception {
     assumeTrue(Files.exists(RepairImportIT.RELEASE), "needs the release that .ci/run builds");
     Path drives = directory.resolve("old{1...4}");
     try (ServerProcess minio = ServerProcess.minio(drives)) {
@@ -56,10 +56,8 @@ class InventedMarkersIT {
     fails kittenfs repair-import whole/old? 2>found
     grep '^wrong: kv:box/lost: .*cannot be imported' found
     fails kittenfs cat kv:box/lost
-    for bucket in box locked; do
-      kittenfs cat kv:$bucket/key | cmp newest -
-      test "$(kittenfs ls --versions --json kv:$bucket/key | wc -l)" = 2
-    done
+    grep '^wrong: kv:locked/key: .*is locked' found
+    kittenfs cat kv:box/key | cmp newest -
     """);
     }
   }

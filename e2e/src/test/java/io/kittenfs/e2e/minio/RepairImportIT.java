@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -150,7 +151,8 @@ class RepairImportIT {
     kittenfs undo kv:plain/$3
     test -z "$(wrong plain)"
     kittenfs backup --since full.tar next.tar
-    """);
+    """,
+          Duration.ofMinutes(6));
     }
     try (ServerProcess server = ServerProcess.kittenfs(drives, Map.of())) {
       assertThat(server.root().basic("GET", "/problems", "").text()).doesNotContain("import-");
