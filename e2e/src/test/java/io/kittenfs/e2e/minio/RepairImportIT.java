@@ -157,7 +157,12 @@ class RepairImportIT {
     try (ServerProcess server = ServerProcess.kittenfs(drives, Map.of())) {
       assertThat(server.root().basic("GET", "/problems", "").text()).doesNotContain("import-");
     }
-    try (ServerProcess other = ServerProcess.kittenfs(directory.resolve("other"), Map.of())) {
+    // The backup's users are sealed with the secret.
+    Path restored = Files.createDirectory(directory.resolve("other"));
+    Files.copy(
+        directory.resolve("old1/.kittenfs-data/cluster-secret"),
+        restored.resolve("cluster-secret"));
+    try (ServerProcess other = ServerProcess.kittenfs(restored, Map.of())) {
       other.run(
           directory,
           "mc",
