@@ -109,14 +109,15 @@ public final class ServerDisks {
     warnOfSharedFileSystems();
   }
 
-  /** Whether the list of disks in a directory names a path. False if it cannot be read. */
-  public static boolean lists(Path directory, Path disk) {
+  /** The disks that the list in a directory names. Empty if it cannot be read. */
+  public static List<Path> listedIn(Path directory) {
     try {
       return DiskList.read(directory).stream()
           .flatMap(list -> list.disks().stream())
-          .anyMatch(entry -> Path.of(entry.path()).equals(disk.toAbsolutePath().normalize()));
+          .map(entry -> Path.of(entry.path()))
+          .toList();
     } catch (IOException e) {
-      return false;
+      return List.of();
     }
   }
 

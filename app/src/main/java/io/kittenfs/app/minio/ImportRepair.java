@@ -4,18 +4,12 @@ import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
-import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.KeyVersions;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.minio.RepairReport.Outcome;
-import io.kittenfs.error.ErrorCode;
-import io.kittenfs.model.Account;
 import io.kittenfs.model.BucketName;
-import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
-import io.kittenfs.model.Versioning;
-import io.kittenfs.wire.TokenInfo;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,7 +36,7 @@ final class ImportRepair {
   private final MinioDrives drives;
   private final RemoteKeys keys;
   private final RepairReport report;
-  private final Instant now;
+  private final MarkerRepair markers;
   private final boolean isDryRun;
 
   /**
@@ -67,7 +61,7 @@ final class ImportRepair {
 
   ImportRepair(
       MinioDrives drives, RemoteKeys keys, RepairReport report, Instant now, boolean isDryRun) {
-    this.now = now;
+    this.markers = new MarkerRepair(drives, keys, report, now, isDryRun);
     this.drives = drives;
     this.keys = keys;
     this.report = report;
@@ -87,7 +81,7 @@ final class ImportRepair {
           "note: %,d versions of MinIO are not in the store under their key. They were left behind, or removed or renamed since."
               .formatted(absent.sum()));
     }
-    reportDisabledGroups();
+    DisabledGroups.report(drives, keys, report);
   }
 
   /** Runs a step for several keys at once. The search in the store finds what cannot be read. */
@@ -119,8 +113,7 @@ final class ImportRepair {
   private void compare(String key, List<MinioVersion> versions) throws IOException {
     List<StoredEntry> history = historyOf(key);
     Optional<InventedMarker> invented = InventedMarker.above(history);
-    if (invented.isPresent()) {
-      repair(invented.get(), versions);
+    if (invented.isPresent() && markers.repair(invented.get(), versions)) {
       history = historyOf(key);
     }
     ListMultimap<String, StoredEntry> bySource = ArrayListMultimap.create();
@@ -176,35 +169,6 @@ final class ImportRepair {
     List<StoredEntry> history = new ArrayList<>();
     new KeyVersions(keys).historyOf(key).map(StoredEntry::new).forEach(history::add);
     return history;
-  }
-
-  /** Stores the versions that MinIO has above the hidden one. The marker stays in the history. */
-  private void repair(InventedMarker invented, List<MinioVersion> versions) throws IOException {
-    String name = invented.marker().name();
-    String why = "the import hid it under a delete marker that nobody made.";
-    try {
-      List<ImportedVersion> missing = invented.missingOf(versions, now);
-      if (missing.isEmpty()) {
-        report.add(Outcome.WRONG, name, why + " kittenfs undo brings it back.");
-      } else if (isDryRun) {
-        report.add(Outcome.WRONG, name, why);
-      } else {
-        BucketSettings bucket = MinioBucket.settings(drives, invented.bucket(), Findings.IGNORED);
-        for (ImportedVersion version : missing) {
-          version.store(keys, bucket.with(Versioning.ENABLED));
-        }
-        report.add(Outcome.REPAIRED, name, why);
-      }
-    } catch (Loss.Found | CommandFailure e) {
-      if (e instanceof CommandFailure failure && !failure.is(ErrorCode.FORBIDDEN)) {
-        throw failure;
-      }
-      report.add(
-          Outcome.WRONG,
-          name,
-          "%s MinIO's newest version cannot be imported: %s Store it again from its source."
-              .formatted(why, e.getMessage()));
-    }
   }
 
   private void repair(StoredEntry entry, MinioVersion right, String why) throws IOException {
@@ -276,29 +240,5 @@ final class ImportRepair {
             .toList();
     copies.get(wrong).removeAll(Set.copyOf(taken));
     return taken;
-  }
-
-  /** 1.2.0 gave the members of a disabled group their other policies. */
-  private void reportDisabledGroups() throws IOException {
-    MinioGroups groups = new MinioGroups(new IamFiles(drives, Findings.IGNORED));
-    if (groups.members().stream().allMatch(user -> groups.disabledOf(user).isEmpty())) {
-      return;
-    }
-    for (TokenInfo user : keys.ask("/tokens", TokenInfo[].class)) {
-      if (user.belongsToUser()
-          && user.account() != null
-          && !user.account().policies().isEmpty()
-          && !user.is(Account.Flag.DISABLED)) {
-        String name = user.token().accessKey();
-        groups
-            .disabledOf(name)
-            .ifPresent(
-                group ->
-                    report.addDoubt(
-                        "user " + name,
-                        "has rights here, but had none in MinIO, where its group %s is disabled. To lock it out: mc admin user disable ALIAS %s"
-                            .formatted(group, name)));
-      }
-    }
   }
 }

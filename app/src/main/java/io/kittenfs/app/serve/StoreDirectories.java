@@ -11,7 +11,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Where a store lies on volumes that may be, or have been, the drives of MinIO. */
@@ -23,16 +25,20 @@ final class StoreDirectories {
 
   /** One directory for each volume, except for failed drives of MinIO that it never used. */
   static List<Path> on(List<Path> volumes, boolean isMinio, Consumer<String> warnings) {
-    List<Path> stores =
-        volumes.stream().map(it -> on(it, isMinio)).filter(StoreDirectories::hasStore).toList();
+    Set<Path> listed =
+        volumes.stream()
+            .map(it -> on(it, isMinio))
+            .filter(StoreDirectories::hasStore)
+            .flatMap(store -> ServerDisks.listedIn(store).stream())
+            .collect(Collectors.toSet());
     boolean isBesideMinio = isMinio && volumes.stream().anyMatch(MinioDrives::isDrive);
     List<Path> all = new ArrayList<>();
     for (Path volume : volumes) {
       Path folder = volume.resolve(FOLDER);
       // A drive that is not mounted cannot show where its part of the store lies.
-      if (hasStore(volume) || isListed(volume, stores)) {
+      if (hasStore(volume) || listed.contains(volume.toAbsolutePath().normalize())) {
         all.add(volume);
-      } else if (isListed(folder, stores)) {
+      } else if (listed.contains(folder.toAbsolutePath().normalize())) {
         all.add(folder);
       } else if (!isBesideMinio) {
         all.add(on(volume, isMinio));
@@ -44,10 +50,6 @@ final class StoreDirectories {
       }
     }
     return all;
-  }
-
-  private static boolean isListed(Path disk, List<Path> stores) {
-    return stores.stream().anyMatch(store -> ServerDisks.lists(store, disk));
   }
 
   private static Path on(Path volume, boolean isMinio) {

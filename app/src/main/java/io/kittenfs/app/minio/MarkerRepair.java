@@ -1,0 +1,49 @@
+package io.kittenfs.app.minio;
+
+import io.kittenfs.app.client.CommandFailure;
+import io.kittenfs.app.client.RemoteKeys;
+import io.kittenfs.app.minio.RepairReport.Outcome;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.model.BucketSettings;
+import io.kittenfs.model.Versioning;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+
+/** Repairs the keys that have an {@link InventedMarker}. */
+record MarkerRepair(
+    MinioDrives drives, RemoteKeys keys, RepairReport report, Instant now, boolean isDryRun) {
+  /**
+   * Stores the versions that MinIO has above the hidden one. The marker stays in the history.
+   *
+   * @return whether it may have stored any
+   */
+  boolean repair(InventedMarker invented, List<MinioVersion> versions) throws IOException {
+    String name = invented.marker().name();
+    String why = "the import hid it under a delete marker that nobody made.";
+    try {
+      List<ImportedVersion> missing = invented.missingOf(versions, now);
+      if (missing.isEmpty()) {
+        report.add(Outcome.WRONG, name, why + " kittenfs undo brings it back.");
+      } else if (isDryRun) {
+        report.add(Outcome.WRONG, name, why);
+      } else {
+        BucketSettings bucket = MinioBucket.settings(drives, invented.bucket(), Findings.IGNORED);
+        for (ImportedVersion version : missing) {
+          version.store(keys, bucket.with(Versioning.ENABLED));
+        }
+        report.add(Outcome.REPAIRED, name, why);
+      }
+    } catch (Loss.Found | CommandFailure e) {
+      if (e instanceof CommandFailure failure && !failure.is(ErrorCode.FORBIDDEN)) {
+        throw failure;
+      }
+      report.add(
+          Outcome.WRONG,
+          name,
+          "%s MinIO's newest version cannot be imported: %s Store it again from its source."
+              .formatted(why, e.getMessage()));
+    }
+    return !isDryRun;
+  }
+}
