@@ -416,7 +416,7 @@ final class ClusterParts implements Closeable {
     Optional<SlotReport> report = manager.soloReport(mover::destinations);
     report.ifPresent(told -> events.observe(told.owned()));
     guard.shrinkCache(0);
-    DiskSpace space = diskWatch.poll();
+    DiskSpace space = diskWatch.poll(guard.lacksRoom());
     isFull = space.full();
     SpaceUse use = spaceUse(own);
     return new WorkerReport(

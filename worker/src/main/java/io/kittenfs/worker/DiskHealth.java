@@ -36,7 +36,10 @@ public final class DiskHealth implements SpaceGuard.Health {
 
   private volatile Optional<Finding> found = Optional.empty();
 
-  /** Whether the {@link SpareInodes} were given up. */
+  /** Whether the {@link SpareInodes} were given up, and must be taken again. */
+  private volatile boolean lacksSpares;
+
+  /** Whether the last attempt to take them has found too few inodes. */
   private volatile boolean lacksInodes;
 
   /** When the check began that runs now. */
@@ -99,7 +102,7 @@ public final class DiskHealth implements SpaceGuard.Health {
     if (found.isPresent()) {
       return tryWrite(data, recoveryBytes);
     }
-    if (lacksInodes) {
+    if (lacksSpares) {
       takeSpareInodes(data);
     }
     try {
@@ -114,6 +117,7 @@ public final class DiskHealth implements SpaceGuard.Health {
 
   void takeSpareInodes(Path data) {
     lacksInodes = !SpareInodes.take(data);
+    lacksSpares = lacksInodes;
   }
 
   /**
@@ -125,7 +129,8 @@ public final class DiskHealth implements SpaceGuard.Health {
     if (fault
         .filter(it -> it.cause() == Cause.NO_INODES || it.cause() == Cause.FAILED)
         .isPresent()) {
-      lacksInodes = true;
+      lacksSpares = true;
+      lacksInodes |= fault.get().cause() == Cause.NO_INODES;
       SpareInodes.release(data);
       fault = attempt(data, bytes);
     }
@@ -169,6 +174,16 @@ public final class DiskHealth implements SpaceGuard.Health {
                     "The disk that would store this "
                         + fault.cause().text()
                         + ". Nothing was stored; kittenfs status names the disk and the remedy."));
+  }
+
+  @Override
+  public boolean lacksBytes() {
+    return is(Cause.FULL);
+  }
+
+  @Override
+  public boolean lacksInodes() {
+    return is(Cause.NO_INODES);
   }
 
   @Override

@@ -36,8 +36,12 @@ final class DiskWatch {
     this.minFree = minFree;
   }
 
-  /** Measures the disk now. */
-  DiskSpace poll() {
+  /**
+   * Measures the disk now.
+   *
+   * @param lacksRoom whether it refuses writes for lack of bytes or inodes, whatever is free
+   */
+  DiskSpace poll(boolean lacksRoom) {
     long now = free.getAsLong();
     int factor = nearlyFull ? 3 : 2;
     long room = now - minFree - backlog.getAsLong();
@@ -49,7 +53,7 @@ final class DiskWatch {
         total.getAsLong(),
         nearlyFull,
         0,
-        room < 0,
+        room < 0 || lacksRoom,
         false,
         null,
         minFree,

@@ -33,10 +33,9 @@ final class WorkerDisk {
 
   private final Path directory;
   private final FileSystems fileSystems;
-  private final String name;
+  private final String fileSystem;
   private final OptionalLong capacity;
 
-  private final long minFree;
   private final DiskHealth health;
 
   private volatile long used;
@@ -51,11 +50,10 @@ final class WorkerDisk {
 
   WorkerDisk(Path directory, FileSystems fileSystems, WorkerSettings settings, DiskHealth health) {
     this.capacity = settings.capacity();
-    this.minFree = settings.minFree();
     this.health = health;
     this.directory = directory;
     this.fileSystems = fileSystems;
-    this.name = capacity.isPresent() ? directory.toString() : fileSystems.name(directory);
+    this.fileSystem = fileSystems.name(directory);
   }
 
   /** Keeps count of the bytes that the capacity limits, until the result is closed. */
@@ -74,17 +72,19 @@ final class WorkerDisk {
     return Math.min(lastSize, capacity.orElse(Long.MAX_VALUE));
   }
 
+  /** The bytes that are really free, whatever else may be wrong with the disk. */
   long free() {
+    long free = freeOnFileSystem();
+    return capacity.isEmpty() ? free : Math.max(0, Math.min(free, capacity.getAsLong() - used));
+  }
+
+  private long freeOnFileSystem() {
     long free = fileSystems.free(directory);
     if (free == 0 && fileSystems.size(directory) == 0) {
       free = lastFree;
     }
     lastFree = free;
-    if (health.is(Cause.NO_INODES, Cause.FULL)) {
-      // Too little for values, and enough for deletions.
-      free = Math.min(free, minFree - minFree / 8);
-    }
-    return capacity.isEmpty() ? free : Math.max(0, Math.min(free, capacity.getAsLong() - used));
+    return free;
   }
 
   /** Whether it takes no writes, however much is deleted. */
@@ -132,7 +132,7 @@ final class WorkerDisk {
             Math.min(ALWAYS_LARGE, size() / (2 * SlotTable.SLOTS)));
     return new DiskLoad(
         directory.toAbsolutePath().normalize().toString(),
-        name,
+        capacity.isPresent() ? directory.toString() : fileSystem,
         bytes,
         health.fault().isPresent() && !isFrozen()
             ? Math.min(0, room)
@@ -143,6 +143,7 @@ final class WorkerDisk {
             .limit(MAX_LARGE_SLOTS)
             .collect(
                 ImmutableSortedMap.toImmutableSortedMap(
-                    Comparator.naturalOrder(), Map.Entry::getKey, Map.Entry::getValue)));
+                    Comparator.naturalOrder(), Map.Entry::getKey, Map.Entry::getValue)),
+        capacity.isPresent() ? new DiskLoad.FileSystem(fileSystem, freeOnFileSystem()) : null);
   }
 }

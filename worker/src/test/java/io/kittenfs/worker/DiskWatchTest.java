@@ -12,14 +12,14 @@ class DiskWatchTest {
 
   private boolean isNearlyFull(DiskWatch disk, long now) {
     free.set(now);
-    return disk.poll().nearlyFull();
+    return disk.poll(false).nearlyFull();
   }
 
   @Test
   void itIsNearlyFullBelowTwiceMinFreeUntilThreeTimesThatIsFree() {
     DiskWatch disk = new DiskWatch(free::get, () -> 0, () -> 0, () -> 9000, 100);
     assertThat(isNearlyFull(disk, 200)).isFalse();
-    assertThat(disk.poll())
+    assertThat(disk.poll(false))
         .isEqualTo(
             new DiskSpace(
                 200, 9000, false, 0, false, false, null, 100, false, null, false, 0, null, null));
@@ -33,9 +33,9 @@ class DiskWatchTest {
   void itIsFullBelowMinFree() {
     DiskWatch disk = new DiskWatch(free::get, () -> 0, () -> 0, () -> 9000, 100);
     free.set(100);
-    assertThat(disk.poll().full()).isFalse();
+    assertThat(disk.poll(false).full()).isFalse();
     free.set(99);
-    assertThat(disk.poll().full()).isTrue();
+    assertThat(disk.poll(false).full()).isTrue();
   }
 
   @Test
@@ -56,7 +56,7 @@ class DiskWatchTest {
   @Test
   void itIsFullWhileACompactionNeedsTheRest() {
     free.set(1000);
-    assertThat(new DiskWatch(free::get, () -> 0, () -> 901, () -> 9000, 100).poll().full())
+    assertThat(new DiskWatch(free::get, () -> 0, () -> 901, () -> 9000, 100).poll(false).full())
         .isTrue();
   }
 }

@@ -50,6 +50,16 @@ public final class SpaceGuard {
       return Optional.empty();
     }
 
+    /** Whether a trial write has found no space, even if the file system reports some. */
+    default boolean lacksBytes() {
+      return false;
+    }
+
+    /** Whether it takes no further file. The databases can still write. */
+    default boolean lacksInodes() {
+      return false;
+    }
+
     /** Lets the disk be checked soon. */
     default void writeFailed() {}
   }
@@ -134,9 +144,14 @@ public final class SpaceGuard {
     return sum;
   }
 
-  /** Whether writes are refused. */
+  /** Whether writes are refused for lack of bytes. */
   public boolean isFull() {
-    return room() < 0;
+    return room() < 0 || health.lacksBytes();
+  }
+
+  /** Whether writes are refused for lack of bytes or of inodes. */
+  public boolean lacksRoom() {
+    return isFull() || health.lacksInodes();
   }
 
   /** Whether less than twice the space is free that has to stay so. */
@@ -217,7 +232,8 @@ public final class SpaceGuard {
    * causes no warning.
    */
   public long spare() {
-    return LongMath.saturatedSubtract(room(), LongMath.saturatedMultiply(2, minFree));
+    long room = lacksRoom() ? Math.min(0, room()) : room();
+    return LongMath.saturatedSubtract(room, LongMath.saturatedMultiply(2, minFree));
   }
 
   /** Sets the cache on this disk, which frees the given number of bytes at once. */
@@ -291,7 +307,8 @@ public final class SpaceGuard {
 
   /**
    * Gives up the oldest kept values, as far as space would be {@linkplain #isShort short} even
-   * without the dead rows. So writes seldom have to wait for that.
+   * without the dead rows. So writes seldom have to wait for that. They stay if the disk would
+   * still take no write without them, as when another program has filled it.
    *
    * @return whether to call this again soon
    */
@@ -300,11 +317,17 @@ public final class SpaceGuard {
     return isShort()
         && shortage(0) > 0
         && keptBytes() > 0
+        && wouldTakeWrites()
         && alone(
             () ->
                 isRemoving()
                     || giveUp(
                         shortage(reserves.stream().mapToLong(Reserve::temporaryBytes).sum())));
+  }
+
+  private boolean wouldTakeWrites() {
+    return free() + deadBytes() + keptBytes() > minFree
+        && (health.lacksBytes() || health.refusal().isEmpty());
   }
 
   private long shortage(long temporary) {

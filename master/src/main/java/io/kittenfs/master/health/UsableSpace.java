@@ -8,19 +8,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Estimates how many more bytes of values a cluster can store, with its present copies. */
 final class UsableSpace {
   private UsableSpace() {}
 
-  /** Workers that cannot name their disks are taken to share one if the sizes are equal. */
-  private record Disk(String host, String fileSystem) {
-    static Disk of(MemberFacts worker) {
-      return new Disk(
-          worker.member().address().url().host(),
-          worker.load().map(DiskLoad::disk).orElse(worker.disk().total() + " bytes"));
-    }
-  }
+  /** A disk of {@code --capacity}, or a file system. */
+  private record Disk(String host, String name) {}
+
+  /** The free bytes of a disk, as one of its workers sees them. */
+  private record Share(MemberFacts worker, Disk disk, long free) {}
 
   /**
    * @param worker the index of a worker on the disk that fills first
@@ -34,24 +32,37 @@ final class UsableSpace {
   static Optional<Limit> of(ClusterFacts facts) {
     return facts.members().values().stream()
         .filter(worker -> worker.disk() != null && facts.slotsOn(worker.index()) > 0)
-        .collect(Collectors.groupingBy(Disk::of))
+        .flatMap(UsableSpace::shares)
+        .collect(Collectors.groupingBy(Share::disk))
         .values()
         .stream()
-        .map(workers -> limit(facts, workers))
+        .map(shares -> limit(facts, shares))
         .min(Comparator.comparingLong(Limit::bytes).thenComparing(Limit::worker));
   }
 
-  private static Limit limit(ClusterFacts facts, List<MemberFacts> workers) {
-    int slots = workers.stream().mapToInt(worker -> facts.slotsOn(worker.index())).sum();
+  /**
+   * A worker with a capacity is limited by that, and by the file system that it may share with
+   * others. Workers that cannot name their disks are taken to share one if the sizes are equal.
+   */
+  private static Stream<Share> shares(MemberFacts worker) {
+    String host = worker.member().address().url().host();
+    String name = worker.load().map(DiskLoad::disk).orElse(worker.disk().total() + " bytes");
+    return Stream.concat(
+        Stream.of(new Share(worker, new Disk(host, name), worker.disk().free())),
+        worker.load().map(DiskLoad::beneath).stream()
+            .map(whole -> new Share(worker, new Disk(host, whole.name()), whole.free())));
+  }
+
+  private static Limit limit(ClusterFacts facts, List<Share> shares) {
+    int slots = shares.stream().mapToInt(share -> facts.slotsOn(share.worker().index())).sum();
     return new Limit(
-        (long) ((double) room(workers) * SlotTable.SLOTS / slots), workers.get(0).index());
+        (long) ((double) room(shares) * SlotTable.SLOTS / slots), shares.get(0).worker().index());
   }
 
   /** Without the space of values that are kept for undo, since some of those may be held. */
-  private static long room(List<MemberFacts> workers) {
-    return workers.stream()
-        .map(MemberFacts::disk)
-        .mapToLong(disk -> Math.max(0, disk.free() - disk.minFree()))
+  private static long room(List<Share> shares) {
+    return shares.stream()
+        .mapToLong(share -> Math.max(0, share.free() - share.worker().disk().minFree()))
         .min()
         .orElseThrow();
   }

@@ -186,7 +186,7 @@ public final class ClusterFactsFixture {
 
   /** Reports that a worker's disk, which has no data, has room for this many of its 1,000 bytes. */
   public void room(int index, long bytes) {
-    DiskLoad load = new DiskLoad("data", "disk", 0, bytes, new TreeMap<>());
+    DiskLoad load = new DiskLoad("data", "disk", 0, bytes, new TreeMap<>(), null);
     disks.put(
         index,
         new DiskSpace(

@@ -104,7 +104,7 @@ public record VotingNodes(
             MAX_ELECTION_TIMEOUT,
             RatisSettings.Compaction.keeping(logKept),
             tls,
-            () -> stores.space().isFull()),
+            () -> stores.space().lacksRoom()),
         peer ->
             address(peer)
                 .map(
