@@ -1252,6 +1252,7 @@ components:
         disk_free: {type: [integer, "null"]}
         disk_total: {type: [integer, "null"]}
         directory: {type: [string, "null"], description: its data directory}
+        verified_at: {type: [string, "null"], format: date-time, description: when it last finished the check of all its data}
         space: {$ref: "#/components/schemas/Space"}
     Space:
       type: [object, "null"]

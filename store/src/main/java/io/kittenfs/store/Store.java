@@ -10,6 +10,7 @@ import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.log.LogFactory;
 import io.kittenfs.log.LogStatus;
+import io.kittenfs.model.Housekeeping;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
@@ -514,6 +515,12 @@ public final class Store implements Closeable {
    */
   public long damagedValues() {
     return parts.damage.values(parts.reader::copyIn);
+  }
+
+  /** What its background work has done. */
+  public Housekeeping housekeeping() {
+    return new Housekeeping(
+        parts.verification.finished().orElse(null), parts.janitor.undoGivenUp());
   }
 
   /** The number of locked versions whose file no copy has. */

@@ -31,6 +31,7 @@ import io.kittenfs.store.database.SavedDeadBytes;
 import io.kittenfs.store.database.SlotReader;
 import io.kittenfs.store.database.SlotStatesCache;
 import io.kittenfs.store.database.StoreDatabases;
+import io.kittenfs.store.database.VerificationProgress;
 import io.kittenfs.store.database.WatchedMachine;
 import io.kittenfs.store.feed.Horizons;
 import io.kittenfs.store.feed.RecentChanges;
@@ -102,7 +103,7 @@ final class StoreParts implements Closeable {
   final RandomGenerator random;
   final Reclaimer reclaimer;
   private final StoreReserve reserve;
-  private final Verification verification;
+  final Verification verification;
   private final Scheduler scheduler;
   private final StoreDatabases databases;
   private final SpaceGuard space;
@@ -156,6 +157,7 @@ final class StoreParts implements Closeable {
             files,
             keeper,
             damage,
+            new VerificationProgress(databases, clock.steady()),
             this::verifyUsage,
             clock,
             options);

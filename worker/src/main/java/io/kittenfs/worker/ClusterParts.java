@@ -20,6 +20,7 @@ import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.RuleChanges;
 import io.kittenfs.kv.KeyProtocols;
 import io.kittenfs.model.Group;
+import io.kittenfs.model.Housekeeping;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.SpaceUse;
@@ -434,11 +435,20 @@ final class ClusterParts implements Closeable {
                 latency.hasStalled(),
                 isEncrypted,
                 cautious.behind(clock.instant()).truncatedTo(ChronoUnit.MINUTES).toMillis(),
-                local.diskFaults()),
+                local.diskFaults(),
+                housekeeping(own)),
         traffic.get(),
         tls.endingSoon(clock.instant()).orElse(null),
         zone.orElse(null),
         peers.reach().orElse(null));
+  }
+
+  /** A store that is closed counts as not verified. */
+  private Housekeeping housekeeping(OpenableStore own) {
+    Housekeeping unknown = new Housekeeping(null, 0);
+    return replicas.all().stream()
+        .map(replica -> replica.ask(Store::housekeeping).orElse(unknown))
+        .reduce(own.ask(Store::housekeeping).orElse(unknown), Housekeeping::plus);
   }
 
   private DiskLoad load(SpaceUse use) {

@@ -62,6 +62,7 @@ final class DiskWatch {
         false,
         0,
         null,
+        null,
         null);
   }
 }

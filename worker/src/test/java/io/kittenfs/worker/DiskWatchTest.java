@@ -22,7 +22,8 @@ class DiskWatchTest {
     assertThat(disk.poll(false))
         .isEqualTo(
             new DiskSpace(
-                200, 9000, false, 0, false, false, null, 100, false, null, false, 0, null, null));
+                200, 9000, false, 0, false, false, null, 100, false, null, false, 0, null, null,
+                null));
     assertThat(isNearlyFull(disk, 199)).isTrue();
     assertThat(isNearlyFull(disk, 299)).isTrue();
     assertThat(isNearlyFull(disk, 300)).isFalse();

@@ -3,6 +3,7 @@ package io.kittenfs.wire;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.kittenfs.model.Housekeeping;
 import io.kittenfs.model.SpaceUse;
 import java.util.List;
 
@@ -26,6 +27,7 @@ import java.util.List;
  *     not written when it is 0
  * @param load null, and not written, if the worker does not report it
  * @param faults of all disks in the worker's process; not written when there are none
+ * @param housekeeping null, and not written, if the worker does not report it
  */
 public record DiskSpace(
     long free,
@@ -46,7 +48,8 @@ public record DiskSpace(
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
         long cautiousLagMs,
     @JsonInclude(JsonInclude.Include.NON_NULL) DiskLoad load,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DiskFault> faults) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DiskFault> faults,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Housekeeping housekeeping) {
   /** Copies the list. */
   public DiskSpace {
     faults = faults == null ? List.of() : List.copyOf(faults);
@@ -54,7 +57,7 @@ public record DiskSpace(
 
   /** A disk without faults. */
   public DiskSpace(long free, long total, boolean nearlyFull, boolean full) {
-    this(free, total, nearlyFull, 0, full, false, null, 0, false, null, false, 0, null, null);
+    this(free, total, nearlyFull, 0, full, false, null, 0, false, null, false, 0, null, null, null);
   }
 
   /** This state with these faults. */
@@ -73,7 +76,8 @@ public record DiskSpace(
         encrypted,
         cautiousLagMs,
         load,
-        faults);
+        faults,
+        housekeeping);
   }
 
   /** This state with what a worker reports beside it. */
@@ -84,7 +88,8 @@ public record DiskSpace(
       boolean hasStalled,
       boolean isEncrypted,
       long lagMillis,
-      List<DiskFault> ofProcess) {
+      List<DiskFault> ofProcess,
+      Housekeeping work) {
     return new DiskSpace(
         free,
         total,
@@ -99,6 +104,7 @@ public record DiskSpace(
         isEncrypted,
         lagMillis,
         shares,
-        ofProcess);
+        ofProcess,
+        work);
   }
 }

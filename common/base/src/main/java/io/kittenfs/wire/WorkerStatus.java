@@ -38,6 +38,8 @@ import java.util.UUID;
  * @param diskTotal the size of its disk in bytes; null while it is unknown
  * @param space what takes the space there, as of the last heartbeat; null while it is unknown
  * @param directory its data directory; null while it is unknown
+ * @param verifiedAt when it last finished the check of all its data; null if it has not, or while
+ *     that is unknown
  */
 public record WorkerStatus(
     int index,
@@ -59,7 +61,8 @@ public record WorkerStatus(
     Long diskFree,
     Long diskTotal,
     SpaceUse space,
-    String directory) {
+    String directory,
+    Instant verifiedAt) {
 
   /** Its URL and identity. */
   public NodeAddress address() {

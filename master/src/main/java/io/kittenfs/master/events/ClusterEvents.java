@@ -35,6 +35,11 @@ public final class ClusterEvents {
   private static final Logger LOGGER = LoggerFactory.getLogger(ClusterEvents.class);
   private static final long MEBIBYTE = 1 << 20;
 
+  /**
+   * On a disk that stays full, values give way all the time, and would displace all other events.
+   */
+  private static final Duration GIVEN_UP_INTERVAL = Duration.ofMinutes(10);
+
   /** The workers whose clocks are too far from the median. Guarded by this. */
   private final Set<Integer> apart = new HashSet<>();
 
@@ -43,6 +48,14 @@ public final class ClusterEvents {
 
   /** How many damaged values each worker reported last, by index. Guarded by this. */
   private final Map<Integer, Long> corrupt = new HashMap<>();
+
+  /** The last event about values that gave way, by the index of their worker. Guarded by this. */
+  private final Map<Integer, GivenUp> givenUp = new HashMap<>();
+
+  /**
+   * @param total as the worker counts it
+   */
+  private record GivenUp(long total, Instant time) {}
 
   private ClusterOverview before;
 
@@ -97,6 +110,7 @@ public final class ClusterEvents {
     apart.retainAll(now.workers().keySet());
     nearlyFull.retainAll(now.workers().keySet());
     corrupt.keySet().retainAll(now.workers().keySet());
+    givenUp.keySet().retainAll(now.workers().keySet());
     slotsChanged(now);
     reportCopies(before.missing(), now.missing());
     rebalanceChanged(now);
@@ -174,6 +188,9 @@ public final class ClusterEvents {
     if (disk != null) {
       diskChanged(index, disk);
       damageChanged(index, disk.corrupt());
+      if (disk.housekeeping() != null) {
+        undoChanged(index, disk.housekeeping().undoGivenUp());
+      }
     }
   }
 
@@ -190,6 +207,24 @@ public final class ClusterEvents {
               + " delete keys, or add a disk or a worker",
           index,
           free);
+    }
+  }
+
+  /** A worker counts from 0 again when it restarts. */
+  private void undoChanged(int index, long total) {
+    GivenUp last = givenUp.getOrDefault(index, new GivenUp(0, Instant.EPOCH));
+    Instant now = history.now();
+    if (total < last.total()) {
+      givenUp.put(index, new GivenUp(total, last.time()));
+    } else if (total > last.total()
+        && Duration.between(last.time(), now).abs().compareTo(GIVEN_UP_INTERVAL) >= 0) {
+      givenUp.put(index, new GivenUp(total, now));
+      warn(
+          "undo-given-up",
+          "Worker {} has erased {} deleted or replaced objects to make room on a nearly full disk."
+              + " Undo cannot bring them back",
+          index,
+          total - last.total());
     }
   }
 

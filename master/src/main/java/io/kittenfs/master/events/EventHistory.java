@@ -55,6 +55,10 @@ public final class EventHistory {
       String text,
       @JsonIgnore Optional<String> prefix) {}
 
+  Instant now() {
+    return clock.instant();
+  }
+
   public void add(String type, Level level, String text) {
     add(type, level, text, Optional.empty());
   }

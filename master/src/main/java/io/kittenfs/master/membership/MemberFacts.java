@@ -303,6 +303,7 @@ public record MemberFacts(
         disk == null ? null : disk.free(),
         disk == null ? null : disk.total(),
         disk == null ? null : disk.use(),
-        load().map(DiskLoad::directory).orElse(null));
+        load().map(DiskLoad::directory).orElse(null),
+        disk == null || disk.housekeeping() == null ? null : disk.housekeeping().verifiedAt());
   }
 }

@@ -307,7 +307,8 @@ public final class AdminRoutes {
       Long diskTotal,
       SpaceUse space,
       Boolean diskNearlyFull,
-      Long corrupt) {
+      Long corrupt,
+      Long verifiedTimestampSeconds) {
     static WorkerFigures of(WorkerStatus status, DiskSpace disk) {
       return new WorkerFigures(
           status.index(),
@@ -323,7 +324,8 @@ public final class AdminRoutes {
           status.diskTotal(),
           status.space(),
           disk == null ? null : disk.nearlyFull(),
-          disk == null ? null : disk.corrupt());
+          disk == null ? null : disk.corrupt(),
+          status.verifiedAt() == null ? null : status.verifiedAt().getEpochSecond());
     }
   }
 

@@ -190,7 +190,8 @@ public final class ClusterFactsFixture {
     disks.put(
         index,
         new DiskSpace(
-            bytes, 1000, false, 0, false, false, null, 10, false, null, false, 0, load, null));
+            bytes, 1000, false, 0, false, false, null, 10, false, null, false, 0, load, null,
+            null));
   }
 
   /** The current state of the registry. */

@@ -3,6 +3,7 @@ package io.kittenfs.store.database;
 import com.google.common.primitives.Bytes;
 import io.kittenfs.leveldb.Cursor;
 import io.kittenfs.leveldb.Database;
+import java.util.Arrays;
 import java.util.function.Predicate;
 
 /**
@@ -23,6 +24,14 @@ public final class RowWalk {
     this.database = database;
     this.prefix = prefix;
     this.next = prefix;
+  }
+
+  /** Leaves out the rows up to a key, and that one. */
+  public void skipThrough(byte[] key) {
+    byte[] after = Bytes.concat(key, new byte[1]);
+    if (next != null && Arrays.compareUnsigned(after, next) > 0) {
+      next = after;
+    }
   }
 
   /** Another walk from the same place. */

@@ -125,6 +125,11 @@ public final class StoreDatabases {
     return store.resolve(liveName()).resolve("DEAD-BYTES");
   }
 
+  /** The file of {@link VerificationProgress}. */
+  Path verificationFile() throws IOException {
+    return store.resolve(liveName()).resolve("VERIFIED");
+  }
+
   private Database open(Path directory) throws IOException {
     return Database.open(directory, engine, RowKeys.residentFamilies());
   }

@@ -77,6 +77,8 @@ public final class Janitor implements Leadership, AutoCloseable {
   /** Values that were deleted up to this time must go early, in milliseconds. */
   private final AtomicLong unwantedUpTo = new AtomicLong(NEVER);
 
+  private final AtomicLong givenUp = new AtomicLong();
+
   /** When the layers were last searched for old records, in milliseconds; used only by the task. */
   private long forgotAt = NEVER;
 
@@ -225,6 +227,11 @@ public final class Janitor implements Leadership, AutoCloseable {
     return unwantedUpTo.get() != NEVER && !isClosed() && options.keepDeleted().get().isPresent();
   }
 
+  /** How many kept values it has removed early, to make room. */
+  public long undoGivenUp() {
+    return givenUp.get();
+  }
+
   public int pendingSweeps() {
     return pendingSweeps;
   }
@@ -261,7 +268,9 @@ public final class Janitor implements Leadership, AutoCloseable {
     long upTo = unwantedUpTo.get();
     if (upTo != NEVER) {
       try {
-        forgotten += sweep.forget(Layer.KEPT, upTo);
+        long count = sweep.forget(Layer.KEPT, upTo);
+        forgotten += count;
+        givenUp.addAndGet(count);
       } finally {
         unwantedUpTo.compareAndSet(upTo, NEVER);
       }

@@ -1,5 +1,7 @@
 package io.kittenfs.store.maintenance;
 
+import com.google.common.collect.Ordering;
+import com.google.common.primitives.UnsignedBytes;
 import com.google.common.util.concurrent.RateLimiter;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -13,6 +15,8 @@ import io.kittenfs.store.blob.BlobKeeper;
 import io.kittenfs.store.blob.BlobReader;
 import io.kittenfs.store.database.Damage;
 import io.kittenfs.store.database.RowWalk;
+import io.kittenfs.store.database.VerificationProgress;
+import io.kittenfs.store.database.VerificationProgress.Stage;
 import io.kittenfs.store.record.Counters;
 import io.kittenfs.store.record.Formats;
 import io.kittenfs.store.record.GenerationState;
@@ -28,17 +32,22 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.ReadableByteChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,8 +55,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Verifies all data of a store on its disk, slowly and repeatedly: the checksums of the database
  * for each row, the counters of each generation against its records, and the SHA-256 of each value.
- * After a loss of power it begins with a {@link CountersCheck} at full speed. Reports damaged rows
- * to {@link Damage}, and damaged files to the {@link BlobKeeper}. Thread-safe.
+ * After a restart it goes on where it was. After a loss of power it begins with a {@link
+ * CountersCheck} at full speed. Reports damaged rows to {@link Damage}, and damaged files to the
+ * {@link BlobKeeper}. Thread-safe.
  */
 public final class Verification implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(Verification.class);
@@ -79,7 +89,9 @@ public final class Verification implements AutoCloseable {
   private final boolean isOn;
   private final RateLimiter limiter;
   private final Job task;
-  private volatile Instant due;
+  private final VerificationProgress progress;
+  private final Instant started;
+  private final AtomicBoolean isRequested = new AtomicBoolean();
 
   /** Once the task has started, used only by it. */
   private boolean isAfterPowerLoss;
@@ -94,6 +106,7 @@ public final class Verification implements AutoCloseable {
       BlobFiles files,
       BlobKeeper blobs,
       Damage damage,
+      VerificationProgress progress,
       Runnable checkUsage,
       StoreClock clock,
       StoreOptions options) {
@@ -107,7 +120,8 @@ public final class Verification implements AutoCloseable {
     long bytesPerSecond = options.verifyRate();
     this.isOn = bytesPerSecond > 0;
     this.limiter = RateLimiter.create((double) (isOn ? bytesPerSecond : RECHECK_RATE));
-    this.due = clock.source().instant().plus(FIRST);
+    this.progress = progress;
+    this.started = clock.source().instant();
     this.isAfterPowerLoss = database.isAfterPowerLoss();
     this.task = new Upkeep(clock.scheduler(), options.pause()).job("verification", this::run);
   }
@@ -120,8 +134,13 @@ public final class Verification implements AutoCloseable {
 
   /** Starts a complete verification soon. Does not block. */
   public void begin() {
-    due = Instant.MIN;
+    isRequested.set(true);
     task.wake();
+  }
+
+  /** When the last complete verification ended. */
+  public Optional<Instant> finished() {
+    return progress.finished();
   }
 
   private boolean run() {
@@ -130,8 +149,13 @@ public final class Verification implements AutoCloseable {
       checkCounters();
     }
     Instant now = clock.instant();
-    if (damage.isUnverified() || (isOn && !now.isBefore(due))) {
-      due = now.plus(PACE);
+    // Earlier damage may lie before the saved place, so it needs a new beginning.
+    boolean needsAll = (isRequested.getAndSet(false) && isOn) || damage.isUnverified();
+    boolean mayRun = isOn && (now.isBefore(started) || !now.isBefore(started.plus(FIRST)));
+    if (needsAll || (mayRun && !progress.isUnfinished() && progress.isOlderThan(PACE, now))) {
+      progress.begin(now);
+    }
+    if (needsAll || (mayRun && progress.isUnfinished())) {
       verify();
       if (!task.isClosed()) {
         damage.verified();
@@ -150,15 +174,26 @@ public final class Verification implements AutoCloseable {
 
   private void verify() {
     if (!canReadTables()) {
-      return;
-    }
-    if (reads(this::inOrder)) {
-      if (!task.isClosed()) {
-        LOGGER.debug("Verified all data on the disk");
-      }
-    } else {
+      progress.end(Optional.empty());
+    } else if (!reads(this::inOrder)) {
+      progress.end(Optional.empty());
       // Rows behind one that cannot be read may still be readable.
       boolean unused = reads(this::byName);
+    }
+  }
+
+  /** Runs one step of a stage, unless that was done before a restart. */
+  private void step(Stage stage, byte[] place, Runnable work) {
+    if (!task.isClosed() && !progress.hasPassed(stage, place)) {
+      work.run();
+      pass(stage, place);
+    }
+  }
+
+  /** Work that the closing has interrupted does not count. */
+  private void pass(Stage stage, byte[] place) {
+    if (!task.isClosed()) {
+      progress.pass(stage, place);
     }
   }
 
@@ -168,11 +203,16 @@ public final class Verification implements AutoCloseable {
    */
   private boolean canReadTables() {
     try {
-      for (Path table : tables.list()) {
-        try (FileChannel file = FileChannel.open(table)) {
-          read(file, bytes -> {});
-        } catch (NoSuchFileException e) {
-          // Its content is in a newer file.
+      for (Path table :
+          Ordering.natural().onResultOf(Path::getFileName).sortedCopy(tables.list())) {
+        byte[] name = table.getFileName().toString().getBytes(StandardCharsets.UTF_8);
+        if (!progress.hasPassed(Stage.TABLES, name)) {
+          try (FileChannel file = FileChannel.open(table)) {
+            read(file, bytes -> {});
+          } catch (NoSuchFileException e) {
+            // Its content is in a newer file.
+          }
+          pass(Stage.TABLES, name);
         }
       }
       return true;
@@ -211,14 +251,26 @@ public final class Verification implements AutoCloseable {
 
   private void inOrder() {
     generations();
-    checkUsage.run();
+    step(Stage.OTHER_ROWS, new byte[] {0}, checkUsage);
     otherRows();
-    List<StoredRecord> large = new ArrayList<>();
-    inPieces(
+    values();
+    if (!task.isClosed()) {
+      progress.end(Optional.of(clock.instant()));
+      LOGGER.debug("Verified all data on the disk");
+    }
+  }
+
+  private void values() {
+    NavigableMap<byte[], StoredRecord> large = new TreeMap<>(Arrays::compareUnsigned);
+    inStage(
+        Stage.VALUES,
         RowKeys.records(),
-        cursor -> value(Formats.decode(cursor.value(), StoredRecord::decode), large::add),
+        cursor ->
+            value(
+                Formats.decode(cursor.value(), StoredRecord::decode),
+                record -> large.put(cursor.key(), record)),
         () -> {
-          large.stream().takeWhile(record -> !task.isClosed()).forEach(this::largeValue);
+          large.forEach((row, record) -> step(Stage.VALUES, row, () -> largeValue(record)));
           large.clear();
         });
   }
@@ -227,7 +279,7 @@ public final class Verification implements AutoCloseable {
   private void byName() {
     Map<Key, NameEntry> some = new LinkedHashMap<>();
     inPieces(
-        RowKeys.names(),
+        new RowWalk(database, RowKeys.names()),
         cursor ->
             some.put(
                 Key.ofUtf8(RowKeys.withoutFamily(cursor.key())),
@@ -260,11 +312,8 @@ public final class Verification implements AutoCloseable {
 
   private void generations() {
     for (byte[] row : database.residentRows().keySet()) {
-      if (task.isClosed()) {
-        return;
-      }
       if (row[0] == RowKeys.generations()[0]) {
-        generation(RowKeys.slotOf(row), RowKeys.generationOf(row));
+        step(Stage.COUNTERS, row, () -> generation(RowKeys.slotOf(row), RowKeys.generationOf(row)));
       }
     }
   }
@@ -308,9 +357,11 @@ public final class Verification implements AutoCloseable {
 
   /** Reads all other rows. Their content cannot be checked against anything. */
   private void otherRows() {
-    for (byte family : RowKeys.diskFamilies()) {
+    byte[] families = RowKeys.diskFamilies().clone();
+    UnsignedBytes.sort(families);
+    for (byte family : families) {
       if (family != RowKeys.records()[0]) {
-        inPieces(new byte[] {family}, cursor -> {}, () -> {});
+        inStage(Stage.OTHER_ROWS, new byte[] {family}, cursor -> {}, () -> {});
       }
     }
   }
@@ -323,14 +374,31 @@ public final class Verification implements AutoCloseable {
     }
   }
 
+  /** As {@link #inPieces}, for the rows of a family that are not verified yet. */
+  private void inStage(Stage stage, byte[] family, Consumer<Cursor> row, Runnable pause) {
+    if (progress.hasEnded(stage)) {
+      return;
+    }
+    RowWalk walk = new RowWalk(database, family);
+    progress.lastPlace(stage).ifPresent(walk::skipThrough);
+    AtomicReference<byte[]> last = new AtomicReference<>();
+    inPieces(
+        walk,
+        row.andThen(cursor -> last.set(cursor.key())),
+        () -> {
+          pause.run();
+          Optional.ofNullable(last.getAndSet(null)).ifPresent(place -> pass(stage, place));
+        });
+  }
+
   /**
-   * Reads all rows of a family, not as of one moment.
+   * Reads all rows of a walk, not as of one moment.
    *
    * @param row checks the row under a cursor
    * @param pause runs after every few rows, without an open cursor
    */
-  private void inPieces(byte[] family, Consumer<Cursor> row, Runnable pause) {
-    for (RowWalk walk = new RowWalk(database, family); !walk.hasEnded() && !task.isClosed(); ) {
+  private void inPieces(RowWalk walk, Consumer<Cursor> row, Runnable pause) {
+    while (!walk.hasEnded() && !task.isClosed()) {
       walk.step(
           cursor -> {
             read(cursor);
@@ -374,5 +442,6 @@ public final class Verification implements AutoCloseable {
   @Override
   public void close() {
     task.close();
+    progress.save();
   }
 }
