@@ -41,12 +41,11 @@ record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioni
 
   private VersionDetails details(HistoryEntry entry) {
     Origin origin = entry.metadata().origin();
-    boolean isPlain = entry.timeline().since() == 0 || entry.isMarker();
     GivenOrigin given =
         new GivenOrigin(
             "",
             "",
-            isPlain ? List.of() : entry.spans().isEmpty() ? List.of(Span.NONE) : entry.spans(),
+            spans(entry),
             history.twins(entry).stream()
                 .map(HistoryEntry::id)
                 .filter(id -> id > entry.id())
@@ -58,7 +57,20 @@ record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioni
         given.equals(GivenOrigin.NONE) ? null : given,
         Maps.filterKeys(entry.metadata().fields().values(), VersionDetails.CHANGING::contains),
         entry.timeline().lost().isEmpty() ? null : entry.timeline().lost(),
-        origin.added().equals(Origin.Added.NONE) ? null : origin.added());
+        origin.added().equals(Origin.Added.NONE) ? null : origin.added(),
+        entry.metadata().hasOwnDates() ? entry.metadata().stored() : null);
+  }
+
+  /** Empty if the id and the end of an entry show them. An empty span may carry its date. */
+  private static List<Span> spans(HistoryEntry entry) {
+    if (entry.metadata().hasOwnDates()) {
+      long stored = entry.metadata().stored().toEpochMilli();
+      return entry.spans().isEmpty() ? List.of(new Span(stored, stored)) : entry.spans();
+    }
+    if (entry.timeline().since() == 0 || entry.isMarker()) {
+      return List.of();
+    }
+    return entry.spans().isEmpty() ? List.of(Span.NONE) : entry.spans();
   }
 
   /** A version that has expired is about to become an old one. Any other such value is gone. */
@@ -166,7 +178,7 @@ record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioni
                 ? versioning.get() == Versioning.OFF && !metadata.hasId()
                 : origin.born() == 0)
             ? metadata.modified()
-            : Metadata.timeOf(metadata.id()),
+            : metadata.stored(),
         hasEnded
             ? metadata.written()
             : metadata.expires().filter(end -> time.isOver(entry.record())).orElse(null),

@@ -140,7 +140,7 @@ final class HistoryLister {
             key.hash());
     HistoryDescription description =
         new HistoryDescription(history, time, () -> view.versioning(key));
-    return scope.kind() == ListScope.Kind.AT || scope.kind() == ListScope.Kind.KEY_AT
+    return scope.isOfOneTime()
         ? description.at(scope.before()).stream()
             .map(entry -> new Described(entry, () -> VersionDetails.NONE))
         : description.below(scope.before(), layers);

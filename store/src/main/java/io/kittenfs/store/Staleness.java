@@ -4,7 +4,6 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.log.CommandLog;
 import io.kittenfs.log.LogStatus;
-import io.kittenfs.model.Metadata;
 import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.runtime.StoreClock;
@@ -83,7 +82,7 @@ final class Staleness {
   }
 
   private Supplier<Duration> ageByVersion() {
-    long newest = view.lastVersion().version() / Metadata.PER_MILLI;
+    long newest = view.lastVersion().millis();
     if (newest == 0) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE,

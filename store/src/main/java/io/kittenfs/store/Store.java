@@ -520,7 +520,9 @@ public final class Store implements Closeable {
   /** What its background work has done. */
   public Housekeeping housekeeping() {
     return new Housekeeping(
-        parts.verification.finished().orElse(null), parts.janitor.undoGivenUp());
+        parts.verification.finished().orElse(null),
+        parts.janitor.undoGivenUp(),
+        parts.view.jumpState().jump().orElse(null));
   }
 
   /** The number of locked versions whose file no copy has. */

@@ -48,6 +48,7 @@ import io.kittenfs.store.maintenance.UsageCount;
 import io.kittenfs.store.maintenance.Verification;
 import io.kittenfs.store.record.Checkpoint;
 import io.kittenfs.store.record.StoreView;
+import io.kittenfs.store.runtime.ClockWatch;
 import io.kittenfs.store.runtime.StoreClock;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.store.runtime.Submitter;
@@ -190,17 +191,18 @@ final class StoreParts implements Closeable {
             usage,
             new QuotaGuard(view, log, new OwnedSlots(slotReader), options, scheduler, random),
             slotStates);
+    ClockWatch watch = new ClockWatch(view, log, options, clock, this::wakeJanitor);
     this.janitor =
         new Janitor(
-            slotReader, options, log, pins, moves, silence, horizons, indexes, usage, clock);
+            slotReader, options, log, pins, moves, silence, horizons, indexes, usage, watch);
     this.reclaimer = new Reclaimer(database, space, damage, upkeep);
     this.reserve =
         new StoreReserve(database, log, janitor, reaper, reclaimer, peers, space, upkeep);
     this.staleness = new Staleness(log, peers, view, clock);
 
-    this.submitter = new Submitter(log, clock, janitor::wake);
+    this.submitter = new Submitter(watch);
     this.reader =
-        new StoreReader(options.slots(), slotStates, database, view, keeper, log, clock, damage);
+        new StoreReader(options.slots(), slotStates, database, view, keeper, watch, damage);
     this.blobs =
         new SharedBlobs(
             database,
@@ -271,6 +273,10 @@ final class StoreParts implements Closeable {
   /** As {@link CommandLog#makeDurable}. A method, because the reaper is created before the log. */
   void makeDurable() {
     log.makeDurable();
+  }
+
+  private void wakeJanitor() {
+    janitor.wake();
   }
 
   private void verifyUsage() {

@@ -25,6 +25,7 @@ import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.SlotState;
 import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.record.StoredRecord;
+import io.kittenfs.store.runtime.ClockWatch;
 import io.kittenfs.store.runtime.StoreClock;
 import io.kittenfs.wire.ListingPage;
 import java.io.IOException;
@@ -52,6 +53,7 @@ final class StoreReader {
   private final BlobKeeper blobs;
   private final CommandLog log;
   private final StoreClock clock;
+  private final ClockWatch watch;
   private final Damage damage;
   private final QuickReads quick;
   private final SlotStatesCache slotStates;
@@ -66,15 +68,15 @@ final class StoreReader {
       Database database,
       StoreView view,
       BlobKeeper blobs,
-      CommandLog log,
-      StoreClock clock,
+      ClockWatch watch,
       Damage damage) {
     this.slots = slots;
     this.database = database;
     this.view = view;
     this.blobs = blobs;
-    this.log = log;
-    this.clock = clock;
+    this.log = watch.log();
+    this.clock = watch.clock();
+    this.watch = watch;
     this.damage = damage;
     this.slotStates = slotStates;
     this.quick = new QuickReads(clock.steady(), DiskReads::ofProcess);
@@ -300,6 +302,9 @@ final class StoreReader {
   ListingPage listHistory(ListScope scope, Optional<Key> after, int limit, long bytes) {
     return log.read(
         () -> {
+          if (scope.isOfOneTime()) {
+            watch.requireRightDates();
+          }
           long now = clock.millisForExpiry();
           try (Cursor cursor = database.cursor()) {
             return new HistoryLister(cursor, slotStates.of(cursor), now, scope)

@@ -3,6 +3,7 @@ package io.kittenfs.store;
 import static io.kittenfs.error.KittenException.invalid;
 
 import com.google.common.base.Preconditions;
+import com.google.common.math.LongMath;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.SlotFrozenException;
@@ -46,6 +47,7 @@ import java.util.stream.IntStream;
 
 /** Writes, touches and tags keys by submitting commands. Thread-safe. */
 final class StoreWriter {
+  private static final long NEAR_IDS = Duration.ofHours(1).toMillis() * Metadata.PER_MILLI;
   private static final Duration TTL_MIN = Duration.ofMillis(1);
   private static final Duration MAX_TTL = Duration.ofDays(36_525);
 
@@ -159,6 +161,7 @@ final class StoreWriter {
   }
 
   private StoreCommand<Stored> command(Key key, PutRequest request, boolean holds, long now) {
+    expectSavedId(request.times(), now);
     KeyHash hash = key.hash();
     int slot = hash.slot(slots);
     StoreCommand<Stored> plain =
@@ -185,6 +188,23 @@ final class StoreWriter {
     return request.joins().isPresent() && view.counted().hasBegun()
         ? new JoinCommand(request.joins().get(), key, remembered)
         : remembered;
+  }
+
+  /**
+   * An id from the future is taken if its value is older, since a clock that was ahead has then
+   * given it. The other ids in that backup lie near it.
+   */
+  private void expectSavedId(GivenTimes times, long now) {
+    if (!times.isRepair() && times.storedMillis().filter(stored -> stored <= now).isPresent()) {
+      times
+          .version()
+          .map(place -> place.id().value())
+          .filter(
+              id ->
+                  id > view.lastVersion().version()
+                      && id / Metadata.PER_MILLI > now + AddVersionCommand.MAX_MILLIS_AHEAD)
+          .ifPresent(id -> submitter.watch().expect(LongMath.saturatedAdd(id, NEAR_IDS)));
+    }
   }
 
   private static StoreCommand<Stored> dated(GivenTimes times, PutCommand put) {

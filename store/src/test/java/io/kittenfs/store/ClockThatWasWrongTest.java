@@ -7,6 +7,7 @@ import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.leveldb.TestEngine;
 import io.kittenfs.model.CheckedTime;
+import io.kittenfs.model.ClockTrust;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
@@ -55,6 +56,7 @@ class ClockThatWasWrongTest {
                 CompletableFuture.completedFuture(null),
                 System::nanoTime,
                 () -> now.get().toEpochMilli(),
+                () -> ClockTrust.PLAUSIBLE,
                 Optional::empty,
                 new SystemScheduler()),
             new Random(1),

@@ -86,6 +86,12 @@ final class ClusterParts implements Closeable {
   /** A member may copy a whole file on its machine after a short request. */
   private static final Duration LOCAL_COPY_TIMEOUT = Duration.ofHours(1);
 
+  /** For so long a jump of the clock is reported, unless the operator confirms the time. */
+  private static final Duration JUMP_IS_NEWS = Duration.ofDays(7);
+
+  /** The stores act on a confirmed time within this. */
+  private static final Duration CONFIRMATION_SETTLES_WITHIN = Duration.ofMinutes(1);
+
   private final WorkerIdentity identity;
   private final InstantSource clock;
   private final Optional<MasterChoice> masters;
@@ -445,10 +451,13 @@ final class ClusterParts implements Closeable {
 
   /** A store that is closed counts as not verified. */
   private Housekeeping housekeeping(OpenableStore own) {
-    Housekeeping unknown = new Housekeeping(null, 0);
+    Instant old = clock.instant().minus(JUMP_IS_NEWS);
     return replicas.all().stream()
-        .map(replica -> replica.ask(Store::housekeeping).orElse(unknown))
-        .reduce(own.ask(Store::housekeeping).orElse(unknown), Housekeeping::plus);
+        .map(replica -> replica.ask(Store::housekeeping).orElse(Housekeeping.UNKNOWN))
+        .reduce(own.ask(Store::housekeeping).orElse(Housekeeping.UNKNOWN), Housekeeping::plus)
+        .withoutJumpBefore(old)
+        .withoutJumpBefore(
+            cautious.confirmedAt().map(time -> time.plus(CONFIRMATION_SETTLES_WITHIN)).orElse(old));
   }
 
   private DiskLoad load(SpaceUse use) {

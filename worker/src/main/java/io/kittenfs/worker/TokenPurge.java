@@ -13,7 +13,6 @@ import io.kittenfs.keys.KeyOutcome;
 import io.kittenfs.keys.VersionListing;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
-import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Origin;
 import io.kittenfs.model.Removal;
 import io.kittenfs.model.VersionId;
@@ -61,15 +60,12 @@ public record TokenPurge(ClusterKeys keys) {
           throw new KittenException(ErrorCode.UNAVAILABLE, "The worker has stopped.");
         }
         VersionEntry entry = item.get().entry().orElseThrow();
+        VersionDetails details = item.get().details().orElse(VersionDetails.NONE);
         Origin.Added sent =
-            item.get()
-                .details()
-                .map(VersionDetails::added)
-                .orElseGet(
-                    () ->
-                        new Origin.Added(
-                            Strings.nullToEmpty(entry.storedBy()),
-                            VersionId.of(entry.version()).value() / Metadata.PER_MILLI));
+            details.added() != null
+                ? details.added()
+                : new Origin.Added(
+                    Strings.nullToEmpty(entry.storedBy()), details.storedAt(entry).toEpochMilli());
         if (isMeant(order, sent, item.get())) {
           tokens.add(sent.by());
           entries++;

@@ -3,9 +3,7 @@ package io.kittenfs.app.client;
 import com.google.common.collect.Comparators;
 import io.kittenfs.api.ListingEntry;
 import io.kittenfs.api.VersionEntry;
-import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Origin;
-import io.kittenfs.model.VersionId;
 import io.kittenfs.wire.VersionDetails;
 import java.time.Instant;
 import java.util.Objects;
@@ -74,14 +72,9 @@ final class TokenTrace {
     if (!hasEnded
         && note(
             isAdded ? added.by() : entry.storedBy(),
-            isAdded ? Instant.ofEpochMilli(added.at()) : storedAt(entry))) {
+            isAdded ? Instant.ofEpochMilli(added.at()) : details.storedAt(entry))) {
       before = null;
     }
-  }
-
-  /** Takes the time from the version id, because a client can forge the modification date. */
-  static Instant storedAt(VersionEntry entry) {
-    return Metadata.timeOf(VersionId.of(entry.version()).value());
   }
 
   /** Goes back over one change, and returns whether the token has made it. */

@@ -130,7 +130,7 @@ final class UndoOfToken {
                   trace = new TokenTrace(entry.key(), this::isToken, since);
                 }
                 if (entry.nullVersion() && !entry.key().startsWith(PartKey.PREFIX)) {
-                  oldestPlain = Comparators.min(oldestPlain, TokenTrace.storedAt(entry));
+                  oldestPlain = Comparators.min(oldestPlain, page.details().get(i).storedAt(entry));
                 }
                 trace.add(entry, page.details().get(i));
               }

@@ -33,7 +33,7 @@ public record ClockSkew(long millis) {
     return Math.abs(millis) > FAR;
   }
 
-  /** Whether replicated groups must not store its time. */
+  /** Whether it is so far ahead that its time must not be stored. */
   public boolean isFarAhead() {
     return millis > FAR;
   }

@@ -51,6 +51,16 @@ public record GivenTimes(
     return version.filter(place -> place.kind() == GivenVersion.Kind.REPAIR).isPresent();
   }
 
+  /** When its version was stored, by all but the id; in milliseconds since 1970. */
+  public Optional<Long> storedMillis() {
+    return version.stream()
+        .flatMap(place -> place.origin().spans().stream())
+        .map(Span::from)
+        .filter(from -> from > 0)
+        .findFirst()
+        .or(() -> modified.map(Instant::toEpochMilli));
+  }
+
   /** Whether no time is given. */
   public boolean isEmpty() {
     return modified.isEmpty() && expires.isEmpty() && version.isEmpty();

@@ -49,6 +49,11 @@ public record ListScope(String prefix, String delimiter, Kind kind, boolean salv
     return kind.compareTo(Kind.VERSIONS) >= 0;
   }
 
+  /** Whether it lists keys as they were at a time. */
+  public boolean isOfOneTime() {
+    return kind == Kind.AT || kind == Kind.KEY_AT;
+  }
+
   /** Whether it lists only the key that equals its prefix. */
   public boolean isOfOneKey() {
     return kind != Kind.AT && before < Long.MAX_VALUE;

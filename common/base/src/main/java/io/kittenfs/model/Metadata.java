@@ -80,7 +80,7 @@ public record Metadata(
         : Optional.empty();
   }
 
-  /** The time in a version, or in an {@link #id}. */
+  /** The time in a version or an id. A value may have {@linkplain #hasOwnDates other dates}. */
   public static Instant timeOf(long version) {
     return Instant.ofEpochMilli(version / PER_MILLI);
   }
@@ -134,12 +134,26 @@ public record Metadata(
         Base64.getDecoder().decode(text.substring(DIGEST_PREFIX.length(), end)));
   }
 
-  /**
-   * The time in the version: when this was written. For a kept value, when it was deleted or
-   * replaced.
-   */
+  /** When it got its {@link #id}. */
+  public Instant stored() {
+    return hasOwnDates() ? Instant.ofEpochMilli(origin.dates().stored()) : timeOf(id());
+  }
+
+  /** When it got its version. For a former value, that is when it was deleted or replaced. */
   public Instant written() {
-    return timeOf(version);
+    return hasOwnDates() ? Instant.ofEpochMilli(origin.dates().written()) : timeOf(version);
+  }
+
+  /** Whether its id and its version do not show those times. */
+  public boolean hasOwnDates() {
+    return !origin.dates().equals(Origin.Dates.NONE);
+  }
+
+  /** The same with these times, in milliseconds since 1970. */
+  public Metadata withDates(long stored, long written) {
+    boolean areShown = stored == id() / PER_MILLI && written == version / PER_MILLI;
+    return withOrigin(
+        origin.with(areShown ? Origin.Dates.NONE : new Origin.Dates(stored, written)));
   }
 
   /** The entity tag (RFC 9110, section 8.8.3) of this value, quotes included. */

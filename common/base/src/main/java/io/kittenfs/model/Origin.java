@@ -11,6 +11,7 @@ import java.util.Set;
  * @param endedBy the same for the token that deleted or replaced it
  * @param twin the id of the next in a ring of versions that share their bytes; 0 for none
  * @param added who really sent a version that came with its id
+ * @param dates see {@link Metadata#stored} and {@link Metadata#written}
  */
 public record Origin(
     long born,
@@ -19,7 +20,8 @@ public record Origin(
     String endedBy,
     Timeline timeline,
     long twin,
-    Added added) {
+    Added added,
+    Dates dates) {
   /** That of all values of earlier releases. */
   public static final Origin NONE = new Origin(0, Set.of(), "", "");
 
@@ -50,9 +52,18 @@ public record Origin(
     public static final Added NONE = new Added("", 0);
   }
 
+  /**
+   * The times of a value, in milliseconds since 1970. They are needed after a clock was ahead: its
+   * versions lie in the future, and all later ones must be higher still.
+   */
+  public record Dates(long stored, long written) {
+    /** For a value whose id and version show its times. */
+    public static final Dates NONE = new Dates(0, 0);
+  }
+
   /** The origin of a value that an ordinary write has stored. */
   public Origin(long born, Set<Trait> traits, String storedBy, String endedBy) {
-    this(born, traits, storedBy, endedBy, Timeline.PLAIN, 0, Added.NONE);
+    this(born, traits, storedBy, endedBy, Timeline.PLAIN, 0, Added.NONE, Dates.NONE);
   }
 
   /** Copies the set. */
@@ -80,21 +91,26 @@ public record Origin(
         endedBy,
         timeline,
         twin,
-        added);
+        added,
+        dates);
   }
 
   /** Replaces the timeline. */
   public Origin with(Timeline other) {
-    return new Origin(born, traits, storedBy, endedBy, other, twin, added);
+    return new Origin(born, traits, storedBy, endedBy, other, twin, added, dates);
   }
 
   /** Replaces the next twin. */
   public Origin withTwin(long id) {
-    return new Origin(born, traits, storedBy, endedBy, timeline, id, added);
+    return new Origin(born, traits, storedBy, endedBy, timeline, id, added, dates);
+  }
+
+  Origin with(Dates other) {
+    return new Origin(born, traits, storedBy, endedBy, timeline, twin, added, other);
   }
 
   /** Sets its id, and the token that has ended it. */
   public Origin withEnd(long id, String by) {
-    return new Origin(id, traits, storedBy, by, timeline, twin, added);
+    return new Origin(id, traits, storedBy, by, timeline, twin, added, dates);
   }
 }

@@ -5,19 +5,22 @@ import io.kittenfs.api.ListingEntry;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.Metadata;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 
 /**
  * A new value of a key, or its removal.
  *
- * @param sequence grows with each change of the key; a version, which tells the time
+ * @param sequence grows with each change of the key; a version
  * @param value null for a removal
  * @param fields those of the value
  * @param version the id of the value or of the delete marker; null without one
  * @param author as in the history; empty text if that is unknown
+ * @param date null if the sequence tells the time
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ObjectChange(
@@ -26,10 +29,16 @@ public record ObjectChange(
     ListingEntry value,
     Map<String, String> fields,
     String version,
-    String author) {
+    String author,
+    Instant date) {
   /** Refuses the entries of a plain feed. */
   public ObjectChange {
     Objects.requireNonNull(author, "author");
+  }
+
+  /** When it happened. */
+  public Instant happenedAt() {
+    return date == null ? Metadata.timeOf(sequence) : date;
   }
 
   /** Reads an entry of a page. */

@@ -3,10 +3,14 @@ package io.kittenfs.wire;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
+import io.kittenfs.api.VersionEntry;
 import io.kittenfs.model.GivenOrigin;
+import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Origin;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.Span;
+import io.kittenfs.model.VersionId;
+import java.time.Instant;
 import java.util.Map;
 
 /**
@@ -16,16 +20,17 @@ import java.util.Map;
  * @param origin without the names of tokens
  * @param fields those of {@link #CHANGING} that it has
  * @param lost as {@link io.kittenfs.model.Timeline#lost}
+ * @param stored when it got its id, unless the id shows that
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record VersionDetails(
-    GivenOrigin origin, Map<String, String> fields, Span lost, Origin.Added added) {
+    GivenOrigin origin, Map<String, String> fields, Span lost, Origin.Added added, Instant stored) {
   /** The fields that can change while a version keeps its id and its ETag. */
   public static final ImmutableSet<String> CHANGING =
       ImmutableSet.of(RepresentationFields.LOCK, RepresentationFields.TAGS);
 
   /** For most entries. */
-  public static final VersionDetails NONE = new VersionDetails(null, null, null, null);
+  public static final VersionDetails NONE = new VersionDetails(null, null, null, null, null);
 
   /** Copies the map. */
   public VersionDetails {
@@ -34,6 +39,11 @@ public record VersionDetails(
 
   /** Leaves out the name of a token. */
   public VersionDetails withoutTokens() {
-    return new VersionDetails(origin, fields, lost, null);
+    return new VersionDetails(origin, fields, lost, null, stored);
+  }
+
+  /** When an entry got its id. Unlike the date of its value, no client can choose that. */
+  public Instant storedAt(VersionEntry entry) {
+    return stored == null ? Metadata.timeOf(VersionId.of(entry.version()).value()) : stored;
   }
 }

@@ -1,6 +1,10 @@
 package io.kittenfs.master.events;
 
+import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
+import io.kittenfs.api.ClusterProblem;
+import io.kittenfs.master.health.ClockProblems;
+import io.kittenfs.master.health.DiskProblems;
 import io.kittenfs.master.membership.Discarded;
 import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.master.rebalance.Obstacles;
@@ -16,6 +20,7 @@ import io.kittenfs.wire.WorkerStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -56,6 +61,9 @@ public final class ClusterEvents {
    * @param total as the worker counts it
    */
   private record GivenUp(long total, Instant time) {}
+
+  /** The texts of the problems that were reported, and go on. Guarded by this. */
+  private final Set<String> problems = new HashSet<>();
 
   private ClusterOverview before;
 
@@ -111,6 +119,7 @@ public final class ClusterEvents {
     nearlyFull.retainAll(now.workers().keySet());
     corrupt.keySet().retainAll(now.workers().keySet());
     givenUp.keySet().retainAll(now.workers().keySet());
+    problemsChanged(now);
     slotsChanged(now);
     reportCopies(before.missing(), now.missing());
     rebalanceChanged(now);
@@ -190,6 +199,18 @@ public final class ClusterEvents {
       damageChanged(index, disk.corrupt());
       if (disk.housekeeping() != null) {
         undoChanged(index, disk.housekeeping().undoGivenUp());
+      }
+    }
+  }
+
+  /** Reports each problem of a disk or of the clock when it begins. */
+  private void problemsChanged(ClusterOverview now) {
+    List<ClusterProblem> present = new ArrayList<>(new DiskProblems(now.facts()).all());
+    ClockProblems.of(now.facts()).ifPresent(present::add);
+    problems.retainAll(Lists.transform(present, ClusterProblem::text));
+    for (ClusterProblem problem : present) {
+      if (problems.add(problem.text())) {
+        warn(problem.type(), "{}", problem.text());
       }
     }
   }

@@ -92,6 +92,7 @@ public final class ClusterProblems {
     connections
         .certificateEnd()
         .ifPresent(end -> problems.addCertificate("The certificate of the master", end));
+    ClockProblems.of(facts).ifPresent(problems.found::add);
     problems.checkZones();
     problems.compareVersions();
     return problems.found;

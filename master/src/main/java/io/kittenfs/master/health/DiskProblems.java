@@ -15,11 +15,11 @@ import java.util.Objects;
 /**
  * The faults of disks that workers report, and their remedies. Those that keep the data come first.
  */
-final class DiskProblems {
+public final class DiskProblems {
   private final ClusterFacts facts;
   private final List<DiskFault> faults;
 
-  DiskProblems(ClusterFacts facts) {
+  public DiskProblems(ClusterFacts facts) {
     this.facts = facts;
     Map<List<?>, DiskFault> byDisk = new LinkedHashMap<>();
     // A later report replaces an earlier one.
@@ -57,7 +57,8 @@ final class DiskProblems {
     return faults.isEmpty();
   }
 
-  List<ClusterProblem> all() {
+  /** One for each disk with a fault. */
+  public List<ClusterProblem> all() {
     return faults.stream()
         .map(
             fault ->

@@ -6,7 +6,6 @@ import io.kittenfs.api.ListingEntry;
 import io.kittenfs.feed.FeedReader;
 import io.kittenfs.http.RequestNotes;
 import io.kittenfs.model.EventRule;
-import io.kittenfs.model.Metadata;
 import io.kittenfs.s3.operations.Listings;
 import io.kittenfs.s3.operations.ObjectFields;
 import io.kittenfs.wire.ObjectChange;
@@ -78,7 +77,7 @@ public record S3Event(ObjectChange change) {
         .put("eventVersion", "2.0")
         .put("eventSource", "minio:s3")
         .put("awsRegion", "")
-        .put("eventTime", TIME.format(Metadata.timeOf(change.sequence())))
+        .put("eventTime", TIME.format(change.happenedAt()))
         .put("eventName", name());
     record.putObject("userIdentity").put("principalId", author);
     record

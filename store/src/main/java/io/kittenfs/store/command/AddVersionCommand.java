@@ -40,7 +40,7 @@ import java.util.stream.Stream;
 public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
     implements StoreCommand<Stored> {
   /** Versions show the time to the store, so one from the future would expire keys early. */
-  private static final int MAX_MILLIS_AHEAD = 2_000;
+  public static final int MAX_MILLIS_AHEAD = 2_000;
 
   /** Checks what is read from a log. */
   public AddVersionCommand {
@@ -58,7 +58,10 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
     History history = History.of(transaction, value.slot(), value.key(), value.nowMillis());
     value.condition().require(history.present().map(StoredRecord::metadata));
     requirePossible(transaction.view(), value);
-    StoredRecord saved = history.newLocks().ofSaved(saved(value, origin(transaction, value)));
+    StoredRecord saved =
+        history
+            .newLocks()
+            .ofSaved(saved(value, origin(transaction, value), date(transaction, idMillis())));
     boolean hasFormat6 = transaction.view().hasFormat6();
     Optional<HistoryEntry> known = known(history.entries(), saved.metadata());
     if (known.isPresent()) {
@@ -83,9 +86,11 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
                 .filter(newest -> newest.id() > id)
                 .isEmpty();
     if (place().kind() == GivenVersion.Kind.HELD) {
-      history.add(Layer.HELD, saved.withVersion(transaction.nextVersion(value.nowMillis())));
+      history.add(
+          Layer.HELD,
+          transaction.dated(saved.withVersion(transaction.nextVersion(value.nowMillis()))));
     } else if (isNewest) {
-      insertNewest(history, saved);
+      insertNewest(transaction, history, saved);
     } else {
       StoredRecord old =
           asOld(saved, place().ended().orElse(Instant.ofEpochMilli(value.nowMillis())));
@@ -134,7 +139,7 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
                     && entries.holder(other).metadata().digest().equals(saved.digest()));
   }
 
-  private void insertNewest(History history, StoredRecord saved) {
+  private void insertNewest(StoreTransaction transaction, History history, StoredRecord saved) {
     new Precondition.Absent().require(history.present().map(StoredRecord::metadata));
     if (place().ended().isEmpty()) {
       history.insertNewest(saved);
@@ -147,13 +152,34 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
       history.add(
           Layer.VERSIONS,
           StoredRecord.marker(
-              saved.metadata().key(), next, new Origin(next, Set.of(Trait.HAS_ID), "", "")));
+              saved.metadata().key(),
+              next,
+              new Origin(next, Set.of(Trait.HAS_ID), "", ""),
+              Instant.ofEpochMilli(date(transaction, next / Metadata.PER_MILLI))));
     }
   }
 
-  private static StoredRecord asOld(StoredRecord saved, Instant ended) {
+  private StoredRecord asOld(StoredRecord saved, Instant ended) {
     long version = LongMath.saturatedMultiply(ended.toEpochMilli(), Metadata.PER_MILLI);
-    return saved.withVersion(Math.max(version, saved.metadata().id())).withExpiry(Optional.empty());
+    StoredRecord old =
+        saved.withVersion(Math.max(version, saved.metadata().id())).withExpiry(Optional.empty());
+    if (!saved.metadata().hasOwnDates()) {
+      return old;
+    }
+    long stored = saved.metadata().stored().toEpochMilli();
+    return old.withDates(
+        stored, Math.max(stored, Math.min(((PutCommand) put).nowMillis(), ended.toEpochMilli())));
+  }
+
+  private long idMillis() {
+    return place().id().value() / Metadata.PER_MILLI;
+  }
+
+  /** The time in an id, or what the backup knows better if a clock that was ahead has given it. */
+  private long date(StoreTransaction transaction, long ofId) {
+    long date = transaction.view().lastVersion().date();
+    long now = Math.max(date, ((PutCommand) put).nowMillis());
+    return date == 0 || ofId <= now ? ofId : Math.min(now, times.storedMillis().orElse(now));
   }
 
   private Origin origin(StoreTransaction transaction, PutCommand value) {
@@ -173,7 +199,8 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
                     given.endedBy(),
                     Timeline.PLAIN.closed(spansBefore(state.founded())),
                     0,
-                    new Origin.Added(author, value.nowMillis())))
+                    new Origin.Added(author, value.nowMillis()),
+                    Origin.Dates.NONE))
         .orElseGet(() -> new Origin(id, Set.of(), author, ""))
         .with(Trait.HAS_ID, !isHeld && !place().isNull())
         .with(Trait.HELD, isHeld)
@@ -184,9 +211,7 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
     List<Span> spans =
         place().origin().spans().isEmpty()
             ? List.of(
-                new Span(
-                    place().id().value() / Metadata.PER_MILLI,
-                    place().ended().map(Instant::toEpochMilli).orElse(Span.OPEN)))
+                new Span(idMillis(), place().ended().map(Instant::toEpochMilli).orElse(Span.OPEN)))
             : place().origin().spans();
     return spans.stream()
         .map(span -> span.before(founded))
@@ -194,12 +219,15 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
         .toList();
   }
 
-  private StoredRecord saved(PutCommand value, Origin origin) {
+  private StoredRecord saved(PutCommand value, Origin origin, long date) {
     long id = place().id().value();
-    Instant modified = times.modified().orElse(Metadata.timeOf(id));
+    Instant modified = times.modified().orElse(Instant.ofEpochMilli(date));
     return place().kind() == GivenVersion.Kind.MARKER
-        ? StoredRecord.marker(value.key(), id, origin)
-        : value.record(id, modified, modified, times.expires()).withOrigin(origin);
+        ? StoredRecord.marker(value.key(), id, origin, Instant.ofEpochMilli(date))
+        : value
+            .record(id, modified, modified, times.expires())
+            .withOrigin(origin)
+            .withDates(date, date);
   }
 
   private void requirePossible(StoreView view, PutCommand value) {

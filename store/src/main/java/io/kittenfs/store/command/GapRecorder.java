@@ -4,7 +4,6 @@ import io.kittenfs.log.Transaction;
 import io.kittenfs.model.Gap;
 import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.Metadata;
 import io.kittenfs.model.PartKey;
 import io.kittenfs.model.Span;
 import io.kittenfs.store.record.GapRows;
@@ -12,6 +11,7 @@ import io.kittenfs.store.record.GapState;
 import io.kittenfs.store.record.HistoryEntry;
 import io.kittenfs.store.record.KeyHistory;
 import io.kittenfs.store.record.Layer;
+import io.kittenfs.store.record.Redating;
 import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.record.StoredRecord;
@@ -72,7 +72,7 @@ final class GapRecorder {
 
   private static void visit(HistoryEntry entry, Consumer<KeySpan> visitor) {
     Key key = entry.metadata().key();
-    if (!key.text().startsWith(PartKey.PREFIX) && !InternalKeys.isMirrorState(key)) {
+    if (hasHistory(key)) {
       entry.spans().forEach(span -> visitor.accept(new KeySpan(key, span)));
       if (!entry.timeline().lost().isEmpty()) {
         visitor.accept(new KeySpan(key, entry.timeline().lost()));
@@ -85,15 +85,45 @@ final class GapRecorder {
     if (removed.isEmpty() || !view.hasFormat6()) {
       return;
     }
-    long now = view.lastVersion().version() / Metadata.PER_MILLI;
+    long now = view.lastVersion().millis();
     for (KeySpan gone : removed) {
       Span past = gone.span().before(now);
       if (written.stream()
           .noneMatch(kept -> kept.span().encloses(past) && kept.key().equals(gone.key()))) {
-        String key = gone.key().text();
-        add(Gap.of(namesKeys ? key : key.substring(0, key.lastIndexOf('/') + 1), past));
+        add(gone.key(), past);
       }
     }
+  }
+
+  private void add(Key key, Span span) {
+    String text = key.text();
+    add(Gap.of(namesKeys ? text : text.substring(0, text.lastIndexOf('/') + 1), span));
+  }
+
+  /** Notes that a key has changed at some time in a span, in place of the gaps of this command. */
+  void redated(Key key, Span unknown) {
+    removed.clear();
+    if (hasHistory(key) && view.hasFormat6()) {
+      add(key, unknown);
+    }
+  }
+
+  /** Gives the gaps right dates. */
+  void redate(Redating dates) {
+    for (List<Gap> gaps : GapRows.all(txn.residentRows()).toList()) {
+      List<Gap> right = List.of();
+      for (Gap gap : gaps) {
+        right = Gap.add(right, Gap.of(gap.prefix(), dates.widened(gap.span())));
+      }
+      if (!right.isEmpty() && !right.equals(gaps)) {
+        txn.put(rowOf(gaps.get(0)), GapRows.encode(right));
+      }
+    }
+    view.gapState().ifPresent(state -> put(state.withTimes(dates::latest)));
+  }
+
+  private static boolean hasHistory(Key key) {
+    return !key.text().startsWith(PartKey.PREFIX) && !InternalKeys.isMirrorState(key);
   }
 
   void add(Gap gap) {

@@ -1,6 +1,5 @@
 package io.kittenfs.store.command;
 
-import io.kittenfs.model.Metadata;
 import io.kittenfs.model.StoreGaps;
 import io.kittenfs.store.record.GapRows;
 import io.kittenfs.store.record.GapState;
@@ -23,7 +22,7 @@ public final class GapsCommand {
     @Override
     public Void apply(StoreTransaction transaction) {
       long last = transaction.view().lastVersion().version();
-      long now = Math.max(nowMillis, last / Metadata.PER_MILLI);
+      long now = Math.max(nowMillis, transaction.view().lastVersion().millis());
       Optional<GapState> state = transaction.view().gapState();
       if (state.isEmpty()) {
         boolean isNew = last == 0 && recoveries == 0;

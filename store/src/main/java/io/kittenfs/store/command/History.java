@@ -5,7 +5,6 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
-import io.kittenfs.model.Metadata;
 import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.Origin;
 import io.kittenfs.model.Origin.Trait;
@@ -20,6 +19,7 @@ import io.kittenfs.store.record.Mark;
 import io.kittenfs.store.record.SlotState;
 import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.record.StoredRecord;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 
@@ -127,12 +127,13 @@ final class History {
   private StoredRecord store(StoredRecord value, boolean isRestored, Timeline timeline) {
     long version = value.metadata().version();
     StoredRecord stored =
-        newLocks()
-            .ofNew(isRestored ? value.with(ObjectLock.NONE) : value)
-            .withOrigin(
-                newOrigin(version)
-                    .with(timeline)
-                    .with(Trait.RESTORED, isRestored && !retention.isOfFormat4()));
+        transaction.dated(
+            newLocks()
+                .ofNew(isRestored ? value.with(ObjectLock.NONE) : value)
+                .withOrigin(
+                    newOrigin(version)
+                        .with(timeline)
+                        .with(Trait.RESTORED, isRestored && !retention.isOfFormat4())));
     displaceNullVersion(version);
     show(stored);
     if (isRestored) {
@@ -149,7 +150,7 @@ final class History {
 
   private Timeline resumed(HistoryEntry former, long version) {
     return view.hasFormat6()
-        ? former.timeline().resumed(former.spans(), version / Metadata.PER_MILLI)
+        ? former.timeline().resumed(former.spans(), transaction.dateOf(version))
         : Timeline.PLAIN;
   }
 
@@ -166,7 +167,7 @@ final class History {
             .withVersion(version)
             .withOrigin(new Origin(version, Set.of(Trait.HAS_ID), retention.author(), ""));
     HistoryEntry holder = entries().holder(old);
-    StoredRecord restored = twins().moveBytes(holder, twins().join(old, copy));
+    StoredRecord restored = twins().moveBytes(holder, twins().join(old, transaction.dated(copy)));
     show(restored);
     restored.blob().ifPresent(transaction::forgetDeadBlob);
     return restored;
@@ -199,7 +200,9 @@ final class History {
   void revise(HistoryEntry present, StoredRecord changed) {
     Origin origin = changed.metadata().origin().withEnd(present.id(), "");
     replace(
-        present, changed.withOrigin(origin).withVersion(transaction.nextVersion(time.millis())));
+        present,
+        transaction.dated(
+            changed.withOrigin(origin).withVersion(transaction.nextVersion(time.millis()))));
     transaction.changed(slot, state, key.hash(), key);
   }
 
@@ -260,7 +263,8 @@ final class History {
         StoredRecord.marker(
             key,
             version,
-            origin.with(Trait.HAS_ID, versioning == Versioning.ENABLED || hasNullVersion()));
+            origin.with(Trait.HAS_ID, versioning == Versioning.ENABLED || hasNullVersion()),
+            Instant.ofEpochMilli(transaction.dateOf(version)));
     add(Layer.VERSIONS, marker);
     return marker;
   }
@@ -310,7 +314,8 @@ final class History {
 
   private StoredRecord ended(StoredRecord value, long version) {
     Origin origin = value.metadata().origin().withEnd(value.metadata().id(), retention.author());
-    return value.withOrigin(origin.with(Trait.HELD, retention.holds())).withVersion(version);
+    return transaction.dated(
+        value.withOrigin(origin.with(Trait.HELD, retention.holds())).withVersion(version));
   }
 
   /** Adds a former value. In {@link Layer#KEPT} it replaces the one that is there. */
@@ -397,12 +402,13 @@ final class History {
     long version = transaction.nextVersion(time.millis());
     Origin was = value.metadata().origin();
     show(
-        value
-            .withOrigin(
-                was.withEnd(was.born(), "")
-                    .with(Trait.HELD, false)
-                    .with(resumed(old, version).expiringFrom(0)))
-            .withVersion(version));
+        transaction.dated(
+            value
+                .withOrigin(
+                    was.withEnd(was.born(), "")
+                        .with(Trait.HELD, false)
+                        .with(resumed(old, version).expiringFrom(0)))
+                .withVersion(version)));
     value.blob().ifPresent(transaction::forgetDeadBlob);
   }
 
@@ -414,9 +420,10 @@ final class History {
     } else {
       long version = transaction.nextVersion(time.millis());
       show(
-          saved
-              .with(resumed(new HistoryEntry(Layer.VERSIONS, saved), version))
-              .withVersion(version));
+          transaction.dated(
+              saved
+                  .with(resumed(new HistoryEntry(Layer.VERSIONS, saved), version))
+                  .withVersion(version)));
     }
   }
 

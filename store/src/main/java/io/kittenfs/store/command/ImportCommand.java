@@ -60,7 +60,8 @@ public final class ImportCommand {
             generation,
             incoming.hash(),
             transaction.view().record(slot, generation, incoming.hash()),
-            record.withOrigin(Origin.NONE).withVersion(transaction.nextVersion(nowMillis)));
+            transaction.dated(
+                record.withOrigin(Origin.NONE).withVersion(transaction.nextVersion(nowMillis))));
       }
       return null;
     }

@@ -56,7 +56,11 @@ record RememberedResult(int slot, Key request, byte[] digest, long nowMillis) {
   void save(StoreTransaction transaction, Stored result, long version) {
     SlotState state = transaction.view().writable(slot);
     transaction.put(
-        Layer.ANSWERS, slot, state.generation(), request.hash(), record(result, version));
+        Layer.ANSWERS,
+        slot,
+        state.generation(),
+        request.hash(),
+        transaction.dated(record(result, version)));
     transaction.logChange(slot, state, request.hash());
   }
 

@@ -132,7 +132,11 @@ public final class StoreCodec implements CommandCodec {
           format(WITHOUT_GAPS, 70, TimedCommand.class),
           format(WITHOUT_REPAIR, 71, GapsCommand.Begin.class),
           format(WITHOUT_REPAIR, 72, GapsCommand.Merge.class),
-          format(NEWEST_VERSION, 73, RepairCommand.class));
+          format(NEWEST_VERSION, 73, RepairCommand.class),
+          format(NEWEST_VERSION, 74, ClockCommand.Check.class),
+          format(NEWEST_VERSION, 75, ClockCommand.Redate.class),
+          format(NEWEST_VERSION, 76, ClockCommand.Settle.class),
+          format(NEWEST_VERSION, 77, ClockCommand.Skip.class));
 
   private static final Map<Integer, Format> BY_TAG = Maps.uniqueIndex(FORMATS, Format::tag);
   private static final Map<Class<?>, Format> BY_TYPE = Maps.uniqueIndex(FORMATS, Format::type);

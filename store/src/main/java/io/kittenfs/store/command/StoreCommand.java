@@ -69,6 +69,10 @@ public sealed interface StoreCommand<R> extends Command<R>
         JoinCommand,
         GapsCommand.Begin,
         GapsCommand.Merge,
+        ClockCommand.Check,
+        ClockCommand.Redate,
+        ClockCommand.Settle,
+        ClockCommand.Skip,
         CheckpointCommand {
 
   /** Changes the store and returns the result, or throws a {@link io.kittenfs.error.Refusal}. */

@@ -7,6 +7,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.log.Transaction;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
+import io.kittenfs.model.Metadata;
 import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.WriteRules;
 import io.kittenfs.store.record.BlobId;
@@ -17,6 +18,7 @@ import io.kittenfs.store.record.Counters;
 import io.kittenfs.store.record.Formats;
 import io.kittenfs.store.record.GenerationState;
 import io.kittenfs.store.record.IndexState;
+import io.kittenfs.store.record.JumpState;
 import io.kittenfs.store.record.KeyHistory;
 import io.kittenfs.store.record.LastVersion;
 import io.kittenfs.store.record.Layer;
@@ -185,15 +187,35 @@ final class StoreTransaction {
   long nextVersion(long nowMillis) {
     LastVersion next = view.lastVersion().next(nowMillis);
     assert next.version() > view.lastVersion().version();
-    txn.put(RowKeys.version(), next.encode());
+    put(next);
     return next.version();
   }
 
   /** Makes all later versions higher than this one. */
   void raiseVersion(long version) {
     if (version > view.lastVersion().version()) {
-      txn.put(RowKeys.version(), new LastVersion(version, 0).encode());
+      put(view.lastVersion().raisedTo(version));
     }
+  }
+
+  void put(LastVersion last) {
+    txn.put(RowKeys.version(), last.encode());
+  }
+
+  void put(JumpState state) {
+    txn.put(RowKeys.jumpState(), state.encode());
+  }
+
+  /** The time of a version that this command has given, in milliseconds since 1970. */
+  long dateOf(long version) {
+    return view.lastVersion().dateOf(version);
+  }
+
+  /** Dates a record whose version this command has given. */
+  StoredRecord dated(StoredRecord record) {
+    Metadata of = record.metadata();
+    long now = dateOf(of.version());
+    return record.withDates(of.id() == of.version() ? now : of.stored().toEpochMilli(), now);
   }
 
   /** Starts an empty generation; returns the state of the slot with it, which the caller stores. */
@@ -225,7 +247,12 @@ final class StoreTransaction {
   /** The same for a change that needs a mark. */
   void changed(int slot, SlotState state, KeyHash hash, Key key, Mark mark, long nowMillis) {
     if (state.horizon() > 0) {
-      put(Layer.MARKS, slot, state.generation(), hash, mark.record(key, nextVersion(nowMillis)));
+      put(
+          Layer.MARKS,
+          slot,
+          state.generation(),
+          hash,
+          dated(mark.record(key, nextVersion(nowMillis))));
     }
     changed(slot, state, hash, key);
   }

@@ -52,7 +52,7 @@ public record TouchCommand(
     if (time.isOver(touched)) {
       // A clock that was ahead has already reached this expiry time. With a new version that does
       // not matter.
-      touched = touched.withVersion(transaction.nextVersion(nowMillis));
+      touched = transaction.dated(touched.withVersion(transaction.nextVersion(nowMillis)));
     }
     transaction.writeKeepingValue(slot, state.generation(), hash, present.get(), touched);
     transaction.changed(slot, state, hash, touched.metadata().key(), Mark.TOUCHED, nowMillis);

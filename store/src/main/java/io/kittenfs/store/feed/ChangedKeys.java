@@ -10,6 +10,7 @@ import io.kittenfs.store.record.StoredRecord;
 import io.kittenfs.wire.FeedRequest;
 import io.kittenfs.wire.ListedKey;
 import io.kittenfs.wire.ObjectChange;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,7 +80,8 @@ final class ChangedKeys {
                 ListedKey.entryOf(value),
                 value.fields().values(),
                 value.hasId() ? new VersionId(value.id()).text() : null,
-                value.origin().sender())
+                value.origin().sender(),
+                dateOf(value))
             .listed()
         : ListedKey.of(value);
   }
@@ -119,8 +121,13 @@ final class ChangedKeys {
             null,
             Map.of(),
             marker.map(it -> new VersionId(it.hasId() ? it.id() : 0).text()).orElse(null),
-            author)
+            author,
+            mark.map(it -> dateOf(it.metadata())).orElse(null))
         .listed();
+  }
+
+  private static Instant dateOf(Metadata change) {
+    return change.hasOwnDates() ? change.written() : null;
   }
 
   boolean has(Key key) {

@@ -30,6 +30,7 @@ import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.store.record.SlotRole;
 import io.kittenfs.store.record.SlotState;
 import io.kittenfs.store.record.StoreView;
+import io.kittenfs.store.runtime.ClockWatch;
 import io.kittenfs.store.runtime.IdlePause;
 import io.kittenfs.store.runtime.StoreClock;
 import io.kittenfs.store.runtime.StoreOptions;
@@ -73,6 +74,7 @@ public final class Janitor implements Leadership, AutoCloseable {
   private final UsageCount usage;
   private final RuleUpdates rules;
   private final GapUpdates gaps;
+  private final ClockWatch watch;
 
   /** Values that were deleted up to this time must go early, in milliseconds. */
   private final AtomicLong unwantedUpTo = new AtomicLong(NEVER);
@@ -84,6 +86,9 @@ public final class Janitor implements Leadership, AutoCloseable {
 
   /** The command index at which there was last nothing to do; used only by the task. */
   private long quietAt = NEVER;
+
+  /** Why the history could last not be corrected; used only by the task. */
+  private String lastFailure = "";
 
   /** The unreadable generations that were already logged; used only by the task. */
   private final Set<Generation> unreadable = new HashSet<>();
@@ -118,7 +123,7 @@ public final class Janitor implements Leadership, AutoCloseable {
       Horizons horizons,
       IndexBuilder indexes,
       UsageCount usage,
-      StoreClock clock) {
+      ClockWatch watch) {
     this.database = slots.database();
     this.options = options;
     this.log = log;
@@ -126,7 +131,8 @@ public final class Janitor implements Leadership, AutoCloseable {
     this.moves = moves;
     this.silence = silence;
     this.slots = slots;
-    this.clock = clock;
+    this.clock = watch.clock();
+    this.watch = watch;
     this.horizons = horizons;
     this.indexes = indexes;
     this.usage = usage;
@@ -249,6 +255,7 @@ public final class Janitor implements Leadership, AutoCloseable {
   private Duration run() {
     rules.catchUp();
     gaps.catchUp();
+    correctDates();
     options.keepDeleted().get().ifPresent(this::purgeUndoValues);
     long now = log.commandIndex();
     if (now != quietAt) {
@@ -261,10 +268,27 @@ public final class Janitor implements Leadership, AutoCloseable {
     return now == quietAt && own != null ? idle.after(own) : options.pause();
   }
 
+  /**
+   * Redates what a wrong clock has dated. If that fails, the rest of the janitor's work goes on.
+   */
+  private void correctDates() {
+    try {
+      CommandLog.await(clock.scheduler(), watch.check());
+      new RedatingPass(database, log, clock, this::isClosed).run();
+    } catch (KittenException e) {
+      if (!e.getMessage().equals(lastFailure)) {
+        LOGGER.warn("The history is corrected later: {}", e.getMessage());
+      }
+      lastFailure = e.getMessage();
+    }
+  }
+
   /** Removes deleted values after their time, or when there is no more room, and old results. */
   private void purgeUndoValues(Duration keep) {
     SlotSweep sweep = sweep();
-    clock.millisForDeleting().ifPresent(now -> forgetOld(sweep, keep, now));
+    if (watch.hasRightDates()) {
+      clock.millisForDeleting().ifPresent(now -> forgetOld(sweep, keep, now));
+    }
     long upTo = unwantedUpTo.get();
     if (upTo != NEVER) {
       try {

@@ -43,6 +43,7 @@ public record Checkpoint(long number, long rest, SortedMap<Integer, Long> slots)
           } else if (Arrays.equals(key, RowKeys.version())
               || Arrays.equals(key, RowKeys.format())
               || Arrays.equals(key, RowKeys.registry())
+              || Arrays.equals(key, RowKeys.jumpState())
               || RowKeys.isOfQuotas(key)
               || RowKeys.isOfGaps(key)) {
             add(rest, key, value);

@@ -4,6 +4,7 @@ import io.kittenfs.model.Span;
 import io.kittenfs.model.StoreGaps;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.function.LongUnaryOperator;
 
 /**
  * The row that a store has from format 6 on. Its first three numbers are those of {@link
@@ -58,6 +59,21 @@ public record GapState(
   public GapState withLoss(long millis, long recoveriesOfGroup) {
     return new GapState(
         founded, millis, undoFrom, Math.max(recoveries, recoveriesOfGroup), newRows);
+  }
+
+  /** Replaces each of its times. */
+  public GapState withTimes(LongUnaryOperator other) {
+    return new GapState(
+        other.applyAsLong(founded),
+        other.applyAsLong(completeFrom),
+        other.applyAsLong(undoFrom),
+        recoveries,
+        newRows);
+  }
+
+  /** A time that the store has surely reached: when it began, or else began to record gaps. */
+  public long reached() {
+    return founded > 0 || completeFrom == Span.OPEN ? founded : completeFrom;
   }
 
   /** Replaces the count of new rows, after gaps up to a time were given up. */

@@ -75,7 +75,7 @@ public record HistoryEntry(Layer layer, StoredRecord record) {
       return timeline().since();
     }
     boolean isOfFormat4 = layer != Layer.VALUES && metadata().origin().born() == 0;
-    return isOfFormat4 ? metadata().modified().toEpochMilli() : id() / Metadata.PER_MILLI;
+    return (isOfFormat4 ? metadata().modified() : metadata().stored()).toEpochMilli();
   }
 
   /** Whether it was the present value at a time, in milliseconds since 1970. */

@@ -1,45 +1,86 @@
 package io.kittenfs.store.record;
 
-import com.google.common.primitives.Longs;
+import io.kittenfs.model.ClockSkew;
 import io.kittenfs.model.Metadata;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 
 /**
  * The highest version that a store has given or taken over, and what it shows about the time.
  * Versions always rise. They are milliseconds since 1970 until a clock is set back. Then they
  * continue from the last one, which is kept as the turn, until the clock has caught up. Immutable.
  *
- * <p>As a row: version(8), then turn(8) if there is one.
+ * <p>As a row: version(8), then turn(8) if there is a turn or a date, then date(8) if there is one.
  *
  * @param version 0 before the first
  * @param turn the last version of a clock that was ahead; 0 while versions follow the clock
+ * @param date the time of the last change, from a {@link Redating} until the clock has caught up;
+ *     otherwise 0
  */
-public record LastVersion(long version, long turn) {
+public record LastVersion(long version, long turn, long date) {
   /** The accepted difference between the clocks of nodes that lead a group one after another. */
   private static final int CLOCKS_APART_MILLIS = 2_000;
 
+  /** A turn whose time has ended no key. */
+  private static final long NOTHING_REACHED = 1;
+
   static LastVersion decode(byte[] row) {
     if (row == null) {
-      return new LastVersion(0, 0);
+      return new LastVersion(0, 0, 0);
     }
     ByteBuffer in = ByteBuffer.wrap(row);
-    return new LastVersion(in.getLong(), in.hasRemaining() ? in.getLong() : 0);
+    return new LastVersion(
+        in.getLong(), in.hasRemaining() ? in.getLong() : 0, in.hasRemaining() ? in.getLong() : 0);
   }
 
   /** The row in which it is stored. */
   public byte[] encode() {
-    return turn == 0
-        ? Longs.toByteArray(version)
-        : ByteBuffer.allocate(2 * Long.BYTES).putLong(version).putLong(turn).array();
+    ByteBuffer out =
+        ByteBuffer.allocate(3 * Long.BYTES).putLong(version).putLong(turn).putLong(date);
+    return Arrays.copyOf(out.array(), Long.BYTES * (date != 0 ? 3 : turn != 0 ? 2 : 1));
+  }
+
+  /** The time of the last change, in milliseconds since 1970. */
+  public long millis() {
+    return dateOf(version);
+  }
+
+  /** The time of a version that the present command has given. */
+  public long dateOf(long given) {
+    return date == 0 ? given / Metadata.PER_MILLI : date;
+  }
+
+  /** Whether the last change is dated far later than a clock says. */
+  public boolean isAheadOf(long nowMillis) {
+    return new ClockSkew(millis() - nowMillis).isFarAhead();
   }
 
   /** The next version at this time. */
   public LastVersion next(long nowMillis) {
     long byClock = nowMillis * Metadata.PER_MILLI;
     if (byClock > version) {
-      return new LastVersion(byClock, 0);
+      return new LastVersion(byClock, 0, 0);
     }
-    return new LastVersion(version + 1, turn == 0 && isFarBehind(nowMillis) ? version : turn);
+    return new LastVersion(
+        version + 1,
+        turn == 0 && isFarBehind(nowMillis) ? version : turn,
+        date == 0 ? 0 : Math.max(date, nowMillis));
+  }
+
+  /** Takes over a higher version, and with it its time, unless changes are dated by the clock. */
+  public LastVersion raisedTo(long higher) {
+    return new LastVersion(higher, date == 0 ? 0 : turn, date);
+  }
+
+  /** Dates the following changes by a clock that has gone back. */
+  public LastVersion datedBy(long nowMillis) {
+    return new LastVersion(
+        version, turn == 0 ? Math.max(NOTHING_REACHED, version) : turn, nowMillis);
+  }
+
+  /** Forgets which time the clock had reached, once the keys that expired by it are gone. */
+  public LastVersion withoutReached() {
+    return date == 0 ? this : new LastVersion(version, NOTHING_REACHED, date);
   }
 
   private boolean isFarBehind(long nowMillis) {
@@ -49,13 +90,12 @@ public record LastVersion(long version, long turn) {
   /**
    * The time by which keys expire.
    *
-   * @param nowMillis the clock of this node; 0 if it must not be used, so that only the versions
+   * @param nowMillis the clock of this node; 0 if it must not be used, so that only the changes
    *     show the time
    */
   public ExpiryTime at(long nowMillis) {
     boolean clockWasSetBack = nowMillis > 0 && (turn > 0 || isFarBehind(nowMillis));
     return new ExpiryTime(
-        clockWasSetBack ? nowMillis : Math.max(nowMillis, version / Metadata.PER_MILLI),
-        turn > 0 ? turn : version);
+        clockWasSetBack ? nowMillis : Math.max(nowMillis, millis()), turn > 0 ? turn : version);
   }
 }

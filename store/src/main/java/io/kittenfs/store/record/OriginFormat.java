@@ -14,7 +14,8 @@ import java.util.Set;
 /**
  * Encodes an {@link Origin}, on the disk and between nodes: born(8) traits(1) stored by(1+n) ended
  * by(1+n). With the highest bit of the traits, format 6 adds: earlier spans(1+16n) since(8)
- * lost(16) expiring since(8) twin(8) added by(1+n) added at(8).
+ * lost(16) expiring since(8) twin(8) added by(1+n) added at(8). With the next bit, format 7 adds:
+ * stored(8) written(8).
  */
 final class OriginFormat {
   /** By their bits, from the lowest. */
@@ -28,6 +29,7 @@ final class OriginFormat {
           Origin.Trait.UNDONE);
 
   private static final int EXTENDED = 0x80;
+  private static final int DATED = 0x40;
 
   private OriginFormat() {}
 
@@ -40,7 +42,12 @@ final class OriginFormat {
             ? 2
                 + (6 + 2 * origin.timeline().earlier().size()) * Long.BYTES
                 + origin.added().by().length()
-            : 0);
+            : 0)
+        + (isDated(origin) ? 2 * Long.BYTES : 0);
+  }
+
+  private static boolean isDated(Origin origin) {
+    return !origin.dates().equals(Origin.Dates.NONE);
   }
 
   private static boolean isExtended(Origin origin) {
@@ -51,7 +58,7 @@ final class OriginFormat {
 
   static byte[] encode(Origin origin) {
     ByteBuffer out = ByteBuffer.allocate(size(origin)).putLong(origin.born());
-    int bits = isExtended(origin) ? EXTENDED : 0;
+    int bits = (isExtended(origin) ? EXTENDED : 0) | (isDated(origin) ? DATED : 0);
     for (Origin.Trait trait : origin.traits()) {
       bits |= 1 << TRAITS.indexOf(trait);
     }
@@ -65,6 +72,9 @@ final class OriginFormat {
       put(out.putLong(timeline.since()), timeline.lost());
       put(out.putLong(timeline.expiringSince()).putLong(origin.twin()), origin.added().by());
       out.putLong(origin.added().at());
+    }
+    if ((bits & DATED) != 0) {
+      out.putLong(origin.dates().stored()).putLong(origin.dates().written());
     }
     return out.array();
   }
@@ -83,16 +93,16 @@ final class OriginFormat {
     int bits = in.get();
     Set<Origin.Trait> traits = EnumSet.allOf(Origin.Trait.class);
     traits.removeIf(trait -> (bits & (1 << TRAITS.indexOf(trait))) == 0);
-    return (bits & EXTENDED) == 0
-        ? new Origin(born, traits, text(in), text(in))
-        : new Origin(
-            born,
-            traits,
-            text(in),
-            text(in),
-            timeline(in),
-            in.getLong(),
-            new Origin.Added(text(in), in.getLong()));
+    boolean isExtended = (bits & EXTENDED) != 0;
+    return new Origin(
+        born,
+        traits,
+        text(in),
+        text(in),
+        isExtended ? timeline(in) : Timeline.PLAIN,
+        isExtended ? in.getLong() : 0,
+        isExtended ? new Origin.Added(text(in), in.getLong()) : Origin.Added.NONE,
+        (bits & DATED) == 0 ? Origin.Dates.NONE : new Origin.Dates(in.getLong(), in.getLong()));
   }
 
   private static Timeline timeline(ByteBuffer in) {

@@ -61,7 +61,7 @@ public final class RowKeys {
     return new byte[] {'n', 'k', 'o', 'u', 't'};
   }
 
-  /** The key of the last version that the store has given or taken over, 8 bytes. */
+  /** The key of the {@link LastVersion}. */
   public static byte[] version() {
     return "mversion".getBytes(StandardCharsets.US_ASCII);
   }
@@ -314,6 +314,11 @@ public final class RowKeys {
   /** Whether this is the key of gaps, or of their state. */
   public static boolean isOfGaps(byte[] databaseKey) {
     return Bytes.indexOf(databaseKey, gapState()) == 0;
+  }
+
+  /** The key of the {@link JumpState}. */
+  public static byte[] jumpState() {
+    return ascii("mjump");
   }
 
   /** The key of the {@link CountProgress}. */

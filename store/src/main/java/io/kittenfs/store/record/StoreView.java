@@ -91,6 +91,10 @@ public final class StoreView {
     return read(RowKeys.version(), LastVersion::decode);
   }
 
+  public JumpState jumpState() {
+    return read(RowKeys.jumpState(), JumpState::decode);
+  }
+
   /** The registry of the masters; version 0 if it is not here. */
   public SavedRegistry registry() {
     return read(

@@ -58,6 +58,11 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
     return new StoredRecord(metadata.withVersion(version), value);
   }
 
+  /** As {@link Metadata#withDates}. */
+  public StoredRecord withDates(long stored, long written) {
+    return new StoredRecord(metadata.withDates(stored, written), value);
+  }
+
   /** This record with another origin. */
   public StoredRecord withOrigin(Origin origin) {
     return new StoredRecord(metadata.withOrigin(origin), value);
@@ -111,21 +116,21 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
   }
 
   /** A delete marker. */
-  public static StoredRecord marker(Key key, long version, Origin origin) {
+  public static StoredRecord marker(Key key, long version, Origin origin, Instant time) {
     HashCode digest = Hashing.sha256().hashBytes(new byte[0]);
-    Instant time = Metadata.timeOf(origin.born());
     return new StoredRecord(
-        new Metadata(
-            key,
-            version,
-            time,
-            time,
-            RepresentationFields.ofType(MARKER_TYPE),
-            0,
-            digest,
-            Optional.empty(),
-            origin.with(Origin.Trait.MARKER, true)),
-        new InlineValue(new byte[0], 0, 0, digest.asBytes()));
+            new Metadata(
+                key,
+                version,
+                time,
+                time,
+                RepresentationFields.ofType(MARKER_TYPE),
+                0,
+                digest,
+                Optional.empty(),
+                origin.with(Origin.Trait.MARKER, true)),
+            new InlineValue(new byte[0], 0, 0, digest.asBytes()))
+        .withDates(time.toEpochMilli(), time.toEpochMilli());
   }
 
   /** This record with another expiry time; empty for never. */

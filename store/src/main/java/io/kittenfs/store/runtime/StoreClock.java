@@ -3,6 +3,7 @@ package io.kittenfs.store.runtime;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.CheckedTime;
+import io.kittenfs.model.ClockTrust;
 import io.kittenfs.tasks.Scheduler;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -22,6 +23,7 @@ import java.util.function.Supplier;
  * @param steady as {@link System#nanoTime}, a clock that is never set
  * @param cautious the time in milliseconds since 1970 by a clock that runs only while its worker
  *     does, and that no wall clock sets
+ * @param trust how far the worker believes its wall clock
  * @param objection why commands must not use this time, and what to do about it, as a message;
  *     empty while they may
  * @param scheduler runs the background work of the store
@@ -32,6 +34,7 @@ public record StoreClock(
     CompletableFuture<?> firstComparison,
     LongSupplier steady,
     LongSupplier cautious,
+    Supplier<ClockTrust> trust,
     Supplier<Optional<String>> objection,
     Scheduler scheduler) {
   /** Enough for three heartbeats, and less than a request waits for a worker. */
@@ -49,6 +52,7 @@ public record StoreClock(
         CompletableFuture.completedFuture(null),
         steady,
         source::millis,
+        () -> ClockTrust.PLAUSIBLE,
         objection,
         scheduler);
   }

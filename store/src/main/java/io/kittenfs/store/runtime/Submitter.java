@@ -21,13 +21,17 @@ import java.util.function.Supplier;
 public final class Submitter {
   private final CommandLog log;
   private final StoreClock clock;
-  private final Runnable wakeJanitor;
+  private final ClockWatch watch;
 
-  /** Creates a submitter for this log. */
-  public Submitter(CommandLog log, StoreClock clock, Runnable wakeJanitor) {
-    this.log = log;
-    this.clock = clock;
-    this.wakeJanitor = wakeJanitor;
+  /** Creates a submitter for the log of this watch. */
+  public Submitter(ClockWatch watch) {
+    this.log = watch.log();
+    this.clock = watch.clock();
+    this.watch = watch;
+  }
+
+  public ClockWatch watch() {
+    return watch;
   }
 
   /** The scheduler through which callers wait for commands. */
@@ -88,7 +92,8 @@ public final class Submitter {
    * @throws KittenException UNAVAILABLE when no command may use this node's clock
    */
   public void requireWritable() {
-    long unused = nowMillis();
+    log.requireLeader();
+    long unused = clock.millisForCommand();
   }
 
   /** As {@link StoreClock#isReady}. */
@@ -109,11 +114,12 @@ public final class Submitter {
   public long nowMillis() {
     // First, because the leader may have a better clock.
     log.requireLeader();
+    CompletableFuture<?> unused = watch.check();
     return clock.millisForCommand();
   }
 
   /** Starts the cleanup after commands that left data behind. */
   public void wakeJanitor() {
-    wakeJanitor.run();
+    watch.wakeJanitor().run();
   }
 }

@@ -115,6 +115,7 @@ public final class IncomingMoves {
 
   /** The same for slots with this {@link Slots#horizon} at the source. */
   public List<SlotArrival> own(Collection<SlotArrival> arrivals, long lastVersion, long horizon) {
+    submitter.watch().expect(lastVersion);
     Map<SlotArrival, Boolean> owned =
         submitter.submitAll(
             arrivals,

@@ -285,7 +285,8 @@ final class SampleCommands {
             "other",
             new Timeline(List.of(span), now + 2, span, now + 3),
             71,
-            new Origin.Added("third", now));
+            new Origin.Added("third", now),
+            Origin.Dates.NONE);
     all.put(
         "MoveInCommand.Write.twin",
         new MoveInCommand.Write(

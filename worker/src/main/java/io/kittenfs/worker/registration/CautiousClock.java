@@ -2,9 +2,11 @@ package io.kittenfs.worker.registration;
 
 import io.kittenfs.files.PinnedDirectory;
 import io.kittenfs.files.SyncedFile;
+import io.kittenfs.model.ClockTrust;
 import io.kittenfs.tasks.Job;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;
+import io.kittenfs.wire.WireJson;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -24,8 +27,8 @@ import org.slf4j.LoggerFactory;
  * The clock by which locks and held values end. It is set once, at the first start, and then only
  * advances with the steady clock, so a wall clock that jumps ahead ends nothing. It does not catch
  * up either: at any faster rate, such a jump would shorten each lock. So it falls behind while the
- * worker is stopped, until the operator confirms the time with a file in the data directory. Safe
- * for use by many threads.
+ * worker is stopped, until the operator confirms the time with a file in the data directory. It
+ * also shows whether a wall clock that has gone back can be believed. Safe for use by many threads.
  */
 public final class CautiousClock implements Closeable {
   /** The file with a time that the operator has confirmed. The worker takes it and deletes it. */
@@ -33,6 +36,7 @@ public final class CautiousClock implements Closeable {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(CautiousClock.class);
   private static final String SAVED = "cautious-time";
+  private static final String LEADS = "clock-leads.json";
   private static final Duration PAUSE = Duration.ofSeconds(3);
 
   /** A crash loses so much time at most. */
@@ -40,7 +44,7 @@ public final class CautiousClock implements Closeable {
 
   private final Path data;
   private final PinnedDirectory disk;
-  private final LongSupplier firstTime;
+  private final LongSupplier wall;
   private final Scheduler scheduler;
   private final Job job;
 
@@ -50,20 +54,39 @@ public final class CautiousClock implements Closeable {
   /** The time in the file; used only by the job, and after its end. */
   private long saved;
 
+  /** Guarded by this. */
+  private ClockLeads leads;
+
+  /** The leads in their file; used only by the job, and after its end. */
+  private ClockLeads savedLeads;
+
   /**
    * Goes on from the time that was saved.
    *
-   * @param firstTime sets a clock that has never run, when it is first read
+   * @param wall also sets a clock that has never run, when that is first read
    */
-  public CautiousClock(Path data, LongSupplier firstTime, Scheduler scheduler) throws IOException {
+  public CautiousClock(Path data, LongSupplier wall, Scheduler scheduler) throws IOException {
     this.data = data;
     this.disk = new PinnedDirectory(data);
-    this.firstTime = firstTime;
+    this.wall = wall;
     this.scheduler = scheduler;
     this.job = new TaskQueue(scheduler, "cautious-clock").job(PAUSE, this::run);
     // A damaged file ends no lock, and status asks for a confirmation.
     SyncedFile.read(data.resolve(SAVED))
         .ifPresent(content -> set(parse(content).orElse(Instant.EPOCH).toEpochMilli()));
+    this.leads =
+        SyncedFile.read(data.resolve(LEADS))
+            .map(CautiousClock::parseLeads)
+            .orElse(ClockLeads.FIRST);
+    this.savedLeads = leads;
+  }
+
+  private static ClockLeads parseLeads(byte[] content) {
+    try {
+      return Objects.requireNonNullElse(WireJson.read(content, ClockLeads.class), ClockLeads.FIRST);
+    } catch (IOException e) {
+      return ClockLeads.FIRST;
+    }
   }
 
   public void start() {
@@ -88,7 +111,7 @@ public final class CautiousClock implements Closeable {
 
   /** The time in milliseconds since 1970. */
   public long millis() {
-    if (offset.get() == null && offset.compareAndSet(null, firstTime.getAsLong() - steady())) {
+    if (offset.get() == null && offset.compareAndSet(null, wall.getAsLong() - steady())) {
       job.wake();
     }
     return steady() + offset.get();
@@ -99,6 +122,30 @@ public final class CautiousClock implements Closeable {
     return Duration.ofMillis(offset.get() == null ? 0 : now.toEpochMilli() - millis());
   }
 
+  /** Compares the wall clock with this one now. */
+  public synchronized ClockTrust trust() {
+    Optional<ClockLeads> next = leads.with(wall.getAsLong() - millis());
+    leads = next.orElse(leads);
+    if (next.isEmpty()) {
+      return ClockTrust.DOUBTED;
+    }
+    return leads.confirmedAt() == null ? ClockTrust.PLAUSIBLE : ClockTrust.CONFIRMED;
+  }
+
+  /** When the operator has last confirmed the time. */
+  public Optional<Instant> confirmedAt() {
+    return Optional.ofNullable(leads().confirmedAt());
+  }
+
+  private synchronized ClockLeads leads() {
+    return leads;
+  }
+
+  private synchronized void confirm(Instant time) {
+    set(time.toEpochMilli());
+    leads = ClockLeads.confirmedAt(time);
+  }
+
   private Duration run() throws IOException {
     Path confirmation = data.resolve(CONFIRMED);
     Optional<Instant> confirmed =
@@ -106,12 +153,15 @@ public final class CautiousClock implements Closeable {
             ? SyncedFile.read(confirmation).flatMap(CautiousClock::parse)
             : Optional.empty();
     if (confirmed.isPresent()) {
-      set(confirmed.get().toEpochMilli());
+      confirm(confirmed.get());
       save();
       Files.delete(confirmation);
       LOGGER.info("The operator has confirmed the time {}", confirmed.get());
-    } else if (offset.get() != null && Math.abs(millis() - saved) >= SAVE_PAUSE.toMillis()) {
-      save();
+    } else if (offset.get() != null) {
+      ClockTrust unused = trust();
+      if (Math.abs(millis() - saved) >= SAVE_PAUSE.toMillis() || !leads().equals(savedLeads)) {
+        save();
+      }
     }
     return PAUSE;
   }
@@ -123,6 +173,11 @@ public final class CautiousClock implements Closeable {
         data.resolve(SAVED),
         (Instant.ofEpochMilli(now) + "\n").getBytes(StandardCharsets.US_ASCII));
     saved = now;
+    ClockLeads present = leads();
+    if (!present.equals(savedLeads)) {
+      SyncedFile.replace(data.resolve(LEADS), WireJson.write(present));
+      savedLeads = present;
+    }
   }
 
   /** Saves the time. If that fails, the next start goes on from an earlier one. */

@@ -117,6 +117,7 @@ public record StoreOpener(
             clock.firstComparison(),
             scheduler::nanoTime,
             cautious::millis,
+            cautious::trust,
             objection,
             scheduler);
     return Store.open(

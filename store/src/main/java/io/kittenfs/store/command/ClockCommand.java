@@ -1,0 +1,114 @@
+package io.kittenfs.store.command;
+
+import io.kittenfs.model.KeyHash;
+import io.kittenfs.store.record.HistoryEntry;
+import io.kittenfs.store.record.JumpState;
+import io.kittenfs.store.record.KeyHistory;
+import io.kittenfs.store.record.LastVersion;
+import io.kittenfs.store.record.Layer;
+import io.kittenfs.store.record.Redating;
+import io.kittenfs.store.record.SlotState;
+import io.kittenfs.store.record.StoreView;
+import io.kittenfs.store.record.StoredRecord;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The commands that keep the dates in a store true when its clock goes back; see {@link JumpState}.
+ * Times are in milliseconds since 1970.
+ */
+public final class ClockCommand {
+  /** The first format of data directories that has these commands. */
+  public static final int FORMAT = 7;
+
+  private ClockCommand() {}
+
+  /** Compares the leader's clock with the history. */
+  public record Check(long nowMillis, boolean isBelieved) implements StoreCommand<Void> {
+    @Override
+    public Void apply(StoreTransaction transaction) {
+      LastVersion last = transaction.view().lastVersion();
+      JumpState before = transaction.view().jumpState();
+      JumpState state = before.next(last, nowMillis, isBelieved);
+      if (!state.equals(before)) {
+        transaction.put(state);
+        if (isBelieved && last.isAheadOf(nowMillis)) {
+          transaction.put(last.datedBy(nowMillis));
+        }
+      }
+      return null;
+    }
+  }
+
+  /**
+   * Gives some records right dates.
+   *
+   * @param hashes their addresses
+   * @param earliest as in {@link JumpState#redating}
+   */
+  public record Redate(int slot, Layer layer, List<KeyHash> hashes, long earliest)
+      implements StoreCommand<Void> {
+    @Override
+    public Void apply(StoreTransaction transaction) {
+      SlotState state = transaction.view().writable(slot);
+      redating(transaction.view(), earliest)
+          .ifPresent(dates -> hashes.forEach(hash -> redate(transaction, state, hash, dates)));
+      return null;
+    }
+
+    private void redate(
+        StoreTransaction transaction, SlotState state, KeyHash hash, Redating dates) {
+      Optional<StoredRecord> found =
+          transaction.view().record(layer, slot, state.generation(), hash);
+      if (found.isEmpty()) {
+        return;
+      }
+      StoredRecord right = dates.of(new HistoryEntry(layer, found.get()));
+      if (!right.metadata().equals(found.get().metadata())) {
+        transaction.writeKeepingValue(slot, layer.in(state.generation()), hash, found.get(), right);
+        transaction.logChange(slot, state, hash);
+        if (KeyHistory.ALL.contains(layer)) {
+          transaction.gaps().redated(right.metadata().key(), dates.unknown());
+        }
+      }
+    }
+  }
+
+  /**
+   * Follows the last {@link Redate}, and the removal of the keys that the wrong clock has ended.
+   */
+  public record Settle(long earliest) implements StoreCommand<Void> {
+    @Override
+    public Void apply(StoreTransaction transaction) {
+      StoreView view = transaction.view();
+      Optional<Redating> dates = redating(view, earliest);
+      if (dates.isPresent()) {
+        transaction.gaps().redate(dates.get());
+        transaction.put(view.lastVersion().withoutReached());
+        transaction.put(view.jumpState().settled());
+      }
+      return null;
+    }
+  }
+
+  /**
+   * Makes all later versions higher than one from the future, which arrives with a slot or from a
+   * backup. The time of the store stays.
+   */
+  public record Skip(long version, long nowMillis) implements StoreCommand<Void> {
+    @Override
+    public Void apply(StoreTransaction transaction) {
+      LastVersion last = transaction.view().lastVersion();
+      if (version > last.version()) {
+        transaction.put(last.datedBy(Math.max(nowMillis, last.millis())).raisedTo(version));
+      }
+      return null;
+    }
+  }
+
+  private static Optional<Redating> redating(StoreView view, long earliest) {
+    return Optional.of(view.jumpState())
+        .filter(state -> state.stage() == JumpState.Stage.REDATING)
+        .map(state -> state.redating(earliest, view.lastVersion()));
+  }
+}

@@ -1,0 +1,121 @@
+package io.kittenfs.store.record;
+
+import io.kittenfs.model.ClockJump;
+import io.kittenfs.model.Span;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * What a store does about the last time that its clock went back behind its history. Immutable.
+ *
+ * <p>Either the clock was ahead before, or it is behind now. If it is believed, the changes that
+ * are dated later are {@linkplain Redating redated}. Otherwise the store keeps all dates, and gives
+ * new changes the last one. Those are redated once the clock has passed that date.
+ *
+ * @param from the date of the last change before the jump; all times are milliseconds since 1970
+ * @param to what the clock said after it
+ * @param after as in {@link Redating}; this and the rest are 0 while the clock is doubted
+ * @param unknown likewise; it begins with 0 if the records must show its start
+ * @param lastVersion likewise
+ */
+public record JumpState(
+    Stage stage, long from, long to, long after, Span unknown, long lastVersion) {
+  /** For a store whose clock never went back. */
+  private static final JumpState NONE = new JumpState(Stage.SETTLED, 0, 0, 0, Span.NONE, 0);
+
+  private static final byte FORMAT = 1;
+
+  /** They are stored by their position. */
+  public enum Stage {
+    SETTLED,
+    DOUBTED,
+    REDATING
+  }
+
+  static JumpState decode(byte[] row) {
+    if (row == null) {
+      return NONE;
+    }
+    ByteBuffer in = ByteBuffer.wrap(row);
+    Formats.check(in.get(), FORMAT);
+    return new JumpState(
+        Stage.values()[in.get()],
+        in.getLong(),
+        in.getLong(),
+        in.getLong(),
+        new Span(in.getLong(), in.getLong()),
+        in.getLong());
+  }
+
+  /** The row: format(1) stage(1), and then the other components. */
+  @SuppressWarnings("EnumOrdinal")
+  public byte[] encode() {
+    return ByteBuffer.allocate(2 + 6 * Long.BYTES)
+        .put(FORMAT)
+        .put((byte) stage.ordinal())
+        .putLong(from)
+        .putLong(to)
+        .putLong(after)
+        .putLong(unknown.from())
+        .putLong(unknown.to())
+        .putLong(lastVersion)
+        .array();
+  }
+
+  /** The state after a look at the clock. */
+  public JumpState next(LastVersion last, long nowMillis, boolean isBelieved) {
+    if (stage == Stage.REDATING) {
+      return this;
+    }
+    if (last.isAheadOf(nowMillis)) {
+      if (isBelieved) {
+        return new JumpState(
+            Stage.REDATING,
+            last.millis(),
+            nowMillis,
+            nowMillis,
+            new Span(0, nowMillis),
+            last.version());
+      }
+      return stage == Stage.DOUBTED
+          ? this
+          : new JumpState(Stage.DOUBTED, last.millis(), nowMillis, 0, Span.NONE, 0);
+    }
+    if (stage == Stage.SETTLED) {
+      return this;
+    }
+    // A clock that has merely caught up may have been right all along.
+    Span unknown = new Span(isBelieved ? from : to, Math.max(nowMillis, last.millis()));
+    return new JumpState(Stage.REDATING, from, to, from - 1, unknown, last.version());
+  }
+
+  /** The state after all records are redated. */
+  public JumpState settled() {
+    return new JumpState(Stage.SETTLED, from, to, after, unknown, lastVersion);
+  }
+
+  public boolean isSettled() {
+    return stage == Stage.SETTLED;
+  }
+
+  /**
+   * How records change in the stage REDATING.
+   *
+   * @param earliest the start of the unknown span
+   */
+  public Redating redating(long earliest, LastVersion last) {
+    return new Redating(after, new Span(earliest, unknown.to()), lastVersion, last.millis());
+  }
+
+  /** The jump for the operator; empty if there was none. */
+  public Optional<ClockJump> jump() {
+    return equals(NONE)
+        ? Optional.empty()
+        : Optional.of(
+            new ClockJump(
+                Instant.ofEpochMilli(from),
+                Instant.ofEpochMilli(to),
+                stage == Stage.DOUBTED ? null : Instant.ofEpochMilli(unknown.to())));
+  }
+}

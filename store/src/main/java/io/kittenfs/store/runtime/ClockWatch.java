@@ -1,0 +1,107 @@
+package io.kittenfs.store.runtime;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.log.CommandLog;
+import io.kittenfs.model.ClockSkew;
+import io.kittenfs.model.ClockTrust;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.store.command.ClockCommand;
+import io.kittenfs.store.record.GapState;
+import io.kittenfs.store.record.JumpState;
+import io.kittenfs.store.record.LastVersion;
+import io.kittenfs.store.record.StoreView;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Notices when the clock of a store that leads has gone back behind its history; see {@link
+ * JumpState}. Thread-safe.
+ *
+ * @param wakeJanitor starts the work that follows
+ */
+public record ClockWatch(
+    StoreView view, CommandLog log, StoreOptions options, StoreClock clock, Runnable wakeJanitor) {
+  /** Leaves room for later versions, which end in the year 2248. */
+  private static final Instant LAST_SKIP = Instant.parse("2200-01-01T00:00:00Z");
+
+  /** Tells the store of a jump, ahead of the commands that follow. Does not wait for the log. */
+  public CompletableFuture<?> check() {
+    // Before the clock, or a pause of this thread would look like a jump.
+    LastVersion last = view.lastVersion();
+    JumpState state = view.jumpState();
+    long now = clock.millisForDating();
+    if ((state.isSettled() && !last.isAheadOf(now)) || !mayCommand()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    boolean isBelieved = isBelieved(now);
+    return state.next(last, now, isBelieved).equals(state)
+        ? CompletableFuture.completedFuture(null)
+        : log.submit(new ClockCommand.Check(now, isBelieved)).thenRun(wakeJanitor);
+  }
+
+  private boolean mayCommand() {
+    return options.commonFormat().getAsInt() >= ClockCommand.FORMAT
+        && clock.objection().get().isEmpty();
+  }
+
+  /** A new worker knows no earlier time, but the store knows when it began. */
+  private boolean isBelieved(long now) {
+    ClockTrust trust = clock.trust().get();
+    return trust == ClockTrust.CONFIRMED
+        || (trust == ClockTrust.PLAUSIBLE
+            && !new ClockSkew(view.gapState().map(GapState::reached).orElse(0L) - now)
+                .isFarAhead());
+  }
+
+  /** Prepares for a version from the future, so that its time ends no key here. */
+  public void expect(long version) {
+    long now = clock.millisForDating();
+    Instant time = Metadata.timeOf(version);
+    if (version > view.lastVersion().version()
+        && new ClockSkew(time.toEpochMilli() - now).isFarAhead()
+        && time.isBefore(LAST_SKIP)
+        && mayCommand()
+        && isBelieved(now)
+        && doubt().isEmpty()) {
+      CompletableFuture<?> unused = log.submit(new ClockCommand.Skip(version, now));
+    }
+  }
+
+  /**
+   * Refuses a question about a past time while the history has wrong dates.
+   *
+   * @throws KittenException UNAVAILABLE if that passes by itself, and otherwise CONFLICT
+   */
+  public void requireRightDates() {
+    Optional<KittenException> doubt = doubt();
+    if (doubt.isPresent()) {
+      CompletableFuture<?> unused = check();
+      throw doubt.get();
+    }
+  }
+
+  /** Whether periods can be counted from the dates in the store. */
+  public boolean hasRightDates() {
+    return view.jumpState().isSettled();
+  }
+
+  private Optional<KittenException> doubt() {
+    LastVersion last = view.lastVersion();
+    JumpState state = view.jumpState();
+    long now = clock.millisForDating();
+    if (last.isAheadOf(now) && !(mayCommand() && isBelieved(now))) {
+      return Optional.of(
+          new KittenException(
+              ErrorCode.CONFLICT,
+              "The clock has gone back behind the last change, so the store cannot tell what was there at a time. kittenfs status shows what to do."));
+    }
+    return last.isAheadOf(now) || !state.isSettled()
+        ? Optional.of(
+            new KittenException(
+                ErrorCode.UNAVAILABLE,
+                "The store corrects its history after a jump of the clock. Try again in a moment."))
+        : Optional.empty();
+  }
+}

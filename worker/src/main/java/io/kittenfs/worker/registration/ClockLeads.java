@@ -1,0 +1,61 @@
+package io.kittenfs.worker.registration;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import io.kittenfs.model.ClockSkew;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * How far the wall clock has been ahead of the {@link CautiousClock} lately. That lead grows while
+ * the machine is off, and when its clock jumps ahead. It shrinks only when the clock is set back,
+ * which is plausible if it returns to an earlier lead. Immutable.
+ *
+ * @param millis the leads, the present one last
+ * @param confirmedAt when the operator has last confirmed the clock; null if never
+ */
+record ClockLeads(List<Long> millis, Instant confirmedAt) {
+  static final ClockLeads FIRST = confirmedAt(null);
+
+  private static final int MAX_LEADS = 8;
+
+  /** A correction may fall short of its jump by this fraction, since restarts add to the lead. */
+  private static final int SHORT_BY_ONE_IN = 10;
+
+  ClockLeads {
+    millis = millis == null || millis.isEmpty() ? List.of(0L) : List.copyOf(millis);
+  }
+
+  static ClockLeads confirmedAt(Instant time) {
+    return new ClockLeads(List.of(0L), time);
+  }
+
+  /** These leads and a further one; empty if the clock has gone back to an unknown time. */
+  Optional<ClockLeads> with(long lead) {
+    long last = Iterables.getLast(millis);
+    if (!new ClockSkew(lead - last).isFar()) {
+      return Optional.of(this);
+    }
+    if (lead > last) {
+      return Optional.of(keeping(millis.size(), lead));
+    }
+    for (int i = millis.size() - 2; i >= 0; i--) {
+      long above = lead - millis.get(i);
+      if (!new ClockSkew(above).isFar()
+          || (above > 0 && above <= (last - lead) / SHORT_BY_ONE_IN)) {
+        return Optional.of(keeping(i, lead));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private ClockLeads keeping(int count, long lead) {
+    return new ClockLeads(
+        ImmutableList.<Long>builder()
+            .addAll(millis.subList(Math.max(0, count + 1 - MAX_LEADS), count))
+            .add(lead)
+            .build(),
+        confirmedAt);
+  }
+}
