@@ -66,10 +66,15 @@ final class Operator {
     test.cluster().addWorker().setClockError(ahead);
   }
 
+  /** Makes all clocks wrong by so much. */
+  void setClockError(Duration error) {
+    test.cluster().nodes().forEach(node -> node.setClockError(ahead.plus(error)));
+  }
+
   /** Sets all clocks forward, and confirms the time. */
   void letPass(Duration time) throws IOException {
     ahead = ahead.plus(time);
-    test.cluster().nodes().forEach(node -> node.setClockError(ahead));
+    setClockError(Duration.ZERO);
     for (Host worker : test.cluster().workers()) {
       Files.writeString(worker.disk().data().resolve(CautiousClock.CONFIRMED), now().toString());
     }

@@ -11,8 +11,9 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Checks the promises across all features, for one seed: the past is known or reported as unknown,
- * nothing changes it later, going back needs no room, and a backup changes no answer. {@link
- * StoreLife} has the story, and {@link Snapshot} the model.
+ * nothing changes it later, going back needs no room, a backup changes no answer, and whatever is
+ * gone had a cause. {@link StoreLife} has the story, and {@link Snapshot} and {@link RemovalLedger}
+ * the models.
  */
 record PromiseRun(long seed) {
 

@@ -17,6 +17,7 @@ import io.kittenfs.simulation.checks.Reply;
 import io.kittenfs.wire.BucketInfo;
 import io.kittenfs.wire.HistoryPage;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,16 @@ record Snapshot(
     Map<String, String> ids,
     BucketInfo info,
     Instant knownUntil) {
+
+  /** The same, with all of it known for so long. */
+  Snapshot knownFor(Duration length) {
+    return new Snapshot(bucket, time, objects, ids, info, time.plus(length));
+  }
+
+  /** The same for a time at which the clocks were wrong, so that anything may be unknown. */
+  Snapshot ofUnknownTime() {
+    return new Snapshot(bucket, time, objects, Map.of(), info, time);
+  }
 
   /**
    * Checks the answer for its time: each key is as it was, or is reported as unknown. Returns that

@@ -17,6 +17,7 @@ import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Usage;
 import io.kittenfs.model.VersionId;
+import io.kittenfs.simulation.RemovalLedger.Causes;
 import io.kittenfs.simulation.TokenUser.Target;
 import io.kittenfs.simulation.checks.Reply;
 import io.kittenfs.simulation.checks.S3Requests;
@@ -30,17 +31,19 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Some days of a store. On each, an owner and a second tenant work, a thief has a token, and the
- * operator goes back. Between them, they send every route and every operation of S3.
+ * Some days of a store. On each, an owner and a second tenant work, disks and clocks may fail, a
+ * thief has a token, and the operator goes back and cleans up. Between them, they send every route
+ * and every operation of S3.
  */
 final class StoreLife {
   private static final String VAULT = "vault";
-  private static final String TENANT = "tenant";
+  static final String TENANT = "tenant";
   private static final int LOCK_DAYS = 3;
 
   /** The buckets of the owner, with their settings. */
@@ -85,12 +88,14 @@ final class StoreLife {
   private final JsonNode tenant;
   private final JsonNode admin;
   private final List<Snapshot> snapshots = new ArrayList<>();
+  private final RemovalLedger ledger;
   private int values;
 
   StoreLife(Operator store) {
     this.store = store;
     this.test = store.test();
     this.random = test.cluster().simulator().random();
+    this.ledger = new RemovalLedger(store);
     this.owner =
         store.token(
             "owner",
@@ -115,15 +120,26 @@ final class StoreLife {
       new TwoWriters(store, random).check(right);
       repairSettings();
       work();
-      List<Snapshot> good = takeSnapshots(true);
+      ledger.check("after some work", Causes.WRITES);
+      meetMishap();
+      store.commands().run("bucket", "lock", VAULT);
+      List<Snapshot> good = takeSnapshots(StoreLife::underLock);
       steal(right);
       disturb();
+      removeLifecycleRules();
+      boolean mayDestroy = right.equals("admin") || right.equals("write");
+      ledger.check(
+          "after a thief with " + right,
+          Causes.WRITES.asking(entry -> mayDestroy && !entry.key().startsWith(TENANT)));
       if (right.equals(stolen.get(1))) {
         midway.run();
       }
       goBack(good);
+      new Cleanups(store, ledger, random).runOne();
       events.check();
       store.letPass(Duration.ofDays(random.nextInt(1, 3)));
+      ledger.awaitEndOfUndo();
+      ledger.check("days later", Causes.NONE);
     }
     repairSettings();
     removeLifecycleRules();
@@ -185,14 +201,37 @@ final class StoreLife {
                   GuardedRoutes.bearer(
                       (bucket.equals(TENANT) ? tenant : owner).path("token").asText()));
     }
-    store.commands().run("bucket", "lock", VAULT);
+  }
+
+  private void meetMishap() {
+    Mishaps mishaps = new Mishaps(store, ledger, random);
+    switch (random.nextInt(3)) {
+      case 0 -> mishaps.breakDisk();
+      case 1 -> {
+        mishaps.jumpClocks(
+            () -> {
+              work();
+              takeSnapshots(Snapshot::ofUnknownTime);
+              work();
+            });
+        work();
+        ledger.check("after more work", Causes.WRITES);
+      }
+      default -> {}
+    }
+  }
+
+  private static Snapshot underLock(Snapshot snapshot) {
+    return snapshot.bucket().equals(VAULT)
+        ? snapshot.knownFor(Duration.ofDays(LOCK_DAYS))
+        : snapshot;
   }
 
   /**
-   * @param isLocked whether all objects of the vault have its lock
+   * @param expecting changes what is promised about that time
    */
   @CanIgnoreReturnValue
-  private List<Snapshot> takeSnapshots(boolean isLocked) {
+  private List<Snapshot> takeSnapshots(UnaryOperator<Snapshot> expecting) {
     while (true) {
       // The thief may have deleted an empty bucket.
       BUCKETS.forEach(bucket -> store.send("PUT", "/kv/" + InternalKeys.BUCKETS + bucket));
@@ -216,11 +255,8 @@ final class StoreLife {
                                 .collect(
                                     Collectors.toMap(VersionEntry::key, VersionEntry::version)),
                             store.bucket(bucket),
-                            bucket.equals(TENANT)
-                                ? Instant.MAX
-                                : time.plus(
-                                    Duration.ofDays(
-                                        isLocked && bucket.equals(VAULT) ? LOCK_DAYS : 0))))
+                            bucket.equals(TENANT) ? Instant.MAX : time))
+                .map(expecting)
                 .toList();
         snapshots.addAll(taken);
         return taken;
@@ -253,7 +289,7 @@ final class StoreLife {
         }
         neighbour.send(any(requests), any(targets));
       }
-      takeSnapshots(false);
+      takeSnapshots(UnaryOperator.identity());
     }
     store.send("DELETE", "/tokens/" + token.path("id").asText());
   }
@@ -305,7 +341,6 @@ final class StoreLife {
 
   /** Goes back with full quotas, and at times with full disks. Some days it goes back further. */
   private void goBack(List<Snapshot> good) {
-    removeLifecycleRules();
     List<Snapshot> wanted =
         random.nextInt(3) == 0 ? any(Lists.partition(snapshots, BUCKETS.size())) : good;
     for (Snapshot snapshot : wanted) {
@@ -321,18 +356,29 @@ final class StoreLife {
                     Math.max(now.objects(), then.objects())));
       }
     }
-    if (random.nextInt(3) == 0) {
+    boolean areFull = random.nextInt(3) == 0;
+    if (areFull) {
       store.fillDisks();
       test.pause(Duration.ofSeconds(3));
     }
     wanted.forEach(
         snapshot -> snapshot.checkGoingBack(store, any(List.of("--yes", "--exclude=*.tmp"))));
-    if (random.nextInt(3) == 0) {
+    boolean purges = random.nextInt(3) == 0;
+    if (purges) {
       purge(good.get(0).time());
     }
     store.enlargeDisks();
+    test.pause(Duration.ofSeconds(areFull ? 2 : 0));
+    ledger.check(
+        "after going back",
+        new Causes(entry -> purges && mayBeOfThief(entry), key -> true, areFull));
     Stream.concat(good.stream(), any(Lists.partition(snapshots, BUCKETS.size())).stream())
         .forEach(snapshot -> snapshot.checkAnswer(store));
+  }
+
+  /** A version that was added with its id has any author. */
+  private static boolean mayBeOfThief(VersionEntry entry) {
+    return !Strings.nullToEmpty(entry.storedBy()).matches("(owner|tenant).*");
   }
 
   private void purge(Instant theft) {

@@ -18,6 +18,7 @@ import io.kittenfs.store.command.AddVersionCommand;
 import io.kittenfs.store.command.AssignCommand;
 import io.kittenfs.store.command.CheckpointCommand;
 import io.kittenfs.store.command.ClearCommand;
+import io.kittenfs.store.command.ClockCommand;
 import io.kittenfs.store.command.CountCommand;
 import io.kittenfs.store.command.DatedPutCommand;
 import io.kittenfs.store.command.DissolveCommand;
@@ -146,6 +147,15 @@ public final class RandomCommands {
     add(
         MoveInCommand.Abandon.class,
         () -> new MoveInCommand.Abandon(anyInt(), anyLong(), anyLong()));
+
+    add(ClockCommand.Check.class, () -> new ClockCommand.Check(anyLong(), flag()));
+    add(
+        ClockCommand.Redate.class,
+        () ->
+            new ClockCommand.Redate(
+                anyInt(), choices.of(Layer.values()), many(this::hash), anyLong()));
+    add(ClockCommand.Settle.class, () -> new ClockCommand.Settle(anyLong()));
+    add(ClockCommand.Skip.class, () -> new ClockCommand.Skip(anyLong(), anyLong()));
 
     add(GapsCommand.Begin.class, () -> new GapsCommand.Begin(anyLong(), anyLong()));
     add(

@@ -89,9 +89,6 @@ final class ClusterParts implements Closeable {
   /** For so long a jump of the clock is reported, unless the operator confirms the time. */
   private static final Duration JUMP_IS_NEWS = Duration.ofDays(7);
 
-  /** The stores act on a confirmed time within this. */
-  private static final Duration CONFIRMATION_SETTLES_WITHIN = Duration.ofMinutes(1);
-
   private final WorkerIdentity identity;
   private final InstantSource clock;
   private final Optional<MasterChoice> masters;
@@ -455,9 +452,7 @@ final class ClusterParts implements Closeable {
     return replicas.all().stream()
         .map(replica -> replica.ask(Store::housekeeping).orElse(Housekeeping.UNKNOWN))
         .reduce(own.ask(Store::housekeeping).orElse(Housekeeping.UNKNOWN), Housekeeping::plus)
-        .withoutJumpBefore(old)
-        .withoutJumpBefore(
-            cautious.confirmedAt().map(time -> time.plus(CONFIRMATION_SETTLES_WITHIN)).orElse(old));
+        .withoutJumpBefore(cautious.confirmedAt().filter(old::isBefore).orElse(old));
   }
 
   private DiskLoad load(SpaceUse use) {

@@ -18,11 +18,12 @@ import java.util.Optional;
  * @param after as in {@link Redating}; this and the rest are 0 while the clock is doubted
  * @param unknown likewise; it begins with 0 if the records must show its start
  * @param lastVersion likewise
+ * @param isNews false if the operator has confirmed the clock, and so knows of the jump
  */
 public record JumpState(
-    Stage stage, long from, long to, long after, Span unknown, long lastVersion) {
+    Stage stage, long from, long to, long after, Span unknown, long lastVersion, boolean isNews) {
   /** For a store whose clock never went back. */
-  private static final JumpState NONE = new JumpState(Stage.SETTLED, 0, 0, 0, Span.NONE, 0);
+  private static final JumpState NONE = new JumpState(Stage.SETTLED, 0, 0, 0, Span.NONE, 0, false);
 
   private static final byte FORMAT = 1;
 
@@ -45,13 +46,14 @@ public record JumpState(
         in.getLong(),
         in.getLong(),
         new Span(in.getLong(), in.getLong()),
-        in.getLong());
+        in.getLong(),
+        in.get() != 0);
   }
 
   /** The row: format(1) stage(1), and then the other components. */
   @SuppressWarnings("EnumOrdinal")
   public byte[] encode() {
-    return ByteBuffer.allocate(2 + 6 * Long.BYTES)
+    return ByteBuffer.allocate(3 + 6 * Long.BYTES)
         .put(FORMAT)
         .put((byte) stage.ordinal())
         .putLong(from)
@@ -60,6 +62,7 @@ public record JumpState(
         .putLong(unknown.from())
         .putLong(unknown.to())
         .putLong(lastVersion)
+        .put((byte) (isNews ? 1 : 0))
         .array();
   }
 
@@ -76,23 +79,24 @@ public record JumpState(
             nowMillis,
             nowMillis,
             new Span(0, nowMillis),
-            last.version());
+            last.version(),
+            stage != Stage.DOUBTED);
       }
       return stage == Stage.DOUBTED
           ? this
-          : new JumpState(Stage.DOUBTED, last.millis(), nowMillis, 0, Span.NONE, 0);
+          : new JumpState(Stage.DOUBTED, last.millis(), nowMillis, 0, Span.NONE, 0, true);
     }
     if (stage == Stage.SETTLED) {
       return this;
     }
     // A clock that has merely caught up may have been right all along.
     Span unknown = new Span(isBelieved ? from : to, Math.max(nowMillis, last.millis()));
-    return new JumpState(Stage.REDATING, from, to, from - 1, unknown, last.version());
+    return new JumpState(Stage.REDATING, from, to, from - 1, unknown, last.version(), true);
   }
 
   /** The state after all records are redated. */
   public JumpState settled() {
-    return new JumpState(Stage.SETTLED, from, to, after, unknown, lastVersion);
+    return new JumpState(Stage.SETTLED, from, to, after, unknown, lastVersion, isNews);
   }
 
   public boolean isSettled() {
@@ -108,9 +112,9 @@ public record JumpState(
     return new Redating(after, new Span(earliest, unknown.to()), lastVersion, last.millis());
   }
 
-  /** The jump for the operator; empty if there was none. */
+  /** The jump for the operator; empty if there is none to report. */
   public Optional<ClockJump> jump() {
-    return equals(NONE)
+    return !isNews
         ? Optional.empty()
         : Optional.of(
             new ClockJump(

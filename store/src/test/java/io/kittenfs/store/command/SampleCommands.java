@@ -297,6 +297,19 @@ final class SampleCommands {
                 IncomingRecord.of(
                     Layer.VERSIONS, record(key, type, inline).withOrigin(origin).asLink()))));
     all.put("RepairCommand", new RepairCommand(move, put));
+    all.put("ClockCommand.Check", new ClockCommand.Check(now, true));
+    all.put(
+        "ClockCommand.Redate", new ClockCommand.Redate(513, Layer.KEPT, List.of(key.hash()), now));
+    all.put("ClockCommand.Settle", new ClockCommand.Settle(now));
+    all.put("ClockCommand.Skip", new ClockCommand.Skip(move, now));
+    all.put(
+        "MoveInCommand.Write.dates",
+        new MoveInCommand.Write(
+            513,
+            epoch,
+            move,
+            List.of(
+                IncomingRecord.of(Layer.KEPT, record(key, type, inline).withDates(now, now + 1)))));
     return all;
   }
 

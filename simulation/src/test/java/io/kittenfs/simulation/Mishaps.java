@@ -1,0 +1,59 @@
+package io.kittenfs.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kittenfs.simulation.RemovalLedger.Causes;
+import io.kittenfs.simulation.checks.Reply;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+
+/** Faults of disks and clocks that pass, and that are no cause for removing anything. */
+record Mishaps(Operator store, RemovalLedger ledger, Random random) {
+  private static final List<SimulatedDisk.Fault> WITH_FREE_BYTES =
+      List.of(SimulatedDisk.Fault.READ_ONLY, SimulatedDisk.Fault.NO_INODES);
+
+  /** So many keys reach each group. */
+  private static final int KEYS_FOR_ALL_GROUPS = 20;
+
+  /** Lets writes to one disk fail for a few seconds, while it has room. */
+  void breakDisk() {
+    Scenario test = store.test();
+    List<Host> workers = test.cluster().workers();
+    Host worker = workers.get(random.nextInt(workers.size()));
+    SimulatedDisk.Fault fault = WITH_FREE_BYTES.get(random.nextInt(WITH_FREE_BYTES.size()));
+    Duration length = Duration.ofSeconds(random.nextInt(2, 6));
+    test.cluster().breakDisk(worker, fault, length);
+    for (int key = 0; key < 4; key++) {
+      Reply unused = test.client().put(test.cluster().master(), "aside" + key, "x");
+    }
+    test.pause(length);
+    test.await(
+        "healthy disks",
+        () -> test.problems().stream().noneMatch(it -> it.matches("disk-.*|copies-.*|not-ready")));
+    test.pause(Duration.ofSeconds(2));
+    test.awaitReady();
+    ledger.check("after a disk was " + fault, Causes.NONE);
+  }
+
+  /** Sets all clocks ahead or back by days while an action runs, and corrects them. */
+  void jumpClocks(Runnable meanwhile) {
+    // The store knows only that a wrong change came after the last right one.
+    for (int key = 0; key < KEYS_FOR_ALL_GROUPS; key++) {
+      store.send("PUT", "/kv/aside" + key);
+    }
+    Duration error = Duration.ofDays(random.nextInt(3, random.nextBoolean() ? 6 : 400));
+    boolean isAhead = random.nextBoolean();
+    store.test().cluster().note("all clocks jump by " + (isAhead ? error : error.negated()));
+    store.setClockError(isAhead ? error : error.negated());
+    meanwhile.run();
+    ledger.clocksShow(store.now().plus(isAhead ? error : Duration.ZERO));
+    if (!isAhead) {
+      assertThat(store.test().problems()).contains("clock-went-back");
+    }
+    store.test().cluster().note("all clocks are corrected");
+    store.setClockError(Duration.ZERO);
+    store.test().await("the report", () -> store.test().problems().contains("clock-jumped"));
+    ledger.check("after the clocks were " + (isAhead ? "ahead" : "behind"), Causes.WRITES);
+  }
+}

@@ -1,0 +1,223 @@
+package io.kittenfs.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.kittenfs.api.VersionEntry;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.files.SpaceGuard;
+import io.kittenfs.leveldb.EngineChoice;
+import io.kittenfs.leveldb.TestEngine;
+import io.kittenfs.model.CheckedTime;
+import io.kittenfs.model.ClockTrust;
+import io.kittenfs.model.ListScope;
+import io.kittenfs.model.Versioning;
+import io.kittenfs.model.WriteRules;
+import io.kittenfs.store.blob.BlobPeers;
+import io.kittenfs.store.record.Stored;
+import io.kittenfs.store.runtime.StoreClock;
+import io.kittenfs.store.runtime.StoreOptions;
+import io.kittenfs.tasks.SystemScheduler;
+import io.kittenfs.wire.Releases;
+import io.kittenfs.wire.VersionsOfKey;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** After a wrong clock is corrected, each past time is right or unknown, and periods go on. */
+class ClockJumpsTest {
+  private static final Instant START = Instant.parse("2027-01-01T00:00:00Z");
+  private static final Duration JUMP = Duration.ofDays(400);
+  private static final String UNKNOWN = "unknown";
+
+  @TempDir private Path directory;
+
+  private final AtomicReference<Instant> time = new AtomicReference<>(START);
+  private final AtomicReference<Duration> error = new AtomicReference<>(Duration.ZERO);
+  private final AtomicReference<ClockTrust> trust = new AtomicReference<>(ClockTrust.PLAUSIBLE);
+  private final AtomicInteger format = new AtomicInteger(Releases.FORMAT);
+  private Store store;
+
+  private Instant clock() {
+    return time.get().plus(error.get());
+  }
+
+  private void open() throws IOException {
+    store =
+        Store.open(
+            directory.resolve("store"),
+            TestEngine.choose(EngineChoice.AUTO, directory.resolve("native")),
+            new StoreOptions(4, true, StoreOptions.DEFAULT_INLINE_MAX)
+                .keepingDeleted(() -> Optional.of(Duration.ofDays(1)))
+                .withPause(TestStores.PAUSE)
+                .withFormat(format::get),
+            TestStores.log(log -> log),
+            new SpaceGuard(() -> Long.MAX_VALUE, 0),
+            new StoreClock(
+                this::clock,
+                () -> CheckedTime.trusted(clock().toEpochMilli()),
+                CompletableFuture.completedFuture(null),
+                System::nanoTime,
+                () -> time.get().toEpochMilli(),
+                trust::get,
+                Optional::empty,
+                new SystemScheduler()),
+            new Random(1),
+            BlobPeers.NONE);
+    store.slots().gaps().catchUp();
+    store
+        .slots()
+        .rules()
+        .obey(
+            new WriteRules(
+                1, ImmutableSortedMap.of(), ImmutableSortedMap.of("docs", Versioning.ENABLED)));
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    store.close();
+  }
+
+  private Instant pass(Duration length) {
+    return time.updateAndGet(now -> now.plus(length));
+  }
+
+  /** Returns a time at which the key had this value. */
+  @CanIgnoreReturnValue
+  private Instant put(String key, String value) {
+    pass(Duration.ofSeconds(1));
+    Stored unused = TestStores.put(store, key, value);
+    return pass(Duration.ofSeconds(1));
+  }
+
+  private List<VersionEntry> entries(ListScope scope) {
+    return store.listHistory(scope, Optional.empty(), 1000, 1 << 20).entries().stream()
+        .flatMap(key -> VersionsOfKey.of(key).versions().stream())
+        .toList();
+  }
+
+  /** Stands for a value by as many letters x. */
+  private String at(String key, Instant moment) {
+    boolean isInGap =
+        store.slots().gaps().below(key).gaps().stream().anyMatch(gap -> gap.contains(moment));
+    return entries(ListScope.of(key).at(moment)).stream()
+        .findAny()
+        .map(entry -> entry.value() == null ? UNKNOWN : "x".repeat((int) entry.value().size()))
+        .orElse(isInGap ? UNKNOWN : "absent");
+  }
+
+  private int kept(String key) {
+    return entries(ListScope.of(key).as(ListScope.Kind.HISTORY)).size() - 1;
+  }
+
+  private void awaitSettled() {
+    await().ignoreException(KittenException.class).until(() -> at("docs/", time.get()) != null);
+  }
+
+  @Test
+  void changesAfterAClockThatWasAheadHaveTheirTimes() throws IOException {
+    open();
+    Instant before = put("docs/old", "x");
+    put("other/last", "x");
+    error.set(JUMP);
+    Instant meanwhile = put("docs/old", "xx");
+    error.set(Duration.ZERO);
+    Instant corrected = put("other/first", "x");
+    pass(Duration.ofDays(2));
+    Instant good = put("docs/f/good", "x");
+    Instant bad = put("docs/f/good", "xx");
+    awaitSettled();
+
+    assertThat(store.housekeeping().clockJump().settledAt()).isNotNull();
+    assertThat(at("docs/f/good", corrected)).isEqualTo("absent");
+    assertThat(at("docs/f/good", good)).isEqualTo("x");
+    assertThat(at("docs/f/good", bad)).isEqualTo("xx");
+    assertThat(at("docs/old", before)).isEqualTo("x");
+    assertThat(at("docs/old", meanwhile.minusSeconds(1))).isEqualTo(UNKNOWN);
+    assertThat(at("docs/old", corrected)).isEqualTo("xx");
+  }
+
+  @Test
+  void aStoreThatThePreviousReleaseLeftInTheFutureRecovers() throws IOException {
+    format.set(Releases.PREVIOUS_FORMAT);
+    open();
+    Instant before = put("docs/a", "x");
+    put("other/last", "x");
+    error.set(JUMP);
+    put("other/any", "x");
+    error.set(Duration.ZERO);
+    pass(Duration.ofDays(2));
+    Instant spoiled = put("docs/a", "xx");
+    put("docs/a", "xxx");
+    put("plain/a", "x");
+    put("plain/a", "xx");
+    pass(Duration.ofDays(60));
+    store.close();
+
+    format.set(Releases.FORMAT);
+    open();
+    awaitSettled();
+    Instant later = put("docs/a", "xxxx");
+    assertThat(at("docs/a", before)).isEqualTo("x");
+    assertThat(at("docs/a", spoiled)).isEqualTo(UNKNOWN);
+    assertThat(at("docs/a", later)).isEqualTo("xxxx");
+    assertThat(kept("plain/a")).isOne();
+    pass(Duration.ofDays(2));
+    await().until(() -> kept("plain/a") == 0);
+  }
+
+  @Test
+  void aClockThatIsBehindChangesNoDateAndShortensNoPeriod() throws IOException {
+    open();
+    pass(JUMP);
+    Instant before = put("docs/a", "x");
+    put("plain/a", "x");
+    trust.set(ClockTrust.DOUBTED);
+    error.set(Duration.ofDays(-50));
+    pass(Duration.ofDays(3));
+    Instant meanwhile = put("docs/a", "xx");
+    put("plain/a", "xx");
+    assertThatThrownBy(() -> at("docs/a", before))
+        .isInstanceOfSatisfying(
+            KittenException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.CONFLICT));
+    assertThat(store.housekeeping().clockJump().settledAt()).isNull();
+
+    store.close();
+    trust.set(ClockTrust.PLAUSIBLE);
+    error.set(Duration.ZERO);
+    open();
+    awaitSettled();
+    assertThat(at("docs/a", meanwhile)).isEqualTo(UNKNOWN);
+    assertThat(at("docs/a", pass(Duration.ofSeconds(1)))).isEqualTo("xx");
+    assertThat(kept("plain/a")).isOne();
+  }
+
+  @Test
+  void aStoreThatBeganInTheFutureWaitsForTheOperator() throws IOException {
+    error.set(JUMP);
+    open();
+    put("docs/a", "x");
+    error.set(Duration.ZERO);
+    put("docs/a", "xx");
+    assertThat(store.housekeeping().clockJump().settledAt()).isNull();
+
+    trust.set(ClockTrust.CONFIRMED);
+    awaitSettled();
+    assertThat(at("docs/a", put("docs/a", "xxx"))).isEqualTo("xxx");
+    assertThat(store.slots().gaps().below("docs/").founded()).isLessThan(time.get().toEpochMilli());
+  }
+}
