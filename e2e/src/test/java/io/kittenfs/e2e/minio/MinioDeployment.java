@@ -88,7 +88,12 @@ final class MinioDeployment implements AutoCloseable {
 
   void fail(int number, Failure failure) throws IOException {
     Path drive = drive("old", number);
-    delete(failure == Failure.WITHOUT_FORMAT ? drive.resolve(".minio.sys/format.json") : drive);
+    if (failure == Failure.WITHOUT_FORMAT) {
+      // MinIO may not have formatted a replacement yet.
+      Files.deleteIfExists(drive.resolve(".minio.sys/format.json"));
+    } else {
+      delete(drive);
+    }
     if (failure == Failure.EMPTY) {
       Files.createDirectory(drive);
     }

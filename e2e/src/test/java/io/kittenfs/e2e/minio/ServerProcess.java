@@ -138,7 +138,15 @@ final class ServerProcess implements AutoCloseable {
                 "off",
                 "HOME",
                 data.getParent().toString()));
-    return new ServerProcess(command, port, data, ready);
+    try {
+      return new ServerProcess(command, port, data, ready);
+    } catch (AssertionError e) {
+      // MinIO's JSON library has a race at its first use, when several policies are loaded at once.
+      if (!String.valueOf(e.getMessage()).contains("goccy/go-json/internal/decoder")) {
+        throw e;
+      }
+      return new ServerProcess(command, port, data, ready);
+    }
   }
 
   private boolean isHealthy() {
