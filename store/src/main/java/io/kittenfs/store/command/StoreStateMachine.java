@@ -60,6 +60,7 @@ public final class StoreStateMachine implements StateMachine {
       }
       R result = change.apply(transaction);
       transaction.locks().check();
+      assert transaction.removals().allows(change) : "a removal without a cause: " + change;
       transaction.usage().write();
       transaction.gaps().write();
       return result;

@@ -49,6 +49,7 @@ final class StoreTransaction {
 
   private final LockGuard locks;
   private final GapRecorder gaps;
+  private final RemovalGuard removals;
   private final Retention retention;
 
   StoreTransaction(Transaction txn, ChangeListener listener) {
@@ -58,6 +59,7 @@ final class StoreTransaction {
         new UsageChanges(txn),
         new LockGuard(new StoreView(txn::get)),
         new GapRecorder(txn),
+        new RemovalGuard(new StoreView(txn::get)),
         Retention.NONE);
   }
 
@@ -67,7 +69,9 @@ final class StoreTransaction {
       UsageChanges usage,
       LockGuard locks,
       GapRecorder gaps,
+      RemovalGuard removals,
       Retention retention) {
+    this.removals = removals;
     this.gaps = gaps;
     this.locks = locks;
     this.usage = usage;
@@ -79,7 +83,7 @@ final class StoreTransaction {
 
   /** This transaction for a command that treats the value that it displaces in this way. */
   StoreTransaction with(Retention other) {
-    return new StoreTransaction(txn, listener, usage, locks, gaps, other);
+    return new StoreTransaction(txn, listener, usage, locks, gaps, removals, other);
   }
 
   Retention retention() {
@@ -122,6 +126,10 @@ final class StoreTransaction {
 
   GapRecorder gaps() {
     return gaps;
+  }
+
+  RemovalGuard removals() {
+    return removals;
   }
 
   void putCounted(CountProgress progress) {
@@ -286,6 +294,7 @@ final class StoreTransaction {
     own(after);
     locks.changed(slot, generation, before, Optional.of(after));
     gaps.changed(slot, generation, before, Optional.of(after));
+    removals.changed(slot, generation, before, Optional.of(after));
     noteTime(slot, generation, hash, after);
     txn.put(RowKeys.record(slot, generation, hash), after.encode());
     putGeneration(slot, generation, state.with(counters.plus(after)));
@@ -315,6 +324,7 @@ final class StoreTransaction {
     GenerationState state = view.generation(slot, generation);
     locks.changed(slot, generation, Optional.of(record), Optional.empty());
     gaps.changed(slot, generation, Optional.of(record), Optional.empty());
+    removals.changed(slot, generation, Optional.of(record), Optional.empty());
     txn.delete(RowKeys.record(slot, generation, hash));
     removeName(record.metadata().key(), generation);
     forget(slot, generation, hash, record);
@@ -349,6 +359,7 @@ final class StoreTransaction {
   /** Drops the visible generation of an owned slot, which removes all its versions. */
   void dropOwned(int slot, int generation) {
     gaps.loseAll();
+    removals.dropSlot();
     // A store that never had rules has no locks.
     for (Layer layer : view.writeVersion() == 0 ? Set.<Layer>of() : KeyHistory.VERSIONS) {
       byte[] rows = RowKeys.records(slot, layer.in(generation));

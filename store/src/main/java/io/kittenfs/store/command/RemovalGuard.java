@@ -1,0 +1,93 @@
+package io.kittenfs.store.command;
+
+import com.google.common.collect.ImmutableSetMultimap;
+import com.google.common.hash.HashCode;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.model.Origin;
+import io.kittenfs.store.command.Format4Commands.DeleteCommand;
+import io.kittenfs.store.command.Format4Commands.HoldingCommand;
+import io.kittenfs.store.command.Format4Commands.KeepingCommand;
+import io.kittenfs.store.command.Format4Commands.UndoCommand;
+import io.kittenfs.store.record.KeyHistory;
+import io.kittenfs.store.record.Layer;
+import io.kittenfs.store.record.StoreView;
+import io.kittenfs.store.record.StoredRecord;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Holds each command to the rule that a value goes for good only with a {@link Cause}. Like {@link
+ * LockGuard}, it sees every record that a command writes or removes, and compares at the end. The
+ * manual lists the causes in versions.md.
+ */
+final class RemovalGuard {
+  /** Why a value may be removed for good. */
+  enum Cause {
+    /** A request names it, or writes its key, which displaces the one value that undo keeps. */
+    ASKED,
+    /** Its time to live, its time for undo, or its time under a lifecycle rule is over. */
+    PERIOD,
+    /** Undo keeps it, and the disk lacks the bytes that its removal frees. */
+    NO_ROOM
+  }
+
+  /** The commands that may remove values. Those that wrap another one carry a client's request. */
+  private static final ImmutableSetMultimap<Class<?>, Cause> CAUSES =
+      ImmutableSetMultimap.<Cause, Class<?>>builder()
+          .putAll(
+              Cause.ASKED,
+              PutCommand.class,
+              DatedPutCommand.class,
+              DeleteCommand.class,
+              UndoCommand.class,
+              KeepingCommand.class,
+              HoldingCommand.class,
+              RemoveCommand.class,
+              PurgeCommand.class,
+              RetiringCommand.class,
+              TimedCommand.class,
+              IdempotentPut.class,
+              IdempotentChange.class,
+              JoinCommand.class,
+              ClearCommand.class,
+              ImportCommand.Commit.class)
+          .putAll(Cause.PERIOD, ExpireCommand.class, ForgetCommand.class, RemoveCommand.class)
+          .putAll(Cause.NO_ROOM, ForgetCommand.class)
+          .build()
+          .inverse();
+
+  private final StoreView view;
+  private final Set<HashCode> removed = new HashSet<>();
+  private final Set<HashCode> written = new HashSet<>();
+  private boolean dropsSlot;
+
+  RemovalGuard(StoreView view) {
+    this.view = view;
+  }
+
+  /** Follows the change of a record. */
+  void changed(
+      int slot, int generation, Optional<StoredRecord> before, Optional<StoredRecord> after) {
+    if (KeyHistory.ALL.contains(Layer.of(generation)) && view.slot(slot).showsAsOwner(generation)) {
+      before.flatMap(RemovalGuard::bytesOf).ifPresent(removed::add);
+      after.flatMap(RemovalGuard::bytesOf).ifPresent(written::add);
+    }
+  }
+
+  private static Optional<HashCode> bytesOf(StoredRecord record) {
+    return Optional.of(record.metadata())
+        .filter(value -> !value.isMarker() && !value.origin().is(Origin.Trait.LINK))
+        .map(Metadata::digest);
+  }
+
+  /** Notes that all values of an owned slot go. */
+  void dropSlot() {
+    dropsSlot = true;
+  }
+
+  /** Whether the command has removed no value, or has a cause to. */
+  boolean allows(StoreCommand<?> command) {
+    return (!dropsSlot && written.containsAll(removed)) || CAUSES.containsKey(command.getClass());
+  }
+}
