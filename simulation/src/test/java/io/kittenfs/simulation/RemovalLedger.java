@@ -57,7 +57,7 @@ final class RemovalLedger {
     this.lastLook = store.now();
   }
 
-  /** A period ends by the clocks, also if all of them are ahead. */
+  /** Notes a short jump ahead, which ends a time to live, but no other period. */
   void clocksShow(Instant time) {
     latestClock = Comparators.max(latestClock, time);
   }
@@ -112,7 +112,7 @@ final class RemovalLedger {
     Duration period = isVersion ? KEEP_VERSIONS : MasterSettings.KEEP_DELETED;
     return mayHaveEnded
         && !entry.key().startsWith(StoreLife.TENANT)
-        && !endedAfter.get(value).plus(period).isAfter(latestClock);
+        && !endedAfter.get(value).plus(period).isAfter(store.now());
   }
 
   /** Waits until undo has dropped what it kept at the last look. Its time must have passed. */

@@ -43,6 +43,11 @@ final class Removals {
     if (removal.kind() == Removal.Kind.PURGE && !view.hasFormat6()) {
       throw Releases.notUpgraded();
     }
+    if (options.author().equals(ChangeOptions.BY_RULE.author())
+        && !commands.submitter().watch().mayEndPeriods()) {
+      throw new KittenException(
+          ErrorCode.UNAVAILABLE, "The clock has just jumped, so nothing is removed by it yet.");
+    }
     boolean holds = options.holds() && Commands.isHeldBySafeWrite(key);
     Object what =
         removal.isOrdinaryWithoutVersions()

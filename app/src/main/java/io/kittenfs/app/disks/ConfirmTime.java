@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "confirm-time",
     description = {
-      "Confirms that the clock of this machine is right, so that locks and held versions end on time again after it was off.",
+      "Confirms that the clock of this machine is right. Locks and held versions then end on time again after it was off, and the history follows a clock that has gone back.",
       "Run it on the machine, as a user who may write its data directory."
     },
     mixinStandardHelpOptions = true)

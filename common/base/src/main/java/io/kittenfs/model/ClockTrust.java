@@ -1,6 +1,6 @@
 package io.kittenfs.model;
 
-/** How far a worker believes its wall clock, in case that has gone back. */
+/** How far a worker believes its wall clock, after a jump. */
 public enum ClockTrust {
   /** It has gone back to a time that nothing else points to. */
   DOUBTED,
@@ -8,6 +8,9 @@ public enum ClockTrust {
   /** It has not gone back, or only to where it was before it jumped ahead. */
   PLAUSIBLE,
 
-  /** Likewise, and the operator has confirmed it. */
+  /** Likewise, but it has just jumped ahead, and may soon be corrected. */
+  JUST_JUMPED,
+
+  /** It is plausible, and the operator has confirmed it. */
   CONFIRMED
 }

@@ -25,6 +25,9 @@ public record ChangeOptions(
   public static final ChangeOptions NONE =
       new ChangeOptions(new Precondition.None(), Optional.empty(), false);
 
+  /** A deletion by a lifecycle rule. */
+  public static final ChangeOptions BY_RULE = NONE.by("lifecycle rule");
+
   /** A write that only creates a key. */
   public static final ChangeOptions IF_ABSENT = NONE.when(new Precondition.Absent());
 

@@ -74,9 +74,7 @@ public final class ClockCommand {
     }
   }
 
-  /**
-   * Follows the last {@link Redate}, and the removal of the keys that the wrong clock has ended.
-   */
+  /** Follows the last {@link Redate}. */
   public record Settle(long earliest) implements StoreCommand<Void> {
     @Override
     public Void apply(StoreTransaction transaction) {
@@ -84,7 +82,6 @@ public final class ClockCommand {
       Optional<Redating> dates = redating(view, earliest);
       if (dates.isPresent()) {
         transaction.gaps().redate(dates.get());
-        transaction.put(view.lastVersion().withoutReached());
         transaction.put(view.jumpState().settled());
       }
       return null;

@@ -51,7 +51,7 @@ public record RemoveCommand(
                     .purge(history)
                     .first();
             case PURGE -> purge(transaction.locks(), history);
-            default -> removeVersion(transaction, history);
+            default -> removeVersion(transaction.locks(), history);
           };
     }
     assert history.isConsistent() : key;
@@ -102,17 +102,14 @@ public record RemoveCommand(
     return step.next() > 0 ? marker : present.or(step::first);
   }
 
-  private Optional<StoredRecord> removeVersion(StoreTransaction transaction, History history) {
-    LockGuard locks = transaction.locks();
-    boolean hasRightDates = transaction.view().jumpState().isSettled();
+  private Optional<StoredRecord> removeVersion(LockGuard locks, History history) {
     Optional<HistoryEntry> entry =
         history
             .entries()
             .find(removal.version(), KeyHistory.VERSIONS)
             .filter(
                 found ->
-                    removal.kind() == Removal.Kind.VERSION
-                        || (hasRightDates && isUnneeded(locks, history, found)));
+                    removal.kind() == Removal.Kind.VERSION || isUnneeded(locks, history, found));
     condition.require(
         entry.filter(found -> !found.isMarker()).map(found -> found.readable().metadata()));
     entry.ifPresent(history::removeVersion);

@@ -286,7 +286,7 @@ public final class Janitor implements Leadership, AutoCloseable {
   /** Removes deleted values after their time, or when there is no more room, and old results. */
   private void purgeUndoValues(Duration keep) {
     SlotSweep sweep = sweep();
-    if (watch.hasRightDates()) {
+    if (watch.mayEndPeriods()) {
       clock.millisForDeleting().ifPresent(now -> forgetOld(sweep, keep, now));
     }
     long upTo = unwantedUpTo.get();
@@ -331,7 +331,9 @@ public final class Janitor implements Leadership, AutoCloseable {
   private void removeWhatNobodySees(long now) {
     endDeadMoves();
     endSilentImports();
-    clock.millisForDeleting().ifPresent(millis -> expired += sweep().expire(millis));
+    if (!watch.hasJustJumped()) {
+      clock.millisForDeleting().ifPresent(millis -> expired += sweep().expire(millis));
+    }
     sweep().removeChanges();
     sweepGenerations();
     deleteBlobs();

@@ -55,8 +55,6 @@ record RedatingPass(Database database, CommandLog log, StoreClock clock, Boolean
         !walk.hasEnded() && !closed.getAsBoolean(); ) {
       redateSome(walk, state, earliest);
     }
-    new SlotSweep(database, log, clock.scheduler(), closed)
-        .expireByVersion(clock.millisForDating());
     if (!closed.getAsBoolean()) {
       log.submitAndWait(new ClockCommand.Settle(earliest));
       LOGGER.warn(

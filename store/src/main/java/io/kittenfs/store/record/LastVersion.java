@@ -72,15 +72,12 @@ public record LastVersion(long version, long turn, long date) {
     return new LastVersion(higher, date == 0 ? 0 : turn, date);
   }
 
-  /** Dates the following changes by a clock that has gone back. */
+  /**
+   * Dates the following changes by a clock that is behind the versions. The time that those have
+   * reached no longer ends any key.
+   */
   public LastVersion datedBy(long nowMillis) {
-    return new LastVersion(
-        version, turn == 0 ? Math.max(NOTHING_REACHED, version) : turn, nowMillis);
-  }
-
-  /** Forgets which time the clock had reached, once the keys that expired by it are gone. */
-  public LastVersion withoutReached() {
-    return date == 0 ? this : new LastVersion(version, NOTHING_REACHED, date);
+    return new LastVersion(version, NOTHING_REACHED, nowMillis);
   }
 
   private boolean isFarBehind(long nowMillis) {

@@ -26,8 +26,9 @@
  * slots. Only the previous release may run beside this one ({@code Releases}), but rows and logs of
  * all formats are read. Format 2 added given times; 3 the registry, held values and tags; 4
  * trailers, joined blobs and the feed; 5 histories, the counters and quotas of buckets, and the two
- * indexes below; 6 timelines, gaps and twins; 7 the repair of imported bytes. Format 6 also changes
- * what older commands do, so each store turns it on by a command in its log ({@code GapsCommand}).
+ * indexes below; 6 timelines, gaps and twins; 7 the repair of imported bytes, and dates apart from
+ * versions. Format 6 also changes what older commands do, so each store turns it on by a command in
+ * its log ({@code GapsCommand}).
  *
  * <h2>Histories</h2>
  *
@@ -52,6 +53,10 @@
  * the name, and take room when a full disk needs it. Instead each folder at the top has one
  * resident row with a few gaps, which grow and are joined. They belong to the store, not to a slot,
  * so each move sends all of them, and a reader asks all groups.
+ *
+ * <p>Versions must rise, so after a clock was ahead they no longer show the time. Records then have
+ * dates of their own ({@code Origin.Dates}), which move with them. {@code JumpState} decides which
+ * dates are wrong, and {@code Redating} replaces them.
  *
  * <h2>Indexes</h2>
  *

@@ -50,7 +50,7 @@ public record ClockWatch(
   private boolean isBelieved(long now) {
     ClockTrust trust = clock.trust().get();
     return trust == ClockTrust.CONFIRMED
-        || (trust == ClockTrust.PLAUSIBLE
+        || (trust != ClockTrust.DOUBTED
             && !new ClockSkew(view.gapState().map(GapState::reached).orElse(0L) - now)
                 .isFarAhead());
   }
@@ -82,9 +82,14 @@ public record ClockWatch(
     }
   }
 
-  /** Whether periods can be counted from the dates in the store. */
-  public boolean hasRightDates() {
-    return view.jumpState().isSettled();
+  /** Whether the clock has jumped ahead so lately that it may still be corrected. */
+  public boolean hasJustJumped() {
+    return clock.trust().get() == ClockTrust.JUST_JUMPED;
+  }
+
+  /** Whether periods can be counted from the dates in the store to the time of the clock. */
+  public boolean mayEndPeriods() {
+    return view.jumpState().isSettled() && !hasJustJumped();
   }
 
   private Optional<KittenException> doubt() {

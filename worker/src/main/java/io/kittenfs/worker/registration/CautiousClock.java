@@ -2,6 +2,7 @@ package io.kittenfs.worker.registration;
 
 import io.kittenfs.files.PinnedDirectory;
 import io.kittenfs.files.SyncedFile;
+import io.kittenfs.model.ClockSkew;
 import io.kittenfs.model.ClockTrust;
 import io.kittenfs.tasks.Job;
 import io.kittenfs.tasks.Scheduler;
@@ -17,6 +18,7 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
@@ -39,6 +41,12 @@ public final class CautiousClock implements Closeable {
   private static final String LEADS = "clock-leads.json";
   private static final Duration PAUSE = Duration.ofSeconds(3);
 
+  /**
+   * After the wall clock has jumped ahead, no period ends for so long. A machine that starts with a
+   * wrong clock usually gets the right time within this.
+   */
+  private static final Duration SETTLING = Duration.ofMinutes(1);
+
   /** A crash loses so much time at most. */
   private static final Duration SAVE_PAUSE = Duration.ofMinutes(10);
 
@@ -56,6 +64,9 @@ public final class CautiousClock implements Closeable {
 
   /** Guarded by this. */
   private ClockLeads leads;
+
+  /** By the steady clock, when the last jump ahead stops being new. Guarded by this. */
+  private OptionalLong settlesAt = OptionalLong.empty();
 
   /** The leads in their file; used only by the job, and after its end. */
   private ClockLeads savedLeads;
@@ -124,10 +135,20 @@ public final class CautiousClock implements Closeable {
 
   /** Compares the wall clock with this one now. */
   public synchronized ClockTrust trust() {
-    Optional<ClockLeads> next = leads.with(wall.getAsLong() - millis());
+    if (offset.get() == null) {
+      return ClockTrust.PLAUSIBLE;
+    }
+    long lead = wall.getAsLong() - millis();
+    if (new ClockSkew(lead - leads.last()).isFarAhead()) {
+      settlesAt = OptionalLong.of(steady() + SETTLING.toMillis());
+    }
+    Optional<ClockLeads> next = leads.with(lead);
     leads = next.orElse(leads);
     if (next.isEmpty()) {
       return ClockTrust.DOUBTED;
+    }
+    if (settlesAt.isPresent() && steady() < settlesAt.getAsLong()) {
+      return ClockTrust.JUST_JUMPED;
     }
     return leads.confirmedAt() == null ? ClockTrust.PLAUSIBLE : ClockTrust.CONFIRMED;
   }
@@ -144,6 +165,7 @@ public final class CautiousClock implements Closeable {
   private synchronized void confirm(Instant time) {
     set(time.toEpochMilli());
     leads = ClockLeads.confirmedAt(time);
+    settlesAt = OptionalLong.empty();
   }
 
   private Duration run() throws IOException {

@@ -31,9 +31,13 @@ record ClockLeads(List<Long> millis, Instant confirmedAt) {
     return new ClockLeads(List.of(0L), time);
   }
 
+  long last() {
+    return Iterables.getLast(millis);
+  }
+
   /** These leads and a further one; empty if the clock has gone back to an unknown time. */
   Optional<ClockLeads> with(long lead) {
-    long last = Iterables.getLast(millis);
+    long last = last();
     if (!new ClockSkew(lead - last).isFar()) {
       return Optional.of(this);
     }
