@@ -68,7 +68,10 @@ final class TokenTrace {
       before = entry;
     }
     Origin.Added added = details.added();
-    boolean isAdded = added != null && isToken.test(added.by());
+    // If a restore has given it its id, that id does not show when the saved token stored it.
+    boolean isAdded =
+        added != null
+            && (isToken.test(added.by()) || details.storedAt(entry).toEpochMilli() >= added.at());
     if (!hasEnded
         && note(
             isAdded ? added.by() : entry.storedBy(),
