@@ -91,4 +91,19 @@ class BucketCommandsTest {
       assertThat(machine.client().sendText("PUT", "/kv/photos/dog", "x").status()).isEqualTo(507);
     }
   }
+
+  @Test
+  void aQuotaShowsTheFullerOfBytesAndOverhead(@TempDir Path store) throws IOException {
+    try (OneMachine machine = new OneMachine(store)) {
+      assertThat(machine.run("bucket", "create", "tiny", "--quota", "1MB")).isZero();
+      for (int i = 0; i < 50; i++) {
+        machine.put("tiny/" + "k".repeat(900) + i, "ten bytes.");
+      }
+
+      assertThat(machine.run("bucket", "ls")).isZero();
+      assertThat(machine.out()).contains("500 B", "1.0 MB (10 % used)");
+      assertThat(machine.run("bucket", "info", "tiny")).isZero();
+      assertThat(machine.out()).contains("1.0 MB (10 % used)");
+    }
+  }
 }

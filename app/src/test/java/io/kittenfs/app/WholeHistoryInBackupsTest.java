@@ -74,8 +74,62 @@ class WholeHistoryInBackupsTest {
       assertThat(owner.history("box/a")).isEmpty();
 
       assertThat(owner.run("restore --no-versions " + chain))
-          .contains("Not included: old versions");
+          .contains("Not included: old versions", "who stored each object");
       assertThat(owner.machine.get("box/a")).isEqualTo("second");
+    }
+  }
+
+  @Test
+  void objectsWithoutVersionsKeepTheirAuthors(@TempDir Path data) throws IOException {
+    Path first = data.resolve("first.tar");
+    String both = first + " " + data.resolve("second.tar");
+    String author;
+    try (Owner owner = new Owner(data.resolve("source"))) {
+      owner.send(owner.token("editor", "write"), "PUT", "/kv/plain/a", "a");
+      author = owner.history("plain/a").at("/0/stored_by").asText();
+      owner.run("backup " + first);
+      owner.run("backup --since " + both);
+      owner.commands.environment.put("KITTEN_TOKEN", owner.token("reader", "read"));
+      owner.run("backup " + data.resolve("nameless.tar"));
+    }
+    try (Owner owner = new Owner(data.resolve("other"))) {
+      owner.run("restore " + data.resolve("nameless.tar"));
+      assertThat(owner.history("plain/a").findValuesAsText("stored_by")).isEmpty();
+    }
+    try (Owner owner = new Owner(data.resolve("target"))) {
+      String before = Owner.now();
+
+      owner.run("restore --settings " + both);
+
+      assertThat(author).startsWith("editor");
+      assertThat(owner.history("plain/a").findValuesAsText("stored_by")).containsExactly(author);
+      // The saved token has done nothing here; the restore has.
+      int unused =
+          owner.commands.run("undo", "--yes", "--by", "editor", "--since", before, "kv:plain/");
+      assertThat(owner.machine.get("plain/a")).isEqualTo("a");
+      assertThat(owner.run("undo --dry-run --by owner --since " + before + " kv:plain/"))
+          .contains("plain/a");
+    }
+  }
+
+  @Test
+  void oldVersionsStayHeld(@TempDir Path data) throws IOException {
+    Path file = data.resolve("held.tar");
+    try (Owner owner = new Owner(data.resolve("source"))) {
+      owner.run("bucket create box --versions");
+      owner.machine.put("box/a", "first");
+      owner.machine.put("box/a", "second");
+      String then = Owner.now();
+      owner.machine.put("box/new", "new");
+      owner.run("undo --yes --at " + then + " kv:box/");
+      assertThat(owner.history("box/new").at("/1/held").asBoolean()).isTrue();
+      owner.run("backup " + file);
+    }
+    try (Owner owner = new Owner(data.resolve("target"))) {
+      assertThat(owner.run("restore " + file)).doesNotContain("holds");
+
+      assertThat(owner.history("box/new").at("/1/held").asBoolean()).isTrue();
+      assertThat(owner.history("box/a").at("/1/held").asBoolean()).isFalse();
     }
   }
 

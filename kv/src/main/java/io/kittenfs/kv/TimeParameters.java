@@ -50,12 +50,13 @@ public final class TimeParameters {
     return new GivenVersion(
         id,
         Stream.of(GivenVersion.Kind.values())
-            .filter(known -> known.wireName().equals(kind) && !id.isNull())
+            .filter(known -> known.wireName().equals(kind))
+            .filter(known -> id.isNull() == (known == GivenVersion.Kind.OBJECT))
             .findAny()
             .orElseThrow(
                 () ->
                     KittenException.invalid(
-                        "Give ?version= as 16 hex digits, and ?kind= as version, marker, held or repair. Nothing was stored.")),
+                        "Give ?version= as 16 hex digits, and ?kind= as version, marker, held or repair; or ?version=null&kind=object. Nothing was stored.")),
         query.flag("null_version"),
         query.get("ended_at").map(text -> parse("ended_at", text)),
         new GivenOrigin(
@@ -63,7 +64,8 @@ public final class TimeParameters {
             query.get("ended_by").orElse(""),
             GivenOrigin.parseSpans(query.get("spans").orElse("")),
             query.get("same_as").orElse(""),
-            query.flag("undone")));
+            query.flag("undone"),
+            query.flag("held")));
   }
 
   /**

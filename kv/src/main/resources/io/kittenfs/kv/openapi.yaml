@@ -257,13 +257,14 @@ paths:
       summary: Add an entry to the history of a key, with its id; for restores
       parameters:
         - {name: version, in: query, required: true, schema: {type: string}}
-        - {name: kind, in: query, description: "repair replaces the bytes of the entry with this id; beside object lock, it needs the cluster's secret", schema: {enum: [version, marker, held, repair], default: version}}
+        - {name: kind, in: query, description: "repair replaces the bytes of the entry with this id; beside object lock, it needs the cluster's secret. object, with version=null, is an ordinary write that keeps stored_by", schema: {enum: [version, marker, held, repair, object], default: version}}
         - {name: null_version, in: query, description: whether S3 calls it null, schema: {type: boolean}}
         - {name: stored_by, in: query, description: the token that stored it, schema: {type: string}}
         - {name: ended_by, in: query, description: the token that deleted or replaced it, schema: {type: string}}
         - {name: spans, in: query, description: "when it was present, in milliseconds since 1970", schema: {type: string}, example: "100-200,300-400"}
         - {name: same_as, in: query, description: the id of a newer version whose bytes it shares, schema: {type: string}}
         - {name: undone, in: query, description: a marker whose key was restored, schema: {type: boolean}}
+        - {name: held, in: query, description: an old version that safe_write has deleted or replaced, schema: {type: boolean}}
         - {name: ended_at, in: query, description: when it was deleted or replaced, schema: {type: string, format: date-time}}
         - {name: modified_at, in: query, description: when the value was last changed; now by default, schema: {type: string, format: date-time}}
         - {name: expires_at, in: query, description: when the value expires, schema: {type: string, format: date-time}}

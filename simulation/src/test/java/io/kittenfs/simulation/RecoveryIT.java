@@ -2,8 +2,17 @@ package io.kittenfs.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kittenfs.http.access.GuardedRoutes;
+import io.kittenfs.model.PastBucket;
+import io.kittenfs.simulation.checks.Reply;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,6 +90,81 @@ class RecoveryIT {
           test.assertStoredOn(0);
           assertThat(test.formerCopies(0)).isNotEmptyDirectory();
         });
+  }
+
+  private static Instant now(Scenario test) {
+    test.pause(Duration.ofSeconds(1));
+    Instant now = test.cluster().clock().instant();
+    test.pause(Duration.ofSeconds(1));
+    return now;
+  }
+
+  private static Reply readAt(Scenario test, Instant time) {
+    return test.ask("GET", "/kv/" + new PastBucket("docs", time).name() + "/a");
+  }
+
+  @Test
+  void onlyTheTimeFromTheLastChangeOnIsUnknown() throws IOException {
+    Scenario.playWithOneGroup(
+        directory,
+        test -> {
+          SimulatedCommands commands =
+              new SimulatedCommands(
+                  test.client(),
+                  test.cluster().master().url(),
+                  GuardedRoutes.SECRET,
+                  test.cluster().clock());
+          commands.run("bucket", "create", "docs", "--versions");
+          // With a cursor, the recovered group takes a version at once.
+          assertThat(test.ask("GET", "/kv:changes").status()).isEqualTo(200);
+          test.put("docs/a", "first");
+          Instant known = now(test);
+          test.put("docs/a", "second");
+          test.awaitRest();
+          Instant unknown = now(test);
+          List.of(0, 1).forEach(test::kill);
+          List.of(0, 1).forEach(test::awaitDown);
+
+          test.order("POST", recover(Scenario.FIRST_GROUP, 2));
+          test.awaitReady();
+          test.put("docs/a", "third");
+          Instant later = now(test);
+
+          Runnable check =
+              () -> {
+                assertThat(readAt(test, known).text()).isEqualTo("first");
+                assertThat(readAt(test, later).text()).isEqualTo("third");
+                for (String prefix : List.of("", "docs/", "other/")) {
+                  assertThat(gapsAt(test, prefix, known)).isEmpty();
+                  assertThat(gapsAt(test, prefix, unknown)).hasSize(1);
+                }
+                assertThat(
+                        Instant.parse(
+                            test.ask("GET", "/kv:buckets/docs")
+                                .json()
+                                .path("history_complete_from")
+                                .asText()))
+                    .isBetween(unknown, later);
+              };
+          check.run();
+
+          List.of(0, 1).forEach(test::start);
+          test.awaitRest();
+          // All slots move to other groups.
+          test.order("PUT", "/replicas?n=1");
+          test.awaitRest();
+          test.await("the end of the group", () -> test.members().isEmpty());
+          check.run();
+
+          Path file = test.worker(0).disk().data().resolveSibling("backup.tar");
+          commands.run("backup", file.toString());
+          assertThat(Files.readString(file, StandardCharsets.ISO_8859_1))
+              .contains(gapsAt(test, "docs/", unknown).get(0).path("to").asText());
+        });
+  }
+
+  private static JsonNode gapsAt(Scenario test, String prefix, Instant time) {
+    return test.ask("GET", "/kv:versions?prefix=" + prefix + "&at=" + time).json().required("gaps");
   }
 
   @Test

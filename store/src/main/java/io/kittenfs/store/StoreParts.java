@@ -180,7 +180,7 @@ final class StoreParts implements Closeable {
     this.feed = new StoreFeed(database, recent, horizons, !peers.hasOthers());
     this.slotReader = new SlotReader(database, view, options.slots());
     IndexBuilder indexes = new IndexBuilder(database, log, space);
-    this.usage = new UsageCount(database, log, space);
+    this.usage = new UsageCount(database, log, space, options.commonFormat());
     RuleUpdates rules = new RuleUpdates(database, log, options.buckets());
     GapUpdates gaps = new GapUpdates(database, log, options, clock);
     SlotStatesCache slotStates = new SlotStatesCache(options.slots());

@@ -25,6 +25,7 @@ import io.kittenfs.store.command.JoinCommand;
 import io.kittenfs.store.command.LockCommand;
 import io.kittenfs.store.command.PutCommand;
 import io.kittenfs.store.command.RepairCommand;
+import io.kittenfs.store.command.SavedObjectCommand;
 import io.kittenfs.store.command.StoreCommand;
 import io.kittenfs.store.command.TagCommand;
 import io.kittenfs.store.command.TagVersionCommand;
@@ -152,8 +153,10 @@ final class StoreWriter {
 
   private void checkWritable(Key key, PutRequest request) {
     submitter.requireWritable();
-    if (request.times().isRepair()
-        && commands.options().commonFormat().getAsInt() < RepairCommand.FORMAT) {
+    GivenTimes times = request.times();
+    int format = commands.options().commonFormat().getAsInt();
+    if ((times.isRepair() && format < RepairCommand.FORMAT)
+        || ((times.isObject() || times.isHeldVersion()) && format < SavedObjectCommand.FORMAT)) {
       throw Releases.notUpgraded();
     }
     request.ttl().ifPresent(StoreWriter::checkTtl);
@@ -219,13 +222,20 @@ final class StoreWriter {
     if (times.isRepair()) {
       return new RepairCommand(times.version().orElseThrow().id().value(), put);
     }
-    if (times.version().isPresent()) {
-      return new AddVersionCommand(times, put);
+    if (times.isHeldVersion()) {
+      return new AddVersionCommand.Held(times.withoutHold(), put);
     }
-    return new DatedPutCommand(
-        times.modified().map(Instant::toEpochMilli).orElse(put.nowMillis()),
-        expires.orElse(0L),
-        put);
+    if (times.version().isPresent() && !times.isObject()) {
+      return new AddVersionCommand(times.withoutHold(), put);
+    }
+    DatedPutCommand dated =
+        new DatedPutCommand(
+            times.modified().map(Instant::toEpochMilli).orElse(put.nowMillis()),
+            expires.orElse(0L),
+            put);
+    return times.isObject()
+        ? new SavedObjectCommand(times.version().orElseThrow().origin().storedBy(), dated)
+        : dated;
   }
 
   private static void checkTtl(Duration ttl) {

@@ -48,6 +48,7 @@ import io.kittenfs.store.command.RestoreCommand;
 import io.kittenfs.store.command.RetiringCommand;
 import io.kittenfs.store.command.RevokeCommand;
 import io.kittenfs.store.command.SaveRegistryCommand;
+import io.kittenfs.store.command.SavedObjectCommand;
 import io.kittenfs.store.command.StoreCommand;
 import io.kittenfs.store.command.SweepCommand;
 import io.kittenfs.store.command.TagCommand;
@@ -214,6 +215,14 @@ public final class RandomCommands {
                             optional(this::time))),
                 put()));
     add(
+        AddVersionCommand.Held.class,
+        () ->
+            new AddVersionCommand.Held(
+                GivenTimes.NONE.with(
+                    new GivenVersion(
+                        version(), GivenVersion.Kind.VERSION, flag(), optional(this::time))),
+                put()));
+    add(
         TagVersionCommand.class,
         () -> new TagVersionCommand(anyInt(), key(), anyLong(), choices.bytes(32), anyLong()));
     add(
@@ -223,6 +232,13 @@ public final class RandomCommands {
         TimedCommand.class,
         () -> new TimedCommand<>(anyLong(), anyLong(), anyLong(), anyLong(), put()));
     add(RepairCommand.class, () -> new RepairCommand(anyLong(), put()));
+    add(GapsCommand.Recovered.class, () -> new GapsCommand.Recovered(anyLong(), choices.bytes(18)));
+    add(CountCommand.AddOverhead.class, CountCommand.AddOverhead::new);
+    add(
+        SavedObjectCommand.class,
+        () ->
+            new SavedObjectCommand(
+                choices.text(0, 20), new DatedPutCommand(anyLong(), anyLong(), put())));
     add(JoinCommand.class, () -> new JoinCommand(key(), key(), put()));
     add(CheckpointCommand.class, () -> new CheckpointCommand(anyLong(), flag()));
   }

@@ -111,9 +111,11 @@ final class BackupRun {
         omissions.add("the last changes of objects that kept changing");
       }
       Optional<SettingsDocument> settings = settings();
+      KeyList named = lists.register(new KeyList(NAME));
+      history.nameAuthors(present, named);
       KeyList described = lists.register(new KeyList(NAME));
       history.describePresent(
-          present, settings.map(it -> it.withVersions().keySet()).orElse(Set.of()), described);
+          named, settings.map(it -> it.withVersions().keySet()).orElse(Set.of()), described);
       Manifest manifest = manifest(settings, begun);
       archive.finish(manifest, former, described);
       return manifest;

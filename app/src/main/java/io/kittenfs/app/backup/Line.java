@@ -25,13 +25,15 @@ import java.util.Optional;
  * @param ofFirstRun what earlier releases read instead, if the value is in a later run
  * @param fields those of {@link VersionDetails#CHANGING} as they were when the list was written;
  *     empty if only the entry of the value has them
+ * @param storedBy names the token that stored a value without a version; empty if that is unknown
  */
 record Line(
     Key key,
     String etag,
     GivenTimes times,
     Optional<Line> ofFirstRun,
-    Optional<Map<String, String>> fields) {
+    Optional<Map<String, String>> fields,
+    String storedBy) {
   /** A line as it is stored. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record Json(
@@ -41,6 +43,7 @@ record Line(
       Instant expiresAt,
       Place version,
       Map<String, String> fields,
+      String storedBy,
       Json later) {}
 
   /** A {@link GivenVersion} as it is stored. */
@@ -67,7 +70,7 @@ record Line(
   }
 
   Line(Key key, String etag, GivenTimes times) {
-    this(key, etag, times, Optional.empty(), Optional.empty());
+    this(key, etag, times, Optional.empty(), Optional.empty(), "");
   }
 
   static Line ofUnsaved(Key key) {
@@ -120,13 +123,20 @@ record Line(
         details
             .map(VersionDetails::origin)
             .orElse(GivenOrigin.NONE)
-            .by(entry.storedBy(), entry.endedBy());
+            .by(entry.storedBy(), entry.endedBy())
+            .withHeld(entry.held() && is(GivenVersion.Kind.VERSION));
     return new Line(
         key,
         etag,
         times.with(times.version().orElseThrow().with(origin)),
         ofFirstRun,
-        details.map(VersionDetails::fields));
+        details.map(VersionDetails::fields),
+        storedBy);
+  }
+
+  /** Names the token that stored its value. */
+  Line by(String token) {
+    return new Line(key, etag, times, ofFirstRun, fields, token);
   }
 
   /** Whether it needs a bucket with versions. */
@@ -155,7 +165,7 @@ record Line(
   /** This line for a value in a later run, in place of the one that the key had. */
   Line replacing(Optional<Line> former) {
     Line first = former.map(line -> line.ofFirstRun.orElse(line)).orElse(ofUnsaved(key));
-    return new Line(key, etag, times, Optional.of(first), fields);
+    return new Line(key, etag, times, Optional.of(first), fields, storedBy);
   }
 
   Json json() {
@@ -170,6 +180,7 @@ record Line(
         times.expires().orElse(null),
         times.version().map(Place::of).orElse(null),
         fields.orElse(null),
+        Strings.emptyToNull(storedBy),
         later);
   }
 
@@ -183,7 +194,8 @@ record Line(
                 Optional.ofNullable(json.expiresAt()),
                 Optional.ofNullable(json.version()).map(Place::given)),
             Optional.empty(),
-            Optional.ofNullable(json.fields()));
+            Optional.ofNullable(json.fields()),
+            Strings.nullToEmpty(json.storedBy()));
     return json.later() == null ? line : of(json.later()).replacing(Optional.of(line));
   }
 }

@@ -387,6 +387,12 @@ public final class Restore extends ClientCommand {
     if (target.hasLostOrigins()) {
       omissions.add("who stored each version (all machines must be upgraded)");
     }
+    if (target.hasLostAuthors()) {
+      omissions.add("who stored each object (it needs the admin right, and all machines upgraded)");
+    }
+    if (target.hasLostHolds()) {
+      omissions.add("the holds of old versions (all machines must be upgraded)");
+    }
     if (held.contains(Outcome.LEFT_OUT)) {
       omissions.add(
           "%,d held versions (they need the admin right, undo, and objects that are not in use)"

@@ -8,6 +8,8 @@ import io.kittenfs.client.Value;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.GivenVersion;
+import io.kittenfs.model.InternalKeys;
+import io.kittenfs.model.Key;
 import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.Span;
@@ -48,6 +50,9 @@ final class RestoreTarget {
   private final boolean isDryRun;
 
   private volatile boolean hasLostIds;
+  private volatile boolean hasLostAuthors;
+  private volatile boolean hasLostHolds;
+  private volatile boolean takesAuthors = true;
   private Optional<Boolean> takesOrigins = Optional.empty();
 
   /** Empty until a node has told. */
@@ -82,7 +87,7 @@ final class RestoreTarget {
     }
     SavedValue value = saved.withoutId();
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-      Outcome asNew = put(value, "/kv", Map.of("If-None-Match", "*"));
+      Outcome asNew = putObject(value, Map.of("If-None-Match", "*"));
       if (asNew != Outcome.THERE || isOnlyMissing) {
         return asNew;
       }
@@ -92,6 +97,44 @@ final class RestoreTarget {
       }
     }
     throw new CommandFailure("others keep changing it");
+  }
+
+  /** Stores a value as a new version. It keeps its author, if the cluster and the token allow. */
+  private Outcome putObject(SavedValue value, Map<String, String> condition) throws IOException {
+    boolean isRefused = false;
+    if (takesAuthors && !InternalKeys.isOfUpload(Key.of(value.key()))) {
+      try {
+        return put(value.asObject(), KvProtocol.VERSIONS, condition);
+      } catch (CommandFailure e) {
+        if (!mayNeedUpgrade(e) && (e.concernsAllKeys() || !Settings.isNotOffered(e))) {
+          throw e;
+        }
+        isRefused = true;
+      }
+    }
+    Outcome outcome = put(value, "/kv", condition);
+    if (isRefused) {
+      takesAuthors = false;
+    }
+    if (outcome == Outcome.RESTORED && !takesAuthors && !value.storedBy().isEmpty()) {
+      hasLostAuthors = true;
+    }
+    return outcome;
+  }
+
+  /** Whether this is how a cluster of format 6 refuses what it cannot store. */
+  private static boolean mayNeedUpgrade(CommandFailure refusal) {
+    return refusal.is(ErrorCode.CONFLICT) || refusal.is(ErrorCode.INVALID_REQUEST);
+  }
+
+  /** Whether a value names the restoring token instead of its saved one. */
+  boolean hasLostAuthors() {
+    return hasLostAuthors;
+  }
+
+  /** Whether an old version was added without its hold. */
+  boolean hasLostHolds() {
+    return hasLostHolds;
   }
 
   /** Empty unless the key was missing, and has this version as its value now. */
@@ -144,7 +187,7 @@ final class RestoreTarget {
       return false;
     }
     if (!isDryRun && !there.atLeast(value.lock()).equals(there)) {
-      Outcome unused = put(sendable(value), KvProtocol.VERSIONS, Map.of());
+      Outcome unused = put(sendable(value.withoutHold()), KvProtocol.VERSIONS, Map.of());
     }
     return true;
   }
@@ -183,6 +226,13 @@ final class RestoreTarget {
           KvProtocol.VERSIONS,
           isPresent ? Map.of("If-None-Match", "*") : Map.of());
     } catch (CommandFailure e) {
+      if (value.times().isHeldVersion() && mayNeedUpgrade(e)) {
+        Outcome outcome = addVersion(value.withoutHold());
+        if (outcome == Outcome.RESTORED) {
+          hasLostHolds = true;
+        }
+        return outcome;
+      }
       if (!e.concernsAllKeys()
           && (Settings.isNotOffered(e)
               || e.is(ErrorCode.CONFLICT)
@@ -222,7 +272,7 @@ final class RestoreTarget {
     }
     return isDryRun
         ? Optional.of(Outcome.RESTORED)
-        : Optional.of(put(value, "/kv", condition)).filter(outcome -> outcome != Outcome.THERE);
+        : Optional.of(putObject(value, condition)).filter(outcome -> outcome != Outcome.THERE);
   }
 
   /** A damaged value still has the right fields. */

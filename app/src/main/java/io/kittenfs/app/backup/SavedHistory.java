@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
@@ -141,6 +142,36 @@ final class SavedHistory {
         describeBucket(bucket, lines, described);
       }
       lines.forEach(described::add);
+    }
+  }
+
+  /** Copies the list of present values, and adds who stored those that have no version. */
+  void nameAuthors(KeyList present, KeyList named) throws IOException {
+    AtomicBoolean lacksAny = new AtomicBoolean();
+    try (KeyList.Reader lines = present.open()) {
+      lines.forEach(line -> lacksAny.compareAndSet(false, !line.isVersion()));
+    }
+    try (KeyList.Reader lines = present.open()) {
+      if (lacksAny.get()) {
+        new KeyVersions(keys)
+            .history(folder, Map.of())
+            .filter(entry -> entry.latest() && entry.value() != null && entry.storedBy() != null)
+            .forEach(entry -> nameAuthor(entry, lines, named));
+      }
+      lines.forEach(named::add);
+    }
+  }
+
+  private static void nameAuthor(VersionEntry entry, KeyList.Reader lines, KeyList named)
+      throws IOException {
+    Key key = Key.of(entry.key());
+    while (lines.isBefore(key)) {
+      named.add(lines.read().orElseThrow());
+    }
+    Optional<Line> line = lines.find(key);
+    if (line.isPresent()) {
+      boolean isSame = line.get().etag().equals(RemoteKeys.entry(entry.value()).etag());
+      named.add(isSame && !line.get().isVersion() ? line.get().by(entry.storedBy()) : line.get());
     }
   }
 

@@ -32,10 +32,16 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
  * A value that was read from a backup.
  *
  * @param fields its stored fields and its digest, as a GET returns them
+ * @param storedBy names the token that stored it; empty if that is unknown
  * @param spool the temporary file with a large value
  */
 record SavedValue(
-    String key, Map<String, String> fields, GivenTimes times, Body body, Optional<Path> spool)
+    String key,
+    Map<String, String> fields,
+    GivenTimes times,
+    String storedBy,
+    Body body,
+    Optional<Path> spool)
     implements Closeable {
   /** The route for the values that keys hold. */
   static final String HELD_ROUTE = "/kv:held";
@@ -69,7 +75,9 @@ record SavedValue(
         entry.getSize() > SMALL_BYTES ? Optional.of(Spool.of(bytes)) : Optional.empty();
     Body body = spool.isPresent() ? Body.of(spool.get()) : Body.of(bytes.readAllBytes());
     fields.put(DIGEST, Metadata.reprDigestOf(bytes.hash()));
-    SavedValue value = new SavedValue(line.key().text(), fields, times, body, spool);
+    String storedBy =
+        times.version().map(place -> place.origin().storedBy()).orElse(line.storedBy());
+    SavedValue value = new SavedValue(line.key().text(), fields, times, storedBy, body, spool);
     if (!fields.get(DIGEST).equals(entry.getExtraPaxHeader(Archive.DIGEST))) {
       value.close();
       throw damaged();
@@ -80,13 +88,26 @@ record SavedValue(
   /** A delete marker, which only the list has. */
   static SavedValue marker(Line line) {
     return new SavedValue(
-        line.key().text(), Map.of(), line.times(), Body.of(new byte[0]), Optional.empty());
+        line.key().text(), Map.of(), line.times(), "", Body.of(new byte[0]), Optional.empty());
   }
 
   /** The same as a new version. */
   SavedValue withoutId() {
-    return new SavedValue(
-        key, fields, new GivenTimes(times.modified(), times.expires()), body, spool);
+    return with(new GivenTimes(times.modified(), times.expires()));
+  }
+
+  /** The same as a new version that keeps who stored it. */
+  SavedValue asObject() {
+    return with(times.with(GivenVersion.ofObject(storedBy)));
+  }
+
+  /** Leaves out what a cluster of format 6 would refuse. */
+  SavedValue withoutHold() {
+    return with(times.withoutHold());
+  }
+
+  private SavedValue with(GivenTimes other) {
+    return new SavedValue(key, fields, other, storedBy, body, spool);
   }
 
   /** Leaves out the lock, for a restore without versions. */
@@ -95,13 +116,14 @@ record SavedValue(
         key,
         Maps.filterKeys(fields, name -> !name.equals(RepresentationFields.LOCK)),
         times,
+        storedBy,
         body,
         spool);
   }
 
   /** Leaves out what a cluster of format 5 would refuse. */
   SavedValue withoutOrigin() {
-    return new SavedValue(key, fields, times.withoutOrigin(), body, spool);
+    return with(times.withoutOrigin());
   }
 
   ObjectLock lock() {
@@ -122,12 +144,7 @@ record SavedValue(
     GivenVersion was = times.version().orElseThrow();
     GivenVersion old =
         new GivenVersion(was.id(), was.kind(), was.isNull(), times.expires(), was.origin());
-    return new SavedValue(
-        key,
-        fields,
-        new GivenTimes(times.modified(), Optional.empty(), Optional.of(old)),
-        body,
-        spool);
+    return with(new GivenTimes(times.modified(), Optional.empty(), Optional.of(old)));
   }
 
   /** Fails as {@link #read} does, but keeps nothing. */

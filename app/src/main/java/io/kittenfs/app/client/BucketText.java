@@ -134,18 +134,30 @@ final class BucketText {
     Optional<Usage> usage = Optional.ofNullable(bucket.usage());
     List<String> limits = new ArrayList<>();
     if (quota.bytes() != null) {
-      limits.add(Status.size(quota.bytes()) + used(usage.map(Usage::bytes), quota.bytes()));
+      limits.add(
+          Status.size(quota.bytes())
+              + used(
+                  usage.map(
+                      it ->
+                          Math.max(
+                              percent(it.bytes(), quota.bytes()),
+                              percent(it.overheadBytes(), quota.maxOverhead())))));
     }
     if (quota.objects() != null) {
       limits.add(
-          number(quota.objects()) + " objects" + used(usage.map(Usage::objects), quota.objects()));
+          number(quota.objects())
+              + " objects"
+              + used(usage.map(it -> percent(it.objects(), quota.objects()))));
     }
     return limits.isEmpty() ? "none" : String.join(", ", limits);
   }
 
-  private static String used(Optional<Long> used, long limit) {
-    return used.map(it -> " (" + (limit == 0 ? 100 : (long) (100.0 * it / limit)) + " % used)")
-        .orElse("");
+  private static String used(Optional<Long> percent) {
+    return percent.map(it -> " (" + it + " % used)").orElse("");
+  }
+
+  private static long percent(long used, long limit) {
+    return limit == 0 ? 100 : (long) (100.0 * used / limit);
   }
 
   private static String lifecycle(PrefixRules.Expiry rule) {

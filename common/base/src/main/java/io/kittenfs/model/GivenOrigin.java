@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
  * @param spans when it was the present value; empty if its id and its end show that
  * @param sameAs the id of a newer version whose bytes it shares
  * @param undone as {@link Origin.Trait#UNDONE}
+ * @param held whether an old version has {@link Origin.Trait#HELD}
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record GivenOrigin(
@@ -28,11 +29,13 @@ public record GivenOrigin(
     List<Span> spans,
     String sameAs,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        boolean undone) {
+        boolean undone,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        boolean held) {
 
   /** The names of its {@link #parameters}. */
   public static final ImmutableList<String> PARAMETERS =
-      ImmutableList.of("stored_by", "ended_by", "spans", "same_as", "undone");
+      ImmutableList.of("stored_by", "ended_by", "spans", "same_as", "undone", "held");
 
   private static final Pattern NAME = Pattern.compile("[ -~]{0,128}");
   private static final Pattern SPAN = Pattern.compile("([0-9]{1,15})-([0-9]{1,15})");
@@ -53,6 +56,12 @@ public record GivenOrigin(
     if (spans.size() > Timeline.MAX_SPANS + 1) {
       throw KittenException.invalid("These are too many ?spans=. Nothing was stored.");
     }
+  }
+
+  /** The origin of a version that is not held. */
+  public GivenOrigin(
+      String storedBy, String endedBy, List<Span> spans, String sameAs, boolean undone) {
+    this(storedBy, endedBy, spans, sameAs, undone, false);
   }
 
   /** Reads spans in the form of {@link #parameters}. */
@@ -88,13 +97,20 @@ public record GivenOrigin(
             "same_as",
             sameAs,
             "undone",
-            undone ? "true" : ""),
+            undone ? "true" : "",
+            "held",
+            held ? "true" : ""),
         value -> !value.isEmpty());
   }
 
   /** Replaces the names of the tokens. */
   public GivenOrigin by(String storing, String ending) {
-    return new GivenOrigin(storing, ending, spans, sameAs, undone);
+    return new GivenOrigin(storing, ending, spans, sameAs, undone, held);
+  }
+
+  /** Sets whether it is held. */
+  public GivenOrigin withHeld(boolean isHeld) {
+    return new GivenOrigin(storedBy, endedBy, spans, sameAs, undone, isHeld);
   }
 
   /** Who has stored a version that had this id in MinIO. No token is named so. */

@@ -51,6 +51,25 @@ public record GivenTimes(
     return version.filter(place -> place.kind() == GivenVersion.Kind.REPAIR).isPresent();
   }
 
+  /** Whether they come with {@link GivenVersion.Kind#OBJECT}. */
+  public boolean isObject() {
+    return version.filter(place -> place.kind() == GivenVersion.Kind.OBJECT).isPresent();
+  }
+
+  /** Whether they are those of an old version that is held. */
+  public boolean isHeldVersion() {
+    return version
+        .filter(place -> place.kind() == GivenVersion.Kind.VERSION && place.ended().isPresent())
+        .filter(place -> place.origin().held())
+        .isPresent();
+  }
+
+  /** These times for a version that is not held. */
+  public GivenTimes withoutHold() {
+    return new GivenTimes(
+        modified, expires, version.map(place -> place.with(place.origin().withHeld(false))));
+  }
+
   /** When its version was stored, by all but the id; in milliseconds since 1970. */
   public Optional<Long> storedMillis() {
     return version.stream()

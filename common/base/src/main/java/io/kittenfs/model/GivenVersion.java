@@ -9,7 +9,7 @@ import java.util.TreeMap;
 /**
  * The place in the history of its key that a value had when it was saved in a backup. Immutable.
  *
- * @param id never {@code null}; see {@link Metadata#id}
+ * @param id {@code null} only for {@link Kind#OBJECT}; see {@link Metadata#id}
  * @param isNull whether it is S3's version {@code null}
  * @param ended when it was deleted or replaced; empty for the newest version
  */
@@ -27,6 +27,12 @@ public record GivenVersion(
     this(id, kind, isNull, ended, GivenOrigin.NONE);
   }
 
+  /** That of a value of which only the name of its token is saved; that may be empty. */
+  public static GivenVersion ofObject(String storedBy) {
+    return new GivenVersion(
+        VersionId.NULL, Kind.OBJECT, false, Optional.empty(), GivenOrigin.NONE.by(storedBy, ""));
+  }
+
   /** Replaces its origin. */
   public GivenVersion with(GivenOrigin other) {
     return new GivenVersion(id, kind, isNull, ended, other);
@@ -39,7 +45,10 @@ public record GivenVersion(
     HELD,
 
     /** The right bytes for the entry that has this id already. */
-    REPAIR
+    REPAIR,
+
+    /** An ordinary write that keeps only who stored the value. Its id is {@code null}. */
+    OBJECT
   }
 
   /** The parameters of a PUT that give it. */

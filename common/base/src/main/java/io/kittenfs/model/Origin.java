@@ -10,7 +10,7 @@ import java.util.Set;
  * @param storedBy names the token that stored it; empty if that is unknown
  * @param endedBy the same for the token that deleted or replaced it
  * @param twin the id of the next in a ring of versions that share their bytes; 0 for none
- * @param added who really sent a version that came with its id
+ * @param added who really sent a value of a backup
  * @param dates see {@link Metadata#stored} and {@link Metadata#written}
  */
 public record Origin(
@@ -107,6 +107,11 @@ public record Origin(
 
   Origin with(Dates other) {
     return new Origin(born, traits, storedBy, endedBy, timeline, twin, added, other);
+  }
+
+  /** Names the token that a backup has saved, and the request that has restored the value. */
+  public Origin withSaved(String by, Added request) {
+    return new Origin(born, traits, by, endedBy, timeline, twin, request, dates);
   }
 
   /** Sets its id, and the token that has ended it. */

@@ -1,5 +1,6 @@
 package io.kittenfs.model;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.google.common.collect.Lists;
 import java.util.List;
 import java.util.stream.Stream;
@@ -10,14 +11,22 @@ import java.util.stream.Stream;
  * @param founded when its cluster began; 0 if it is older than format 6
  * @param completeFrom before this, any key may have had a value that is gone without a gap
  * @param undoFrom likewise, for keys outside the buckets with versions
+ * @param ofRecoveries from the last change of a surviving copy to its recovery; these concern all
+ *     keys, whereas one of {@code gaps} without a prefix concerns no bucket
  */
-public record StoreGaps(long founded, long completeFrom, long undoFrom, List<Gap> gaps) {
+public record StoreGaps(
+    long founded,
+    long completeFrom,
+    long undoFrom,
+    List<Gap> gaps,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Gap> ofRecoveries) {
   /** For a store that does not record gaps yet. */
-  public static final StoreGaps UNKNOWN = new StoreGaps(0, Span.OPEN, 0, List.of());
+  public static final StoreGaps UNKNOWN = new StoreGaps(0, Span.OPEN, 0, List.of(), List.of());
 
-  /** Copies the list. */
+  /** Copies the lists. */
   public StoreGaps {
     gaps = List.copyOf(gaps);
+    ofRecoveries = ofRecoveries == null ? List.of() : List.copyOf(ofRecoveries);
   }
 
   /** Splits the list, so that each part fits into a request and a command. */
@@ -26,7 +35,7 @@ public record StoreGaps(long founded, long completeFrom, long undoFrom, List<Gap
         ? List.of(this)
         : Lists.transform(
             Lists.partition(gaps, size),
-            some -> new StoreGaps(founded, completeFrom, undoFrom, some));
+            some -> new StoreGaps(founded, completeFrom, undoFrom, some, ofRecoveries));
   }
 
   /** What this store and another one lack together. */
@@ -35,7 +44,8 @@ public record StoreGaps(long founded, long completeFrom, long undoFrom, List<Gap
         Math.min(founded, other.founded),
         Math.max(completeFrom, other.completeFrom),
         Math.max(undoFrom, other.undoFrom),
-        Stream.concat(gaps.stream(), other.gaps.stream()).distinct().toList());
+        Stream.concat(gaps.stream(), other.gaps.stream()).distinct().toList(),
+        Stream.concat(ofRecoveries.stream(), other.ofRecoveries.stream()).distinct().toList());
   }
 
   /**
@@ -51,6 +61,7 @@ public record StoreGaps(long founded, long completeFrom, long undoFrom, List<Gap
     return Stream.of(
             beforeFounding,
             List.of(Gap.of("", new Span(0, Math.max(completeFrom, undoFrom)))),
+            ofRecoveries,
             gaps)
         .flatMap(List::stream)
         .flatMap(gap -> gap.below(prefix).stream())

@@ -52,8 +52,31 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
     return times.version().orElseThrow();
   }
 
+  /** The same for an old version that the right safe_write has deleted or replaced. */
+  public record Held(GivenTimes times, StoreCommand<Stored> put) implements StoreCommand<Stored> {
+    /** Checks what is read from a log. */
+    public Held {
+      Preconditions.checkArgument(
+          put instanceof PutCommand && times.version().isPresent(), "not a saved version");
+    }
+
+    @Override
+    public Stored apply(StoreTransaction transaction) {
+      return new AddVersionCommand(times, put).apply(transaction, true);
+    }
+
+    @Override
+    public Stream<BlobValue> blobs() {
+      return put.blobs();
+    }
+  }
+
   @Override
   public Stored apply(StoreTransaction transaction) {
+    return apply(transaction, false);
+  }
+
+  private Stored apply(StoreTransaction transaction, boolean isHeldVersion) {
     PutCommand value = (PutCommand) put;
     History history = History.of(transaction, value.slot(), value.key(), value.nowMillis());
     value.condition().require(history.present().map(StoredRecord::metadata));
@@ -61,7 +84,11 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
     StoredRecord saved =
         history
             .newLocks()
-            .ofSaved(saved(value, origin(transaction, value), date(transaction, idMillis())));
+            .ofSaved(
+                saved(
+                    value,
+                    origin(transaction, value, isHeldVersion),
+                    date(transaction, idMillis())));
     boolean hasFormat6 = transaction.view().hasFormat6();
     Optional<HistoryEntry> known = known(history.entries(), saved.metadata());
     if (known.isPresent()) {
@@ -182,7 +209,7 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
     return date == 0 || ofId <= now ? ofId : Math.min(now, times.storedMillis().orElse(now));
   }
 
-  private Origin origin(StoreTransaction transaction, PutCommand value) {
+  private Origin origin(StoreTransaction transaction, PutCommand value, boolean isHeldVersion) {
     long id = place().id().value();
     boolean isHeld = place().kind() == GivenVersion.Kind.HELD;
     String author = transaction.retention().author();
@@ -203,7 +230,7 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
                     Origin.Dates.NONE))
         .orElseGet(() -> new Origin(id, Set.of(), author, ""))
         .with(Trait.HAS_ID, !isHeld && !place().isNull())
-        .with(Trait.HELD, isHeld)
+        .with(Trait.HELD, isHeld || isHeldVersion)
         .with(Trait.UNDONE, given.undone() && place().kind() == GivenVersion.Kind.MARKER);
   }
 

@@ -38,6 +38,23 @@ public final class CountCommand {
     }
   }
 
+  /** Counts again, once, so that the records from before format 6 add their overhead. */
+  public record AddOverhead() implements StoreCommand<Void> {
+    /** The first format of data directories that has this command. */
+    public static final int FORMAT = 7;
+
+    @Override
+    public Void apply(StoreTransaction transaction) {
+      if (transaction.view().mayLackOverhead()) {
+        transaction.putOverheadCounted();
+        if (!transaction.isEmpty()) {
+          transaction.putCounted(new CountProgress(RowKeys.counters()));
+        }
+      }
+      return null;
+    }
+  }
+
   /** Takes the next step. It reads the rows itself, since any list of them could be outdated. */
   public record Step() implements StoreCommand<Void> {
     @Override

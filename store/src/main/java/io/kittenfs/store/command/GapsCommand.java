@@ -1,19 +1,27 @@
 package io.kittenfs.store.command;
 
+import io.kittenfs.model.Gap;
+import io.kittenfs.model.Span;
 import io.kittenfs.model.StoreGaps;
 import io.kittenfs.store.record.GapRows;
 import io.kittenfs.store.record.GapState;
+import io.kittenfs.store.record.StoreView;
 import io.kittenfs.wire.Releases;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * The commands that turn format 6 on, and keep the gaps of a store true when data comes or goes.
  */
 public final class GapsCommand {
+  /** The first format of data directories that has {@link Recovered}. */
+  public static final int FORMAT_OF_RECOVERIES = 7;
+
   private GapsCommand() {}
 
   /**
-   * Begins to record gaps, or goes on after a loss. The history is complete from now on.
+   * Begins to record gaps, or goes on after a loss of unknown extent. The history is complete from
+   * now on.
    *
    * @param recoveries how often the group was recovered
    * @param nowMillis the leader's clock, in milliseconds since 1970
@@ -35,6 +43,36 @@ public final class GapsCommand {
   }
 
   /**
+   * Adds to the {@link StoreGaps#ofRecoveries}.
+   *
+   * @param recoveries the number of recoveries of this group that it accounts for; 0 for gaps that
+   *     arrive with slots
+   * @param gaps as in {@link GapRows}
+   */
+  public record Recovered(long recoveries, byte[] gaps) implements StoreCommand<Void> {
+    /**
+     * The command for a surviving copy that has applied nothing since its recovery. Empty if it
+     * records no gaps, or has that one.
+     */
+    public static Optional<Recovered> of(StoreView survivor, long recoveries, long nowMillis) {
+      long last = survivor.lastVersion().millis();
+      Gap lost = Gap.of("", new Span(last, Math.max(nowMillis, last + 1)));
+      return survivor
+          .gapState()
+          .filter(state -> state.recoveries() < recoveries)
+          .map(state -> new Recovered(recoveries, GapRows.encode(List.of(lost))));
+    }
+
+    @Override
+    public Void apply(StoreTransaction transaction) {
+      GapState state = transaction.view().gapState().orElseThrow(Releases::notUpgraded);
+      transaction.gaps().put(state.withLoss(state.completeFrom(), recoveries));
+      transaction.gaps().addOfRecoveries(GapRows.decode(gaps));
+      return null;
+    }
+  }
+
+  /**
    * Adds the {@link StoreGaps} of a store from which slots arrive. It follows {@link Begin}.
    *
    * @param gaps as in {@link GapRows}
@@ -44,7 +82,8 @@ public final class GapsCommand {
     @Override
     public Void apply(StoreTransaction transaction) {
       GapState own = transaction.view().gapState().orElseThrow(Releases::notUpgraded);
-      StoreGaps other = new StoreGaps(founded, completeFrom, undoFrom, GapRows.decode(gaps));
+      StoreGaps other =
+          new StoreGaps(founded, completeFrom, undoFrom, GapRows.decode(gaps), List.of());
       transaction.gaps().put(own.plus(other));
       other.gaps().forEach(transaction.gaps()::add);
       return null;

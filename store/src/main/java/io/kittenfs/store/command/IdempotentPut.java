@@ -31,6 +31,8 @@ public record IdempotentPut(
         put instanceof PutCommand
             || put instanceof DatedPutCommand
             || put instanceof AddVersionCommand
+            || put instanceof AddVersionCommand.Held
+            || put instanceof SavedObjectCommand
             || put instanceof RepairCommand,
         "only a put is remembered");
   }

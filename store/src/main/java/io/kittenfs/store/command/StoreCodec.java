@@ -136,7 +136,11 @@ public final class StoreCodec implements CommandCodec {
           format(NEWEST_VERSION, 74, ClockCommand.Check.class),
           format(NEWEST_VERSION, 75, ClockCommand.Redate.class),
           format(NEWEST_VERSION, 76, ClockCommand.Settle.class),
-          format(NEWEST_VERSION, 77, ClockCommand.Skip.class));
+          format(NEWEST_VERSION, 77, ClockCommand.Skip.class),
+          format(NEWEST_VERSION, 80, GapsCommand.Recovered.class),
+          format(NEWEST_VERSION, 81, CountCommand.AddOverhead.class),
+          format(NEWEST_VERSION, 82, SavedObjectCommand.class),
+          format(NEWEST_VERSION, 83, AddVersionCommand.Held.class));
 
   private static final Map<Integer, Format> BY_TAG = Maps.uniqueIndex(FORMATS, Format::tag);
   private static final Map<Class<?>, Format> BY_TYPE = Maps.uniqueIndex(FORMATS, Format::type);

@@ -136,6 +136,10 @@ final class StoreTransaction {
     txn.put(RowKeys.countProgress(), progress.next());
   }
 
+  void putOverheadCounted() {
+    txn.put(RowKeys.overheadCounted(), new byte[0]);
+  }
+
   void putRules(WriteRules rules) {
     Sets.difference(BucketRows.rules(txn.residentRows()).buckets(), rules.buckets())
         .forEach(bucket -> txn.delete(RowKeys.quota(bucket)));

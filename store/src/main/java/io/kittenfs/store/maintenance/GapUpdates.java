@@ -54,7 +54,8 @@ public record GapUpdates(
                     state.founded(),
                     state.completeFrom(),
                     view.hasVersionsBelow(prefix) ? 0 : state.undoFrom(),
-                    gaps))
+                    gaps,
+                    view.gapsOfRecoveries()))
         .orElse(StoreGaps.UNKNOWN);
   }
 
@@ -81,6 +82,11 @@ public record GapUpdates(
       log.submitAndWait(
           new GapsCommand.Merge(
               other.founded(), other.completeFrom(), other.undoFrom(), GapRows.encode(news)));
+    }
+    // If the source has any, all workers read them.
+    if (!other.ofRecoveries().stream()
+        .allMatch(gap -> view.gapsOfRecoveries().stream().anyMatch(own -> own.encloses(gap)))) {
+      log.submitAndWait(new GapsCommand.Recovered(0, GapRows.encode(other.ofRecoveries())));
     }
   }
 }

@@ -20,6 +20,7 @@ import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.store.record.StoreView;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,19 +38,26 @@ public final class UsageCount {
   private final StoreView view;
   private final CommandLog log;
   private final SpaceGuard space;
+  private final IntSupplier commonFormat;
   private volatile boolean hasFailed;
 
-  public UsageCount(Database database, CommandLog log, SpaceGuard space) {
+  public UsageCount(Database database, CommandLog log, SpaceGuard space, IntSupplier commonFormat) {
+    this.commonFormat = commonFormat;
     this.database = database;
     this.view = new StoreView(database::get);
     this.log = log;
     this.space = space;
   }
 
-  /** Begins the first count, unless the disk is full. */
+  /** Begins the first count, or the one after an upgrade, unless the disk is full. */
   public void begin() {
     if (!view.counted().hasBegun() && !space.isFull()) {
       log.submitAndWait(new CountCommand.Begin(false));
+    }
+    if (commonFormat.getAsInt() >= CountCommand.AddOverhead.FORMAT
+        && view.mayLackOverhead()
+        && !space.isFull()) {
+      log.submitAndWait(new CountCommand.AddOverhead());
     }
   }
 

@@ -311,6 +311,11 @@ public final class RowKeys {
     return ("mgaps/" + folder).getBytes(StandardCharsets.UTF_8);
   }
 
+  /** The key of the gaps that recoveries have left. */
+  public static byte[] gapsOfRecoveries() {
+    return ascii("mgapsall");
+  }
+
   /** Whether this is the key of gaps, or of their state. */
   public static boolean isOfGaps(byte[] databaseKey) {
     return Bytes.indexOf(databaseKey, gapState()) == 0;
@@ -324,6 +329,11 @@ public final class RowKeys {
   /** The key of the {@link CountProgress}. */
   public static byte[] countProgress() {
     return ascii("mcounted");
+  }
+
+  /** The key that exists once a count has begun that includes the overhead of all records. */
+  public static byte[] overheadCounted() {
+    return ascii("moverhead");
   }
 
   private static byte[] ascii(String text) {

@@ -121,6 +121,12 @@ public final class StoreView {
     return read(RowKeys.countProgress(), CountProgress::decode);
   }
 
+  /** Whether it counts overhead, but may have older records that have added none. */
+  public boolean mayLackOverhead() {
+    return gapState().filter(state -> state.founded() == 0).isPresent()
+        && source.apply(RowKeys.overheadCounted()) == null;
+  }
+
   /** What a bucket holds here, in all generations. */
   public Usage usage(String bucket) {
     return read(RowKeys.usage(bucket), BucketRows::usage);
@@ -200,6 +206,11 @@ public final class StoreView {
   /** The gaps in the row that a prefix belongs to. */
   public List<Gap> gaps(String prefix) {
     return read(RowKeys.gaps(GapRows.folderOf(prefix)), GapRows::decode);
+  }
+
+  /** As {@link io.kittenfs.model.StoreGaps#ofRecoveries}. */
+  public List<Gap> gapsOfRecoveries() {
+    return read(RowKeys.gapsOfRecoveries(), GapRows::decode);
   }
 
   /** Whether all keys with a prefix are in a bucket with versions. */

@@ -310,6 +310,21 @@ final class SampleCommands {
             move,
             List.of(
                 IncomingRecord.of(Layer.KEPT, record(key, type, inline).withDates(now, now + 1)))));
+    all.put(
+        "GapsCommand.Recovered",
+        new GapsCommand.Recovered(2, GapRows.encode(List.of(Gap.of("", span)))));
+    all.put("CountCommand.AddOverhead", new CountCommand.AddOverhead());
+    all.put("SavedObjectCommand", new SavedObjectCommand("one", new DatedPutCommand(now, 0, put)));
+    all.put(
+        "AddVersionCommand.Held",
+        new AddVersionCommand.Held(
+            GivenTimes.NONE.with(
+                new GivenVersion(
+                    new VersionId(move),
+                    GivenVersion.Kind.VERSION,
+                    false,
+                    Optional.of(Instant.ofEpochMilli(now)))),
+            put));
     return all;
   }
 

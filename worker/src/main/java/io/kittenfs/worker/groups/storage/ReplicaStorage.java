@@ -1,6 +1,9 @@
 package io.kittenfs.worker.groups.storage;
 
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
 import io.kittenfs.leveldb.Database;
+import io.kittenfs.log.BatchApplier;
 import io.kittenfs.log.CommandLog;
 import io.kittenfs.log.LogStatus;
 import io.kittenfs.log.StateMachine;
@@ -15,7 +18,9 @@ import io.kittenfs.raft.RaftLog;
 import io.kittenfs.raft.SnapshotSource;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.blob.BlobPeers;
+import io.kittenfs.store.command.GapsCommand;
 import io.kittenfs.store.command.StoreCodec;
+import io.kittenfs.store.record.StoreView;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -152,6 +157,9 @@ public final class ReplicaStorage {
   private CommandLog log(
       GroupFile file, Database database, StateMachine machine, SnapshotSource source) {
     int group = file.group().id();
+    if (!file.begun() && file.group().recoveries() > 0 && isMember(file.group())) {
+      recordGap(file.group(), database, machine);
+    }
     configuration(group).ifPresent(known -> lastWords.put(group, known));
     Consensus consensus = node.group(file.group(), !file.begun(), nodes.tellMaster());
     logs.put(group, consensus);
@@ -159,6 +167,27 @@ public final class ReplicaStorage {
     LogRuntime runtime =
         new LogRuntime(stores.scheduler(), stores.random(), stores.commits().of("groups"));
     return RaftLog.open(group, database, machine, new StoreCodec(), consensus, source, runtime);
+  }
+
+  /**
+   * Records what the history of a recovered group lacks. This precedes its new log, whose first
+   * commands would move the last change. All later members begin with a copy of this database.
+   */
+  private void recordGap(Group group, Database database, StateMachine machine) {
+    StoreOpener stores = nodes.stores();
+    Optional<GapsCommand.Recovered> command =
+        GapsCommand.Recovered.of(
+            new StoreView(database::get), group.recoveries(), stores.time().forDating());
+    if (command.isPresent()
+        && stores.commonFormat().getAsInt() >= GapsCommand.FORMAT_OF_RECOVERIES) {
+      BatchApplier applier = new BatchApplier(database, machine);
+      try {
+        applier.write(applier.apply(List.of(command.get())), true);
+      } catch (IOException e) {
+        throw new KittenException(
+            ErrorCode.INTERNAL, "The recovered copy cannot be written. See this node's log.", e);
+      }
+    }
   }
 
   private SnapshotDownload snapshotDownload(int group, BlobPeers others) {

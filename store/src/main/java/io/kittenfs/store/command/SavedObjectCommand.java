@@ -1,0 +1,51 @@
+package io.kittenfs.store.command;
+
+import com.google.common.base.Preconditions;
+import io.kittenfs.model.Origin;
+import io.kittenfs.store.record.BlobValue;
+import io.kittenfs.store.record.Stored;
+import io.kittenfs.store.record.StoredRecord;
+import java.util.stream.Stream;
+
+/**
+ * Stores a value of a backup as an ordinary write does, but names the token that had stored it. The
+ * token of the request is recorded as {@link Origin#added}.
+ *
+ * @param storedBy empty if that is unknown
+ * @param put a {@link DatedPutCommand}
+ */
+public record SavedObjectCommand(String storedBy, StoreCommand<Stored> put)
+    implements StoreCommand<Stored> {
+  /** The first format of data directories that has it, and {@link AddVersionCommand.Held}. */
+  public static final int FORMAT = 7;
+
+  /** Checks what is read from a log. */
+  public SavedObjectCommand {
+    Preconditions.checkArgument(put instanceof DatedPutCommand, "not a saved object");
+  }
+
+  @Override
+  public Stored apply(StoreTransaction transaction) {
+    Stored stored = put.apply(transaction);
+    String sender = transaction.retention().author();
+    if (!sender.isEmpty() || !storedBy.isEmpty()) {
+      PutCommand value = (PutCommand) ((DatedPutCommand) put).put();
+      int generation = transaction.view().slot(value.slot()).generation();
+      StoredRecord record =
+          transaction.view().record(value.slot(), generation, value.hash()).orElseThrow();
+      Origin origin =
+          record
+              .metadata()
+              .origin()
+              .withSaved(storedBy, new Origin.Added(sender, value.nowMillis()));
+      transaction.writeKeepingValue(
+          value.slot(), generation, value.hash(), record, record.withOrigin(origin));
+    }
+    return stored;
+  }
+
+  @Override
+  public Stream<BlobValue> blobs() {
+    return put.blobs();
+  }
+}
