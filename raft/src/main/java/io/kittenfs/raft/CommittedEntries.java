@@ -21,6 +21,7 @@ final class CommittedEntries implements Consensus.Events {
   private final EntryApplier applier;
   private final Proposer proposer;
   private final CatchUp catchUp;
+  private final DivergenceMark divergence;
   private volatile LogPosition heard;
 
   /**
@@ -30,7 +31,13 @@ final class CommittedEntries implements Consensus.Events {
 
   private volatile boolean broken;
 
-  CommittedEntries(int group, EntryApplier applier, Proposer proposer, CatchUp catchUp) {
+  CommittedEntries(
+      int group,
+      EntryApplier applier,
+      Proposer proposer,
+      CatchUp catchUp,
+      DivergenceMark divergence) {
+    this.divergence = divergence;
     this.group = group;
     this.applier = applier;
     this.proposer = proposer;
@@ -101,7 +108,25 @@ final class CommittedEntries implements Consensus.Events {
     if (position.index() > heard.index()) {
       expect(position);
       heard = position;
+      divergence.applied(position.term());
     }
+  }
+
+  /**
+   * Terms never fall within a log, so no log has both entries if their order differs from that of
+   * their terms.
+   */
+  @Override
+  public boolean isContradictedBy(long leaderTerm, LogPosition entry) {
+    LogPosition own = heard;
+    boolean isContradicted =
+        leaderTerm >= own.term()
+            && ((entry.index() <= own.index() && entry.term() > own.term())
+                || (entry.index() >= own.index() && entry.term() < own.term()));
+    if (isContradicted) {
+      divergence.setUntil(Math.max(leaderTerm, own.term() + 1));
+    }
+    return isContradicted;
   }
 
   @Override
@@ -116,11 +141,16 @@ final class CommittedEntries implements Consensus.Events {
 
   @Override
   public void catchUp() {
-    catchUp.start(this::replace);
+    if (!divergence.isSet()) {
+      catchUp.start(this::replace);
+    }
   }
 
   private synchronized void replace(LogPosition copied, IoAction replacement) throws IOException {
     requireSound();
+    if (divergence.isSet()) {
+      throw new IOException("this copy has changes that its group lacks");
+    }
     if (copied.index() < heard.index()) {
       // The log has continued with another leader, or the copy came from a member that was behind.
       throw new IOException(

@@ -144,6 +144,18 @@ public interface Consensus extends Closeable {
      */
     void catchUp();
 
+    /**
+     * Compares an entry in the log of a leader with what this member has applied. Called by any
+     * thread.
+     *
+     * @param leaderTerm the latest term that this member knows, or a later one
+     * @return whether the leader lacks an entry that is committed here; its request must then
+     *     change no entry
+     */
+    default boolean isContradictedBy(long leaderTerm, LogPosition entry) {
+      return false;
+    }
+
     /** This member leads in this term, and has applied all entries of earlier terms. */
     void leading(long term);
 

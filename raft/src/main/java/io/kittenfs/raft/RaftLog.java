@@ -51,6 +51,7 @@ public final class RaftLog implements CommandLog {
       EntryApplier applier,
       LogLease lease,
       SnapshotSource copies,
+      DivergenceMark divergence,
       LogRuntime runtime) {
     this.group = group;
     this.codec = codec;
@@ -63,7 +64,7 @@ public final class RaftLog implements CommandLog {
     this.leadership = new LeadershipCalls(group, scheduler);
     this.proposer = new Proposer(consensus, lease, clock, leadership, this::notLeader, runtime);
     this.catchUp = new CatchUp(group, copies, scheduler);
-    this.entries = new CommittedEntries(group, applier, proposer, catchUp);
+    this.entries = new CommittedEntries(group, applier, proposer, catchUp, divergence);
   }
 
   /**
@@ -76,6 +77,7 @@ public final class RaftLog implements CommandLog {
    * @param consensus not started yet; closed together with the log
    * @param copies replaces the database when this member lacks entries that the leader no longer
    *     has
+   * @param divergence is set when a leader lacks entries that are committed here
    * @throws KittenException INTERNAL when this member's data of the log cannot be used
    */
   public static RaftLog open(
@@ -85,6 +87,7 @@ public final class RaftLog implements CommandLog {
       CommandCodec codec,
       Consensus consensus,
       SnapshotSource copies,
+      DivergenceMark divergence,
       LogRuntime runtime) {
     RaftLog log =
         new RaftLog(
@@ -94,6 +97,7 @@ public final class RaftLog implements CommandLog {
             new EntryApplier(database, machine, codec),
             new LogLease(RaftLimits.LEASE_NANOS, RaftLimits.LEADER_WAIT_NANOS),
             copies,
+            divergence,
             runtime);
     try {
       log.start();

@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * One process of one member of a group: Raft without timers. A {@link FakeCluster} or a {@link
@@ -253,6 +254,11 @@ final class FakeConsensus implements Consensus {
     }
     follow();
     leader = from;
+    // Planted faults of a careless member must show as such.
+    if (!isCareless && isContradicted(term, previous, previousTerm, more)) {
+      network.send(self, from, it -> it.hear(term));
+      return;
+    }
     if (previous > disk.size() || disk.termAt(previous) != previousTerm) {
       int hint = Math.min(previous, disk.size() + 1);
       network.send(self, from, it -> it.onRefused(self, term, hint));
@@ -262,6 +268,16 @@ final class FakeConsensus implements Consensus {
     int match = previous + more.size();
     committed = Math.max(committed, Math.min(known, match));
     network.send(self, from, it -> it.onAccepted(self, term, match));
+  }
+
+  private boolean isContradicted(
+      long term, int previous, long previousTerm, List<FakeDisk.Entry> more) {
+    return events.isContradictedBy(term, new LogPosition(previousTerm, previous))
+        || IntStream.range(0, more.size())
+            .anyMatch(
+                i ->
+                    events.isContradictedBy(
+                        term, new LogPosition(more.get(i).term(), previous + 1L + i)));
   }
 
   private void onRefused(int from, long term, int hint) {

@@ -81,6 +81,16 @@ final class FakeDisk {
     flushed = size();
   }
 
+  FakeDisk copy() {
+    FakeDisk copy = new FakeDisk();
+    copy.entries.addAll(entries);
+    copy.founders = founders;
+    copy.term = term;
+    copy.vote = vote;
+    copy.flushed = flushed;
+    return copy;
+  }
+
   void losePower() {
     entries.subList(flushed, size()).clear();
   }

@@ -1,5 +1,6 @@
 package io.kittenfs.raft;
 
+import com.google.common.collect.Maps;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.PeerId;
 import io.kittenfs.raft.ratis.PeerAddresses;
@@ -59,6 +60,20 @@ public final class FakeLibrary {
     if (node != null) {
       node.disks().values().forEach(FakeDisk::losePower);
     }
+  }
+
+  /**
+   * Takes a snapshot of the logs of a worker.
+   *
+   * @return puts it back; run it while the worker is stopped
+   */
+  public Runnable snapshot(int worker) {
+    Map<PeerId, Map<UUID, FakeDisk>> saved = new HashMap<>();
+    Maps.filterKeys(logs, peer -> peer.worker() == worker)
+        .forEach(
+            (peer, disks) ->
+                saved.put(peer, new HashMap<>(Maps.transformValues(disks, FakeDisk::copy))));
+    return () -> logs.putAll(saved);
   }
 
   /** Delays each sync of the entries that the running node at this port appends as a leader. */

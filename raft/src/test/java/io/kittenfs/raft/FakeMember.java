@@ -169,6 +169,7 @@ final class FakeMember {
               cluster.faults().applier(database, machine, new TaggedCommand.Codec()),
               cluster.faults().lease(() -> nanos() - origin),
               new NoCopies(),
+              new DivergenceMark(directory),
               new LogRuntime(
                   new FakeScheduler(
                       this::nanos,

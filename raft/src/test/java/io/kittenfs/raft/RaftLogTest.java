@@ -6,6 +6,7 @@ import io.kittenfs.log.CommandLogContract;
 import io.kittenfs.log.CommitObserver;
 import io.kittenfs.log.StateMachine;
 import io.kittenfs.tasks.SystemScheduler;
+import java.nio.file.Path;
 import java.util.Random;
 
 /** A replicated log fulfils the contract of every log, on real threads and with the real clock. */
@@ -19,6 +20,7 @@ class RaftLogTest extends CommandLogContract {
         new CounterCodec(),
         new OneMember(),
         new NoCopies(),
+        new DivergenceMark(Path.of("none")),
         new LogRuntime(new SystemScheduler(), new Random(1), CommitObserver.NONE));
   }
 

@@ -66,6 +66,7 @@ final class ScriptedLog implements Consensus {
             codec,
             this,
             copies,
+            new DivergenceMark(Path.of("none")),
             new LogRuntime(
                 new FakeScheduler(
                     () -> nanos,

@@ -71,6 +71,11 @@ public final class Scenario {
     play(directory, 3, 3, false, RebalanceRules.DEFAULT_GROUPS, steps);
   }
 
+  /** The same on three machines. */
+  static void playOnMachinesWithOneGroup(Path directory, Steps steps) throws IOException {
+    play(directory, 3, 3, true, RebalanceRules.DEFAULT_GROUPS, steps);
+  }
+
   private static void play(
       Path directory, int copies, int workers, boolean hasStandbys, int maxGroups, Steps steps)
       throws IOException {

@@ -282,6 +282,22 @@ public final class SimulatedCluster {
     host.stop(users.process());
   }
 
+  /**
+   * Takes a snapshot of a running worker's disk.
+   *
+   * @return puts it back; run it while the worker is stopped
+   */
+  Runnable snapshot(int worker) {
+    SimulatedDisk saved = emptyDisk();
+    workers.get(worker).disk().copyTo(saved);
+    Runnable logs = consensus.snapshot(worker);
+    return () -> {
+      note("the snapshot of " + workers.get(worker) + " is put back");
+      workers.get(worker).replaceDisk(saved);
+      logs.run();
+    };
+  }
+
   /** Cuts a host off from the other nodes. Clients still reach it. */
   void isolate(Host host, Duration length) {
     note(host + " is cut off for " + length.toMillis() + " ms");

@@ -186,9 +186,7 @@ final class SimulatedDisk implements FileSystems {
     resize(Long.MAX_VALUE);
   }
 
-  /**
-   * Copies everything to an empty disk, while no process runs. The logs of groups are not on it.
-   */
+  /** Copies everything to an empty disk, as of this moment. The logs of groups are not on it. */
   void copyTo(SimulatedDisk backup) {
     try (Stream<Path> files = Files.walk(data())) {
       Files.createDirectories(backup.parent);

@@ -32,7 +32,7 @@ final class GroupScrubRoutes {
     routes
         .get("/local/groups/{group}/contents", this::contents)
         .get("/local/groups/{group}/digest", this::digest)
-        .command("/local/groups/{group}/quarantine", this::quarantine, "checkpoint")
+        .command("/local/groups/{group}/quarantine", this::quarantine, "checkpoint", "keep")
         .command("/local/groups/{group}/scrub", this::scrub, "verify");
   }
 
@@ -64,11 +64,17 @@ final class GroupScrubRoutes {
 
   /**
    * Closes a copy that its leader found damaged, until it has the leader's database: 409 when this
-   * worker leads the group, or its copy has neither that checkpoint nor known damage.
+   * worker leads the group, or its copy has neither that checkpoint nor known damage. With {@code
+   * ?keep}, marks it as diverged instead.
    */
   private void quarantine(Exchange exchange) {
-    keeper.quarantine(
-        NamedIds.groupInPath(exchange), exchange.query().requiredNumber("checkpoint", 0));
+    int group = NamedIds.groupInPath(exchange);
+    long checkpoint = exchange.query().requiredNumber("checkpoint", 0);
+    if (exchange.query().flag("keep")) {
+      keeper.markDiverged(group, checkpoint);
+    } else {
+      keeper.quarantine(group, checkpoint);
+    }
     exchange.status(202);
   }
 

@@ -54,6 +54,8 @@ public record GroupReport(
 
   private static final String STALLED = "This copy is behind its leader and makes no progress.";
 
+  private static final String DIVERGED = "This copy has changes that its group lacks.";
+
   /** Checks what arrives from other nodes. */
   public GroupReport {
     Group.requireId(group);
@@ -96,6 +98,28 @@ public record GroupReport(
   /** Whether this report is from {@link #asStalled}. */
   public boolean hasStalled() {
     return STALLED.equals(problem);
+  }
+
+  /** This report about a copy that must be kept, because it has changes that its group lacks. */
+  public GroupReport asDiverged() {
+    return new GroupReport(
+        group,
+        term,
+        slots,
+        applied,
+        missingBlobs,
+        DIVERGED,
+        agreed,
+        dissolved,
+        divergentSlots,
+        false,
+        renewing,
+        uuid);
+  }
+
+  /** Whether this report is from {@link #asDiverged}. */
+  public boolean hasDiverged() {
+    return DIVERGED.equals(problem);
   }
 
   /** Whether the report is about this group, and not about another one with the same number. */

@@ -462,7 +462,9 @@ public final class ClusterProblems {
 
   private void compare(Group group) {
     int slots = facts.reportOfLeader(group).map(GroupReport::divergentSlots).orElse(0);
-    if (slots > 0) {
+    Optional<ClusterProblem> diverged = DivergedCopies.of(facts, group);
+    diverged.ifPresent(found::add);
+    if (slots > 0 && diverged.isEmpty()) {
       add(
           "copies-differ",
           "The copies of group " + group.id() + " differ in " + slots + " slots.",

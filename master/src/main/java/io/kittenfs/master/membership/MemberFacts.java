@@ -115,6 +115,11 @@ public record MemberFacts(
     return reportOf(group).map(GroupReport::failed).orElse(true);
   }
 
+  /** Whether its copy of this group had changes that the group lacks, by its last report. */
+  public boolean hasDivergedFrom(Group group) {
+    return reportOf(group.id()).filter(copy -> copy.isOf(group) && copy.hasDiverged()).isPresent();
+  }
+
   /** Whether it is not down and reports the slots of this group, which is its own or replicated. */
   public boolean speaksFor(int group) {
     return group == index()

@@ -17,8 +17,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A replicated group that lost a majority for good, and what is left of it on one worker. The group
- * can continue with that copy; data that only the others had are lost then. Immutable.
+ * A replicated group that lost a majority for good, or changes that one copy still has, and what is
+ * left of it on one worker. The group can continue with that copy; data that only the others had
+ * are lost then. Immutable.
  *
  * @param group its id
  * @param worker the worker whose copy would be used: a member, or a former one from before the last
@@ -70,9 +71,9 @@ public record GroupRecovery(
    *
    * @param contents the contents of the worker's copy; empty when it has none
    * @throws KittenException NOT_FOUND when there is no such replicated group, INVALID_REQUEST when
-   *     the worker neither is nor was a member of it, CONFLICT when a majority is not down, when a
-   *     member has a later copy than the given former member, or when the worker's copy is not
-   *     usable
+   *     the worker neither is nor was a member of it, CONFLICT when a majority is not down and the
+   *     copy has not diverged, when a member has a later copy than the given former member, or when
+   *     the worker's copy is not usable
    */
   static GroupRecovery of(
       ClusterFacts facts, int id, int worker, Optional<ReplicaContents> contents) {
@@ -84,6 +85,15 @@ public record GroupRecovery(
                         ErrorCode.NOT_FOUND,
                         "No replicated group has id " + id + ". GET /groups lists all."));
     boolean isFormer = contents.filter(copy -> isFormer(facts, group, worker, copy)).isPresent();
+    if (facts.member(worker).filter(known -> known.hasDivergedFrom(group)).isPresent()) {
+      return new GroupRecovery(
+          id,
+          worker,
+          group.members().stream().filter(member -> member != worker).toList(),
+          facts.table().count(id),
+          copy(facts, group, worker, contents.map(ReplicaContents::stored)),
+          false);
+    }
     if (group.peerOf(worker).isEmpty() && !isFormer) {
       throw invalid(
           "Worker "
@@ -182,6 +192,7 @@ public record GroupRecovery(
         .member(peer.worker())
         .filter(member -> member.state() != MemberState.DOWN)
         .filter(member -> member.vote().filter(peer::equals).isPresent())
+        .filter(member -> !member.hasDivergedFrom(group))
         .filter(member -> member.isPending() || !member.lacksCopyOf(group.id()))
         .isPresent();
   }
@@ -196,14 +207,16 @@ public record GroupRecovery(
         : heard.stream().mapToLong(GroupReport::applied).max().orElseThrow() - copy.applied();
   }
 
-  /** The report of a worker that is up, and whose copy votes and takes part. */
+  /** The report of a worker that is up, and whose copy has diverged, or votes and takes part. */
   private static Optional<GroupReport> report(ClusterFacts facts, Group group, int worker) {
     Optional<PeerId> voter = group.peerOf(worker);
     return facts
         .member(worker)
-        .filter(member -> member.vote().equals(voter))
-        .filter(member -> member.takesPartIn(group.id()))
-        .flatMap((MemberFacts member) -> member.reportOf(group.id()));
+        .filter(
+            member ->
+                member.hasDivergedFrom(group)
+                    || (member.vote().equals(voter) && member.takesPartIn(group.id())))
+        .flatMap((MemberFacts member) -> member.copyOf(group.id()));
   }
 
   GroupRecovery done() {

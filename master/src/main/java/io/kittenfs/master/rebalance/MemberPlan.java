@@ -54,7 +54,7 @@ public final class MemberPlan {
     REMOVED,
     /** Its worker has sent no heartbeat for too long. */
     SILENT,
-    /** Its worker is alive, but its copy has not taken part for too long. */
+    /** Its worker is alive, but its copy has not taken part for too long, and has not diverged. */
     AWAY,
     /** Its worker is being drained. */
     DRAINING;
@@ -296,7 +296,8 @@ public final class MemberPlan {
     }
 
     private boolean isAwayForLong(MemberFacts worker, Group group) {
-      return worker.awaySince(group.id()).filter(this::isLongAgo).isPresent();
+      return !worker.hasDivergedFrom(group)
+          && worker.awaySince(group.id()).filter(this::isLongAgo).isPresent();
     }
 
     private boolean isLongAgo(Instant since) {

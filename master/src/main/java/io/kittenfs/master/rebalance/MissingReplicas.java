@@ -56,6 +56,7 @@ public final class MissingReplicas {
 
   private static List<Backlog> backlogs(ClusterFacts facts, MemberFacts worker) {
     return facts.groupsWith(worker.index()).stream()
+        .filter(group -> !worker.hasDivergedFrom(group))
         .flatMap(group -> worker.backlogOf(group.id()).stream())
         .toList();
   }

@@ -72,6 +72,15 @@ final class GroupStateMachine extends BaseStateMachine {
     return delivered.index() >= index;
   }
 
+  /** Passes on an entry of a leader, unless that leader has been replaced. */
+  void compare(long leaderTerm, TermIndex entry) {
+    RaftServer.Division part = division;
+    if (part != null && !stopped && leaderTerm >= part.getInfo().getCurrentTerm()) {
+      boolean unused =
+          events.isContradictedBy(leaderTerm, Positions.of(entry.getTerm(), entry.getIndex()));
+    }
+  }
+
   /** Whether the disk failed while the log was written. */
   boolean logFailed() {
     return logFailed;
@@ -175,6 +184,7 @@ final class GroupStateMachine extends BaseStateMachine {
     if (stopped || first.getIndex() <= 0) {
       return CompletableFuture.completedFuture(null);
     }
+    compare(division.getInfo().getCurrentTerm(), first);
     if (next <= delivered.index()) {
       // Next time Ratis itself responds with this index, and the leader continues after it.
       division.getRaftLog().updateSnapshotIndex(Positions.termIndex(delivered).getIndex());

@@ -19,6 +19,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -167,6 +168,14 @@ final class RatisGroup implements Consensus {
   /** This member's part in the elections of the group. */
   GroupElection election() {
     return server.election();
+  }
+
+  /** As {@link GroupStateMachine#compare}. */
+  void compare(long leaderTerm, TermIndex entry) {
+    GroupStateMachine present = machine;
+    if (present != null) {
+      present.compare(leaderTerm, entry);
+    }
   }
 
   private void leaveAfterFailure() {

@@ -90,6 +90,7 @@ public final class RatisNode implements ConsensusNode {
                         group -> division(group).map(RaftServer.Division::getRaftLog)))
                 .intercept(new LateConfigurations(this::division))
                 .intercept(new GuardedTransfers(this::reachesAMember))
+                .intercept(new ComparedEntries(group -> Optional.ofNullable(open.get(group))))
                 .intercept(starting)
                 .intercept(new MembersOnly())
                 .addTransportFilter(endedLeaders));

@@ -15,8 +15,10 @@ import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.GroupOrder;
 import io.kittenfs.wire.GroupReport;
 import io.kittenfs.wire.HeartbeatReply;
+import io.kittenfs.wire.ReplicaDigest;
 import io.kittenfs.wire.SlotReport;
 import io.kittenfs.worker.groups.Replica;
+import io.kittenfs.worker.groups.ReplicaReports;
 import io.kittenfs.worker.groups.ReplicaState;
 import io.kittenfs.worker.groups.Replicas;
 import io.kittenfs.worker.groups.storage.ReplicaDirectories;
@@ -164,7 +166,8 @@ public final class ReplicaManager implements Closeable {
     // arrived since, but not the reverse, and the store has the moves that finished in between.
     Configuration agreed = agreed(group).orElse(null);
     Set<Integer> receivers = sendingTo.apply(group);
-    return replica.report(view, agreed, receivers);
+    GroupReport report = replica.report(view, agreed, receivers);
+    return files.divergence(group).isSet() ? report.asDiverged() : report;
   }
 
   /** The same about the solo group; empty while its copy is closed. */
@@ -354,12 +357,27 @@ public final class ReplicaManager implements Closeable {
    *
    * @param checkpoint the checkpoint at which the copies were compared
    * @throws KittenException CONFLICT when this copy has neither that checkpoint nor known damage,
-   *     as after a restart, or when it leads; NOT_FOUND when there is no copy
+   *     as after a restart, or when it leads or has diverged; NOT_FOUND when there is no copy
    */
   public void quarantine(int group, long checkpoint) {
     Replica replica = replicas.ofReplicated(group, ErrorCode.NOT_FOUND);
+    if (files.divergence(group).isSet()) {
+      throw new KittenException(ErrorCode.CONFLICT, "This copy has changes that its group lacks.");
+    }
     String why = ReplicaSupervisor.whyQuarantined(replica, checkpoint);
     queue.execute(() -> upkeep.quarantine(replica, checkpoint, why));
+  }
+
+  /**
+   * Keeps a copy for the operator, because the leader found that it has applied other commands than
+   * a majority.
+   *
+   * @throws KittenException NOT_FOUND when there is no copy, or it does not know that checkpoint
+   */
+  public void markDiverged(int group, long checkpoint) {
+    ReplicaDigest unused =
+        ReplicaReports.digest(replicas.ofReplicated(group, ErrorCode.NOT_FOUND), checkpoint);
+    files.divergence(group).setForGood();
   }
 
   /** Hands a group that this worker leads to another member, if that one is not far behind. */

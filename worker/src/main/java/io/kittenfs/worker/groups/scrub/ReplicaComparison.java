@@ -4,6 +4,7 @@ import io.kittenfs.wire.ReplicaDigest;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -57,6 +58,21 @@ record ReplicaComparison(
           }
         });
     return new ReplicaComparison(agreeing, wrong, differ ? Math.max(1, slots(compared)) : 0);
+  }
+
+  /**
+   * The first of the wrong copies that has applied other commands than the majority. Damage that no
+   * checksum shows is assumed only if one slot differs, and nothing else.
+   */
+  Optional<Integer> diverged(Map<Integer, ReplicaDigest> answers) {
+    ReplicaDigest right = answers.get(agreeing.first());
+    return wrong.keySet().stream()
+        .filter(worker -> isSound(answers.get(worker)))
+        .filter(
+            worker ->
+                !answers.get(worker).rest().equals(right.rest())
+                    || slots(List.of(answers.get(worker), right)) > 1)
+        .findFirst();
   }
 
   /** The workers whose copies equal this one, including its own; none when it is damaged. */

@@ -21,6 +21,15 @@ record ScrubRequests(NodeHttp http) {
     command(member, RequestTarget.ofGroup(group, "quarantine").with("checkpoint", checkpoint));
   }
 
+  /** Tells a member that its copy has diverged. Earlier releases refuse this, and keep it, too. */
+  void keep(NodeAddress member, int group, long checkpoint) {
+    command(
+        member,
+        RequestTarget.ofGroup(group, "quarantine")
+            .with("checkpoint", checkpoint)
+            .with("keep", "true"));
+  }
+
   /** Asks the leader to compare the copies. */
   void scrub(NodeAddress leader, int group) {
     command(leader, RequestTarget.ofGroup(group, "scrub"));

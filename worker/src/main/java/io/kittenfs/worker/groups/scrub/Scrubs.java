@@ -29,9 +29,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Finds damaged copies. The leader of a group compares all copies once an hour, or on request, at
  * the same position in the log. A copy that differs from a majority, or reports damage, is replaced
- * by that of the leader; if it is the leader's own, leadership is handed over first. A member that
- * finds damage asks the leader to compare, so that only one copy at a time is closed. One job does
- * all that. Safe for use by many threads.
+ * by that of the leader; if it is the leader's own, leadership is handed over first. A copy that
+ * has applied other commands is kept for the operator instead. A member that finds damage asks the
+ * leader to compare, so that only one copy at a time is closed. One job does all that. Safe for use
+ * by many threads.
  */
 public final class Scrubs implements Closeable {
   private static final Duration PACE = Duration.ofHours(1);
@@ -164,7 +165,10 @@ public final class Scrubs implements Closeable {
       return;
     }
     String own = found.wrong().get(self);
-    if (own != null) {
+    Optional<Integer> diverged = found.diverged(answers);
+    if (diverged.isPresent()) {
+      diverged.flatMap(this::address).ifPresent(member -> members.keep(member, group, checkpoint));
+    } else if (own != null) {
       // As a follower it then asks the next leader to compare.
       replica.run(store -> store.noteDamage(own));
       boolean unused = handOvers.resign(replica.group());

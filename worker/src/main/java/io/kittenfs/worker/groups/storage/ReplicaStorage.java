@@ -13,6 +13,7 @@ import io.kittenfs.model.Member;
 import io.kittenfs.model.PeerId;
 import io.kittenfs.raft.Consensus;
 import io.kittenfs.raft.ConsensusNode;
+import io.kittenfs.raft.DivergenceMark;
 import io.kittenfs.raft.LogRuntime;
 import io.kittenfs.raft.RaftLog;
 import io.kittenfs.raft.SnapshotSource;
@@ -47,6 +48,8 @@ public final class ReplicaStorage {
   private final Semaphore copying = new Semaphore(1);
   private final Map<Integer, Consensus> logs = new ConcurrentHashMap<>();
 
+  private final Map<Integer, DivergenceMark> divergences = new ConcurrentHashMap<>();
+
   /** The members according to logs that were open before, in case they do not open again. */
   private final Map<Integer, Configuration> lastWords = new ConcurrentHashMap<>();
 
@@ -78,6 +81,11 @@ public final class ReplicaStorage {
         .or(() -> Optional.ofNullable(lastWords.get(group)));
   }
 
+  /** The mark of a group's copy, whether that is open or not. */
+  public DivergenceMark divergence(int group) {
+    return divergences.computeIfAbsent(group, id -> new DivergenceMark(nodes.stores().place(id)));
+  }
+
   /** Whether this worker's peer ID is a member of a group. */
   public boolean isMember(Group group) {
     return group.peers().contains(self);
@@ -91,7 +99,7 @@ public final class ReplicaStorage {
   /**
    * Whether a copy may be given up, according to this state of its group. Not while the copy's own
    * log, or its file if the log was not open yet, shows that this worker was added later: data that
-   * others rely on must stay on this disk.
+   * others rely on must stay on this disk. Never while it has diverged.
    *
    * @param agreed a term in which the group agreed on its members; 0 when unknown
    * @throws IOException when that file cannot be read
@@ -102,6 +110,7 @@ public final class ReplicaStorage {
       own = directories.find(group.id()).map(file -> file.group().configured());
     }
     return !isWanted(group)
+        && !divergence(group.id()).isSet()
         && own.filter(word -> word.mayCountSince(group, agreed, self)).isEmpty();
   }
 
@@ -130,6 +139,7 @@ public final class ReplicaStorage {
       forget(group.id());
     }
     directories.begin(group, self, incarnation);
+    divergences.remove(group.id());
   }
 
   /** Opens the copy of a group. Its log may be missing only before the first opening. */
@@ -166,7 +176,8 @@ public final class ReplicaStorage {
     StoreOpener stores = nodes.stores();
     LogRuntime runtime =
         new LogRuntime(stores.scheduler(), stores.random(), stores.commits().of("groups"));
-    return RaftLog.open(group, database, machine, new StoreCodec(), consensus, source, runtime);
+    return RaftLog.open(
+        group, database, machine, new StoreCodec(), consensus, source, divergence(group), runtime);
   }
 
   /**
@@ -233,6 +244,7 @@ public final class ReplicaStorage {
     // Later terms than any before, so that an earlier leader is never taken for the present one.
     node.beginVoting(successor.uuid(), successor.recoveries() * LogStatus.TERMS_PER_RECOVERY);
     forget(successor.id());
+    divergence(successor.id()).remove();
     directories.save(new GroupFile(successor, self, incarnation, false));
   }
 
@@ -261,5 +273,6 @@ public final class ReplicaStorage {
   private void forget(int group) {
     logs.remove(group);
     lastWords.remove(group);
+    divergences.remove(group);
   }
 }

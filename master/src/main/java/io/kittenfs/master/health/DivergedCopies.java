@@ -1,0 +1,39 @@
+package io.kittenfs.master.health;
+
+import com.google.common.base.Joiner;
+import io.kittenfs.api.ClusterProblem;
+import io.kittenfs.master.membership.ClusterFacts;
+import io.kittenfs.master.membership.MemberFacts;
+import io.kittenfs.model.Group;
+import java.util.List;
+import java.util.Optional;
+
+/** The problem of copies that have changes which their group has lost. */
+final class DivergedCopies {
+  private DivergedCopies() {}
+
+  /** Empty if no copy of this group has diverged. */
+  static Optional<ClusterProblem> of(ClusterFacts facts, Group group) {
+    List<Integer> workers =
+        facts.members().values().stream()
+            .filter(worker -> worker.hasDivergedFrom(group))
+            .map(MemberFacts::index)
+            .toList();
+    if (workers.isEmpty()) {
+      return Optional.empty();
+    }
+    List<Integer> others = group.members().stream().filter(it -> !workers.contains(it)).toList();
+    boolean areMost = 2 * others.size() < group.members().size() && !others.isEmpty();
+    return Optional.of(
+        new ClusterProblem(
+            "copy-diverged",
+            "Group %d has lost changes that the copy of worker %s still has, as after a snapshot of a machine was put back. That copy is kept."
+                .formatted(group.id(), Joiner.on(" and ").join(workers)),
+            areMost
+                ? "Stop worker %s until the group works again, and then start it. `kittenfs status` then names the next step."
+                    .formatted(Joiner.on(" and ").join(others))
+                : ("To get them back, stop all writes, and run `kittenfs backup FILE`, `kittenfs cluster recover %1$d %2$d --accept-loss` and `kittenfs restore --missing FILE`."
+                        + " To give them up, stop worker %2$d, remove its folder cluster/%1$d, and start it.")
+                    .formatted(group.id(), workers.get(0))));
+  }
+}

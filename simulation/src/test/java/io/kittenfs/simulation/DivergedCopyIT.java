@@ -1,0 +1,126 @@
+package io.kittenfs.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import io.kittenfs.http.access.GuardedRoutes;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** After a snapshot of one machine was put back, the only copy with some objects is kept. */
+class DivergedCopyIT {
+  private static final int GROUP = Scenario.FIRST_GROUP;
+  private static final String PROBLEM = "copy-diverged";
+
+  @TempDir private Path directory;
+
+  /**
+   * Stores five objects on two workers, and sets one of them back. Returns the other.
+   *
+   * @param reusesTerm whether the objects are stored in a term that the group then uses again, so
+   *     that only a comparison of the copies shows the loss
+   */
+  private static int loseFiveObjects(Scenario test, boolean reusesTerm) {
+    test.journal().allowErrors("has changes that its group lacks", "is wrong: it differs");
+    test.fill("before");
+    test.awaitRest();
+    int leader = test.groups().get(0).path("leader").asInt();
+    int setBack = reusesTerm ? (leader + 1) % 3 : leader;
+    int away = reusesTerm ? leader : (leader + 1) % 3;
+    int complete = (leader + 2) % 3;
+    Runnable putBack = test.cluster().snapshot(setBack);
+    test.kill(away);
+    test.awaitDown(away);
+    test.awaitReady();
+    IntStream.range(0, 5).forEach(key -> test.put("lost" + key, key + Scenario.LARGE));
+    test.pause(Duration.ofSeconds(2));
+    List.of(setBack, complete).forEach(test::kill);
+    test.pause(Duration.ofSeconds(11));
+    putBack.run();
+    List.of(setBack, away).forEach(test::start);
+    test.awaitReady();
+    IntStream.range(0, 8).forEach(key -> test.put("later" + key, "later"));
+    test.start(complete);
+    if (reusesTerm) {
+      test.pause(Duration.ofSeconds(10));
+      test.order("POST", "/groups/" + GROUP + "/scrub");
+    }
+    test.await(PROBLEM, () -> test.problems().contains(PROBLEM));
+    return complete;
+  }
+
+  private static void followRemedy(Scenario test, int complete) {
+    String recover = "cluster recover " + GROUP + " " + complete + " --accept-loss";
+    assertThat(test.ask("GET", "/problems").text()).contains(recover);
+    SimulatedCommands commands =
+        new SimulatedCommands(
+            test.client(),
+            test.cluster().master().url(),
+            GuardedRoutes.SECRET,
+            test.cluster().clock());
+    String file = test.worker(0).disk().data().resolveSibling("backup.tar").toString();
+    commands.run("backup", file);
+    commands.run(recover.split(" ", -1));
+    test.awaitRest();
+    commands.run("restore", "--missing", file);
+
+    test.await("the end of all problems", () -> test.problems().isEmpty());
+    test.awaitMembers(0, 1, 2);
+    test.awaitRest();
+    test.kill(complete);
+    test.assertStoredOn((complete + 1) % 3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void itOutlastsRestartsAndTheRemedyBringsItsObjects(boolean reusesTerm) throws IOException {
+    Scenario.playWithOneGroup(
+        directory,
+        test -> {
+          int complete = loseFiveObjects(test, reusesTerm);
+          test.kill(complete);
+          // So many that a member would take a new copy.
+          IntStream.range(0, 50).forEach(key -> test.put("many" + key, "many"));
+          test.start(complete);
+          test.pause(Duration.ofMinutes(2));
+
+          assertThat(test.problems()).containsExactly(PROBLEM);
+          assertThat(test.members()).containsExactly(Set.of(0, 1, 2));
+          assertThat(test.ask("GET", "/kv/lost0").status()).isEqualTo(404);
+          followRemedy(test, complete);
+        });
+  }
+
+  @Test
+  void theRemedyWorksForTheGroupWithTheRegistry() throws IOException {
+    Scenario.playOnMachinesWithOneGroup(
+        directory, test -> followRemedy(test, loseFiveObjects(test, false)));
+  }
+
+  @Test
+  void theOperatorGivesItUp() throws IOException {
+    Scenario.playWithOneGroup(
+        directory,
+        test -> {
+          int complete = loseFiveObjects(test, false);
+
+          test.stop(complete);
+          MoreFiles.deleteRecursively(
+              test.worker(complete).disk().copy(GROUP), RecursiveDeleteOption.ALLOW_INSECURE);
+          test.start(complete);
+
+          test.await("a new copy", () -> test.roles(complete).contains("follower"));
+          test.awaitRest();
+          assertThat(test.problems()).isEmpty();
+        });
+  }
+}
