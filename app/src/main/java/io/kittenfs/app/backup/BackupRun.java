@@ -112,7 +112,9 @@ final class BackupRun {
       }
       Optional<SettingsDocument> settings = settings();
       KeyList named = lists.register(new KeyList(NAME));
-      history.nameAuthors(present, named);
+      if (!history.nameAuthors(present, named)) {
+        omissions.add("who stored some objects (the store is damaged)");
+      }
       KeyList described = lists.register(new KeyList(NAME));
       history.describePresent(
           named, settings.map(it -> it.withVersions().keySet()).orElse(Set.of()), described);

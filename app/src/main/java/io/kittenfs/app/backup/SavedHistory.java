@@ -145,20 +145,35 @@ final class SavedHistory {
     }
   }
 
-  /** Copies the list of present values, and adds who stored those that have no version. */
-  void nameAuthors(KeyList present, KeyList named) throws IOException {
+  /**
+   * Copies the list of present values, and adds who stored those that have no version.
+   *
+   * @return false if a damaged record has kept it from finding all names
+   */
+  boolean nameAuthors(KeyList present, KeyList named) throws IOException {
     AtomicBoolean lacksAny = new AtomicBoolean();
     try (KeyList.Reader lines = present.open()) {
       lines.forEach(line -> lacksAny.compareAndSet(false, !line.isVersion()));
     }
     try (KeyList.Reader lines = present.open()) {
-      if (lacksAny.get()) {
-        new KeyVersions(keys)
-            .history(folder, Map.of())
-            .filter(entry -> entry.latest() && entry.value() != null && entry.storedBy() != null)
-            .forEach(entry -> nameAuthor(entry, lines, named));
-      }
+      boolean isWhole = !lacksAny.get() || listAuthors(lines, named);
       lines.forEach(named::add);
+      return isWhole;
+    }
+  }
+
+  private boolean listAuthors(KeyList.Reader lines, KeyList named) throws IOException {
+    try {
+      new KeyVersions(keys)
+          .history(folder, Map.of())
+          .filter(entry -> entry.latest() && entry.value() != null && entry.storedBy() != null)
+          .forEach(entry -> nameAuthor(entry, lines, named));
+      return true;
+    } catch (CommandFailure e) {
+      if (!e.is(ErrorCode.INTERNAL)) {
+        throw e;
+      }
+      return false;
     }
   }
 
