@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** After a snapshot of one machine was put back, the only copy with some objects is kept. */
 class DivergedCopyIT {
@@ -23,13 +23,18 @@ class DivergedCopyIT {
 
   @TempDir private Path directory;
 
-  /**
-   * Stores five objects on two workers, and sets one of them back. Returns the other.
-   *
-   * @param reusesTerm whether the objects are stored in a term that the group then uses again, so
-   *     that only a comparison of the copies shows the loss
-   */
-  private static int loseFiveObjects(Scenario test, boolean reusesTerm) {
+  /** The terms of the lost entries, beside the one in which the group goes on. */
+  enum Terms {
+    EARLIER,
+    /** Only a comparison of the copies shows the loss. */
+    SAME,
+    /** The complete copy is elected, and the two others contradict it. */
+    LATER
+  }
+
+  /** Stores five objects on two workers, and sets one of them back. Returns the other. */
+  private static int loseFiveObjects(Scenario test, Terms terms) {
+    boolean reusesTerm = terms == Terms.SAME;
     test.journal().allowErrors("has changes that its group lacks", "is wrong: it differs");
     test.fill("before");
     test.awaitRest();
@@ -42,15 +47,38 @@ class DivergedCopyIT {
     test.awaitDown(away);
     test.awaitReady();
     IntStream.range(0, 5).forEach(key -> test.put("lost" + key, key + Scenario.LARGE));
+    if (terms == Terms.LATER) {
+      for (int next : List.of(complete, setBack, complete)) {
+        test.order("POST", "/groups/" + GROUP + "/lead?worker=" + next);
+        test.awaitRoles(next, "leader");
+        test.pause(Duration.ofSeconds(3));
+      }
+    }
     test.pause(Duration.ofSeconds(2));
     List.of(setBack, complete).forEach(test::kill);
     test.pause(Duration.ofSeconds(11));
     putBack.run();
     List.of(setBack, away).forEach(test::start);
-    test.awaitReady();
-    IntStream.range(0, 8).forEach(key -> test.put("later" + key, "later"));
+    if (terms != Terms.LATER) {
+      test.awaitReady();
+      IntStream.range(0, 8).forEach(key -> test.put("later" + key, "later"));
+    } else {
+      // The master knows a later term, and so takes neither for the leader.
+      test.pause(Duration.ofSeconds(8));
+      test.cluster()
+          .network()
+          .partition(test.worker(setBack), test.worker(away), Duration.ofSeconds(10));
+    }
     test.start(complete);
-    if (reusesTerm) {
+    if (terms == Terms.LATER) {
+      test.await(
+          "its remedy",
+          () -> test.ask("GET", "/problems").text().contains("Stop worker " + complete + " until"));
+      test.stop(complete);
+      test.awaitReady();
+      test.await("the end of the problem", () -> !test.problems().contains(PROBLEM));
+      test.start(complete);
+    } else if (reusesTerm) {
       test.pause(Duration.ofSeconds(10));
       test.order("POST", "/groups/" + GROUP + "/scrub");
     }
@@ -81,12 +109,12 @@ class DivergedCopyIT {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void itOutlastsRestartsAndTheRemedyBringsItsObjects(boolean reusesTerm) throws IOException {
+  @EnumSource
+  void itOutlastsRestartsAndTheRemedyBringsItsObjects(Terms terms) throws IOException {
     Scenario.playWithOneGroup(
         directory,
         test -> {
-          int complete = loseFiveObjects(test, reusesTerm);
+          int complete = loseFiveObjects(test, terms);
           test.kill(complete);
           // So many that a member would take a new copy.
           IntStream.range(0, 50).forEach(key -> test.put("many" + key, "many"));
@@ -103,7 +131,7 @@ class DivergedCopyIT {
   @Test
   void theRemedyWorksForTheGroupWithTheRegistry() throws IOException {
     Scenario.playOnMachinesWithOneGroup(
-        directory, test -> followRemedy(test, loseFiveObjects(test, false)));
+        directory, test -> followRemedy(test, loseFiveObjects(test, Terms.EARLIER)));
   }
 
   @Test
@@ -111,7 +139,7 @@ class DivergedCopyIT {
     Scenario.playWithOneGroup(
         directory,
         test -> {
-          int complete = loseFiveObjects(test, false);
+          int complete = loseFiveObjects(test, Terms.EARLIER);
 
           test.stop(complete);
           MoreFiles.deleteRecursively(

@@ -32,7 +32,7 @@ final class DivergedCopies {
             areMost
                 ? "Stop worker %s until the group works again, and then start it. `kittenfs status` then names the next step."
                     .formatted(Joiner.on(" and ").join(others))
-                : ("To get them back, stop all writes, and run `kittenfs backup FILE`, `kittenfs cluster recover %1$d %2$d --accept-loss` and `kittenfs restore --missing FILE`."
+                : ("To get them back, stop all writes, and run `kittenfs backup FILE` and `kittenfs cluster recover %1$d %2$d --accept-loss`. Once `kittenfs status --check` passes, run `kittenfs restore --missing FILE`."
                         + " To give them up, stop worker %2$d, remove its folder cluster/%1$d, and start it.")
                     .formatted(group.id(), workers.get(0))));
   }

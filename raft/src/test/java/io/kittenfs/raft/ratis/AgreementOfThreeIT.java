@@ -66,6 +66,16 @@ class AgreementOfThreeIT {
   }
 
   @Test
+  void followersCompareTheEntriesOfTheLeader() {
+    members.commit(GROUP, "one");
+
+    assertThat(members.running(GROUP))
+        .filteredOn(part -> !part.copy().leads())
+        .allSatisfy(
+            part -> await().until(() -> part.copy().compared().contains(part.copy().position())));
+  }
+
+  @Test
   void whatAFollowerProposesIsRejected() {
     int follower = (members.awaitLeader(GROUP) + 1) % Members.COUNT;
     List<String> rejected = new CopyOnWriteArrayList<>();

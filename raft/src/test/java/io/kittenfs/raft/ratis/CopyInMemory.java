@@ -5,6 +5,8 @@ import io.kittenfs.raft.Consensus.Events;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -20,6 +22,7 @@ class CopyInMemory implements Events {
   private final List<LogPosition> places = new CopyOnWriteArrayList<>();
 
   private final List<String> leadership = new CopyOnWriteArrayList<>();
+  private final Set<LogPosition> compared = ConcurrentHashMap.newKeySet();
   private final AtomicInteger failures = new AtomicInteger();
   private final AtomicInteger catchUps = new AtomicInteger();
 
@@ -105,6 +108,17 @@ class CopyInMemory implements Events {
   @Override
   public LogPosition makeDurable() {
     return position;
+  }
+
+  @Override
+  public boolean isContradictedBy(long leaderTerm, LogPosition entry) {
+    compared.add(entry);
+    return false;
+  }
+
+  /** The entries that it has seen in the requests of leaders. */
+  Set<LogPosition> compared() {
+    return compared;
   }
 
   @Override
