@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.fixture.Samples;
 import io.kittenfs.master.membership.Liveness;
+import io.kittenfs.wire.DiskSpace;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -87,8 +88,22 @@ class ClusterProblemsTest {
   @Test
   void aDiskThatStalls() {
     one.disk =
-        Samples.diskSpace(50, 900, false)
-            .with(null, null, null, /* hasStalled= */ true, /* isEncrypted= */ false, 0, null);
+        new DiskSpace(
+            50,
+            900,
+            false,
+            0,
+            false,
+            false,
+            null,
+            0,
+            /* stalled= */ true,
+            null,
+            false,
+            0,
+            null,
+            null,
+            null);
     cluster.heartbeat(0);
     assertThat(sentences("disk-slow"))
         .singleElement()

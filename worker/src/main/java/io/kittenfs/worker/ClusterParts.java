@@ -113,7 +113,6 @@ final class ClusterParts implements Closeable {
   private final Optional<String> zone;
   private final SlotEvents events = new SlotEvents();
   private final WorkerDisk disk;
-  private final DiskWatch diskWatch;
   private final FullGroups fullGroups;
 
   private final RuleChanges rules;
@@ -168,13 +167,6 @@ final class ClusterParts implements Closeable {
     this.clock = stores.clock();
 
     this.startsWithoutMaster = settings.startWithoutMaster();
-    this.diskWatch =
-        new DiskWatch(
-            disk::free,
-            () -> stores.space().keptBytes() + stores.space().deadBytes(),
-            stores.space()::backlogBytes,
-            disk::size,
-            settings.minFree());
     this.fullGroups = new FullGroups(scheduler::nanoTime);
     this.cautious = stores.cautious();
     this.isEncrypted = settings.http().s3().encryptedDisk();
@@ -420,30 +412,38 @@ final class ClusterParts implements Closeable {
     Optional<SlotReport> report = manager.soloReport(mover::destinations);
     report.ifPresent(told -> events.observe(told.owned()));
     guard.shrinkCache(0);
-    DiskSpace space = diskWatch.poll(guard.lacksRoom());
-    isFull = space.full();
-    SpaceUse use = spaceUse(own);
+    isFull = guard.lacksRoom();
     return new WorkerReport(
         report.orElse(null),
         mover.progress().orElse(null),
         manager.vote().orElse(null),
         manager.reports(mover::destinations),
         NodeVersion.text(),
-        space
-            .with(corrupt(own), hasFailed(own) || disk.hasFailed())
-            .with(
-                use,
-                load(use),
-                cache.stats(),
-                latency.hasStalled(),
-                isEncrypted,
-                cautious.behind(clock.instant()).truncatedTo(ChronoUnit.MINUTES).toMillis(),
-                local.diskFaults(),
-                housekeeping(own)),
+        diskSpace(own),
         traffic.get(),
         tls.endingSoon(clock.instant()).orElse(null),
         zone.orElse(null),
         peers.reach().orElse(null));
+  }
+
+  private DiskSpace diskSpace(OpenableStore own) {
+    SpaceUse use = spaceUse(own);
+    return new DiskSpace(
+        disk.free(),
+        disk.size(),
+        disk.checkNearlyFull(guard.keptBytes() + guard.deadBytes(), guard.backlogBytes()),
+        corrupt(own),
+        isFull,
+        hasFailed(own) || disk.hasFailed(),
+        use,
+        disk.minFree(),
+        latency.hasStalled(),
+        cache.stats(),
+        isEncrypted,
+        cautious.behind(clock.instant()).truncatedTo(ChronoUnit.MINUTES).toMillis(),
+        load(use),
+        local.diskFaults(),
+        housekeeping(own));
   }
 
   /** A store that is closed counts as not verified. */

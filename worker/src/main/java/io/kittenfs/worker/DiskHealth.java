@@ -177,13 +177,16 @@ public final class DiskHealth implements SpaceGuard.Health {
   }
 
   @Override
-  public boolean lacksBytes() {
-    return is(Cause.FULL);
-  }
-
-  @Override
-  public boolean lacksInodes() {
-    return is(Cause.NO_INODES);
+  public SpaceGuard.State state() {
+    return fault()
+        .map(
+            fault ->
+                switch (fault.cause()) {
+                  case FULL -> SpaceGuard.State.FULL;
+                  case NO_INODES -> SpaceGuard.State.NO_INODES;
+                  default -> SpaceGuard.State.FAILED;
+                })
+        .orElse(SpaceGuard.State.WORKS);
   }
 
   @Override

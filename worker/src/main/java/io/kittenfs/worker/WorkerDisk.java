@@ -3,6 +3,7 @@ package io.kittenfs.worker;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.math.LongMath;
 import io.kittenfs.files.FileSystems;
+import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.model.SpaceUse;
 import io.kittenfs.tasks.Scheduler;
@@ -35,7 +36,7 @@ final class WorkerDisk {
   private final FileSystems fileSystems;
   private final String fileSystem;
   private final OptionalLong capacity;
-
+  private final long minFree;
   private final DiskHealth health;
 
   private volatile long used;
@@ -48,8 +49,17 @@ final class WorkerDisk {
 
   private volatile long lastFree;
 
-  WorkerDisk(Path directory, FileSystems fileSystems, WorkerSettings settings, DiskHealth health) {
-    this.capacity = settings.capacity();
+  /** Only the heartbeats use this. */
+  private boolean wasNearlyFull;
+
+  WorkerDisk(
+      Path directory,
+      FileSystems fileSystems,
+      OptionalLong capacity,
+      long minFree,
+      DiskHealth health) {
+    this.capacity = capacity;
+    this.minFree = minFree;
     this.health = health;
     this.directory = directory;
     this.fileSystems = fileSystems;
@@ -87,9 +97,28 @@ final class WorkerDisk {
     return free;
   }
 
+  long minFree() {
+    return minFree;
+  }
+
+  /**
+   * Whether it is nearly full: from the moment when less than twice {@code --min-free} is free, or
+   * can be freed, until three times as much is. The gap prevents repeated warnings.
+   *
+   * @param yielding the bytes of dead rows and kept values, which give way by themselves
+   * @param backlog the free bytes that overdue compactions need
+   */
+  boolean checkNearlyFull(long yielding, long backlog) {
+    long free = free();
+    boolean isTight = free - minFree - backlog < (wasNearlyFull ? minFree / 2 : 0);
+    wasNearlyFull =
+        isTight || LongMath.saturatedAdd(free, yielding) / (wasNearlyFull ? 3 : 2) < minFree;
+    return wasNearlyFull;
+  }
+
   /** Whether it takes no writes, however much is deleted. */
   boolean hasFailed() {
-    return health.fault().filter(fault -> !fault.cause().lacksRoom()).isPresent();
+    return health.state() == SpaceGuard.State.FAILED;
   }
 
   boolean isFrozen() {

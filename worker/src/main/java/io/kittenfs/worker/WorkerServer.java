@@ -178,7 +178,13 @@ public final class WorkerServer implements Closeable {
     CautiousClock cautious =
         parts.register(new CautiousClock(data, () -> clock.checked(true).forDating(), scheduler));
     cautious.start();
-    WorkerDisk disk = new WorkerDisk(onDisk, machine.fileSystems(), settings, supervision.health());
+    WorkerDisk disk =
+        new WorkerDisk(
+            onDisk,
+            machine.fileSystems(),
+            settings.capacity(),
+            settings.minFree(),
+            supervision.health());
     // An overlay must not fill the disk that it lies on.
     SpaceGuard space =
         new SpaceGuard(

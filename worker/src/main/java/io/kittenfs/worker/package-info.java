@@ -8,6 +8,13 @@
  * it try a write. Each heartbeat has the faults of all disks of its process, because the worker of
  * a bad one may not run.
  *
+ * <p>{@code DiskHealth} has the one state of a disk, and {@code WorkerDisk} its bytes, which no
+ * fault changes. {@code SpaceGuard} refuses writes by both. It gives up values of undo only if the
+ * disk would take writes without them.
+ *
+ * <p>The supervisor reopens a store that has no other copy by restarting the worker. A replicated
+ * copy may fail alone, so {@code ReplicaSupervisor} reopens it while the other copies go on.
+ *
  * <p>Opening a database and giving a slot away both need durable writes. So for a disk that can
  * only be read, an ordinary worker runs in an {@code Overlay} on another disk, and the store needs
  * no read-only mode. The registry is small, so {@code FailoverDatabase} writes it anew elsewhere.

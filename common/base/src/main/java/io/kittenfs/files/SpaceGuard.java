@@ -43,21 +43,27 @@ public final class SpaceGuard {
 
   private volatile Health health = new Health() {};
 
-  /** What is known of the disk apart from its space. Safe for many threads. */
+  /** What writes have shown about a disk, however many free bytes it reports. */
+  public enum State {
+    WORKS,
+    /** A trial write has found no space. */
+    FULL,
+    /** It takes no further file. The databases can still write. */
+    NO_INODES,
+    /** It has a fault that no deletion ends. */
+    FAILED
+  }
+
+  /** Knows the state of the disk. Safe for many threads. */
   public interface Health {
-    /** Why it takes no values, however much is free. */
+    /** The present state. Does not wait. */
+    default State state() {
+      return State.WORKS;
+    }
+
+    /** The error for a write; empty while the disk works. */
     default Optional<KittenException> refusal() {
       return Optional.empty();
-    }
-
-    /** Whether a trial write has found no space, even if the file system reports some. */
-    default boolean lacksBytes() {
-      return false;
-    }
-
-    /** Whether it takes no further file. The databases can still write. */
-    default boolean lacksInodes() {
-      return false;
     }
 
     /** Lets the disk be checked soon. */
@@ -146,12 +152,12 @@ public final class SpaceGuard {
 
   /** Whether writes are refused for lack of bytes. */
   public boolean isFull() {
-    return room() < 0 || health.lacksBytes();
+    return room() < 0 || health.state() == State.FULL;
   }
 
   /** Whether writes are refused for lack of bytes or of inodes. */
   public boolean lacksRoom() {
-    return isFull() || health.lacksInodes();
+    return isFull() || health.state() == State.NO_INODES;
   }
 
   /** Whether less than twice the space is free that has to stay so. */
@@ -326,8 +332,10 @@ public final class SpaceGuard {
   }
 
   private boolean wouldTakeWrites() {
-    return free() + deadBytes() + keptBytes() > minFree
-        && (health.lacksBytes() || health.refusal().isEmpty());
+    return switch (health.state()) {
+      case WORKS, FULL -> free() + deadBytes() + keptBytes() > minFree;
+      case NO_INODES, FAILED -> false;
+    };
   }
 
   private long shortage(long temporary) {

@@ -79,32 +79,4 @@ public record DiskSpace(
         faults,
         housekeeping);
   }
-
-  /** This state with what a worker reports beside it. */
-  public DiskSpace with(
-      SpaceUse figures,
-      DiskLoad shares,
-      CacheStats counts,
-      boolean hasStalled,
-      boolean isEncrypted,
-      long lagMillis,
-      List<DiskFault> ofProcess,
-      Housekeeping work) {
-    return new DiskSpace(
-        free,
-        total,
-        nearlyFull,
-        corrupt,
-        full,
-        failed,
-        figures,
-        minFree,
-        hasStalled,
-        counts,
-        isEncrypted,
-        lagMillis,
-        shares,
-        ofProcess,
-        work);
-  }
 }
