@@ -43,7 +43,7 @@ public final class FailoverDatabase implements EngineDatabase {
     /** Its directory now. */
     Path current();
 
-    /** Whether that disk is known to have a fault. */
+    /** Whether that disk has a fault. May wait for the disk. */
     boolean hasFault();
 
     /**
@@ -128,7 +128,7 @@ public final class FailoverDatabase implements EngineDatabase {
   /** Brings the present disk to this state by a change, or else another one. */
   private void keep(Map<byte[], byte[]> state, Openable.Use<EngineDatabase> change)
       throws IOException {
-    if (places.hasFault() && move(state, "its disk has a fault")) {
+    if (hasFault() && move(state, "its disk has a fault")) {
       return;
     }
     lastUse = begin(change);
@@ -144,6 +144,13 @@ public final class FailoverDatabase implements EngineDatabase {
         throw new IOException("No disk takes this write", e);
       }
     }
+  }
+
+  /** Asks on another thread, because the disk may not answer. */
+  private boolean hasFault() {
+    CompletableFuture<Boolean> answer =
+        CompletableFuture.supplyAsync(places::hasFault, scheduler.threads("failover-disk"));
+    return !scheduler.awaitUninterruptibly(answer, TIMEOUT) || answer.join();
   }
 
   /** Uses the present disk on another thread, after the last use. */
