@@ -7,6 +7,7 @@ import io.kittenfs.wire.DiskSpace;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,6 +46,19 @@ class UsableSpaceTest {
       cluster.workers.get(1).disk = withCapacity("b", second);
       cluster.heartbeat(0);
       assertThat(master.get("/").body().path("usable_bytes").asLong(-1)).isEqualTo(usable);
+    }
+  }
+
+  @Test
+  void aDiskThatRefusesWritesHasNoRoomWhateverIsFree(@TempDir Path data) {
+    FakeClock clock = new FakeClock();
+    try (MasterFixture master = new MasterFixture(data, clock, Duration.ZERO);
+        FakeCluster cluster = new FakeCluster(master)) {
+      cluster.awaitFirstMap(clock, 2);
+      cluster.workers.get(0).disk = new DiskSpace(500, 9000, false, false);
+      cluster.workers.get(1).disk = new DiskSpace(500, 8000, false, true);
+      cluster.heartbeat(0);
+      assertThat(master.get("/").body().path("usable_bytes").asLong(-1)).isZero();
     }
   }
 

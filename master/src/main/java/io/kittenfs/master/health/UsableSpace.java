@@ -18,7 +18,12 @@ final class UsableSpace {
   private record Disk(String host, String name) {}
 
   /** The free bytes of a disk, as one of its workers sees them. */
-  private record Share(MemberFacts worker, Disk disk, long free) {}
+  private record Share(MemberFacts worker, Disk disk, long free) {
+    /** A disk may be full in spite of its free bytes, for example without inodes. */
+    long room() {
+      return worker.disk().full() ? 0 : Math.max(0, free - worker.disk().minFree());
+    }
+  }
 
   /**
    * @param worker the index of a worker on the disk that fills first
@@ -61,9 +66,6 @@ final class UsableSpace {
 
   /** Without the space of values that are kept for undo, since some of those may be held. */
   private static long room(List<Share> shares) {
-    return shares.stream()
-        .mapToLong(share -> Math.max(0, share.free() - share.worker().disk().minFree()))
-        .min()
-        .orElseThrow();
+    return shares.stream().mapToLong(Share::room).min().orElseThrow();
   }
 }

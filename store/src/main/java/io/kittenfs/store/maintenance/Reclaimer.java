@@ -186,7 +186,8 @@ public final class Reclaimer implements AutoCloseable {
   }
 
   private long room() {
-    return isAwaited ? 0 : space.room();
+    long room = isAwaited ? 0 : space.room();
+    return space.isFull() ? Math.min(0, room) : room;
   }
 
   private long bytesDueWith(long room) {
