@@ -642,6 +642,7 @@ class PackageArrowsTest {
         .from(
             "master.events",
             "error",
+            "master.health",
             "master.membership",
             "master.rebalance",
             "master.registry",

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Each fault of a disk is named with its directory, harms no other disk, and ends without an
@@ -45,6 +46,7 @@ class BadDisksIT {
           test.fill("before");
           String own = test.keyOf(1);
           String other = test.keyOf(0);
+          String deleted = deleteKeyOf(test, 1);
           test.cluster().breakDisk(test.worker(1), fault, Duration.ofHours(1));
           Reply unused = test.client().put(test.cluster().master(), own, "unknown");
           test.await(problem, () -> test.problems().contains(problem));
@@ -60,6 +62,42 @@ class BadDisksIT {
           test.await("health", () -> test.problems().isEmpty());
           test.put(own, "after");
           test.assertStoredOn(1);
+
+          assertThat(test.events(problem)).isNotEmpty();
+          // The value is too small to make room, even on the full disk.
+          test.pause(Duration.ofSeconds(20));
+          assertThat(test.ask("POST", "/kv:undo?key=" + deleted).status()).isEqualTo(200);
+          assertThat(test.events("undo-given-up")).isEmpty();
+        });
+  }
+
+  /** Stores and deletes a small value in a group that a worker leads, and returns its key. */
+  private static String deleteKeyOf(Scenario test, int worker) {
+    String key = test.keyOf(worker, "deleted");
+    assertThat(test.client().put(test.cluster().master(), key, "kept").status()).isEqualTo(201);
+    assertThat(test.ask("DELETE", "/kv/" + key).status()).isEqualTo(204);
+    return key;
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void anEventCountsWhatUndoHasGivenUp(int copies) throws IOException {
+    Scenario.play(
+        directory,
+        copies,
+        3,
+        test -> {
+          String key = deleteKeyOf(test, 1);
+          test.worker(1).disk().leave(SimulatedDisk.MIN_FREE);
+          test.await("the event", () -> !test.events("undo-given-up").isEmpty());
+          test.worker(1).disk().enlarge();
+          test.await("health", () -> test.problems().isEmpty());
+
+          assertThat(test.ask("POST", "/kv:undo?key=" + key).status()).isEqualTo(404);
+          assertThat(test.events("undo-given-up"))
+              .singleElement()
+              .asString()
+              .contains("erased 1 deleted or replaced objects (4 bytes)");
         });
   }
 

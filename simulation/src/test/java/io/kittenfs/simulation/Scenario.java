@@ -258,8 +258,13 @@ public final class Scenario {
 
   /** A key whose group this worker leads. */
   String keyOf(int worker) {
+    return keyOf(worker, "key");
+  }
+
+  /** The same, with this prefix. */
+  String keyOf(int worker, String prefix) {
     return IntStream.range(0, 1000)
-        .mapToObj(number -> "key" + number)
+        .mapToObj(number -> prefix + number)
         .filter(key -> ask("GET", "/explain/" + key).json().at("/owner/index").asInt(-1) == worker)
         .findFirst()
         .orElseThrow();
@@ -268,6 +273,16 @@ public final class Scenario {
   /** The types of the problems that the master names. */
   List<String> problems() {
     return ask("GET", "/problems").json().findValuesAsText("type");
+  }
+
+  /** The texts of the master's events of one type. */
+  List<String> events(String type) {
+    return ask("GET", "/events")
+        .json()
+        .valueStream()
+        .filter(event -> event.path("type").asText().equals(type))
+        .map(event -> event.path("text").asText())
+        .toList();
   }
 
   /** The members of each replicated group. */

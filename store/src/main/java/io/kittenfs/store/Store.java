@@ -521,7 +521,7 @@ public final class Store implements Closeable {
   public Housekeeping housekeeping() {
     return new Housekeeping(
         parts.verification.finished().orElse(null),
-        parts.janitor.undoGivenUp(),
+        null,
         parts.view.jumpState().jump().orElse(null));
   }
 

@@ -194,7 +194,17 @@ final class StoreParts implements Closeable {
     ClockWatch watch = new ClockWatch(view, log, options, clock, this::wakeJanitor);
     this.janitor =
         new Janitor(
-            slotReader, options, log, pins, moves, silence, horizons, indexes, usage, watch);
+            slotReader,
+            options,
+            log,
+            pins,
+            moves,
+            silence,
+            horizons,
+            indexes,
+            usage,
+            watch,
+            space::gaveUp);
     this.reclaimer = new Reclaimer(database, space, damage, upkeep);
     this.reserve =
         new StoreReserve(database, log, janitor, reaper, reclaimer, peers, space, upkeep);

@@ -19,6 +19,7 @@ import io.kittenfs.http.server.Routes;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.RuleChanges;
 import io.kittenfs.kv.KeyProtocols;
+import io.kittenfs.model.GivenUp;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Housekeeping;
 import io.kittenfs.model.Member;
@@ -74,6 +75,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -122,6 +124,9 @@ final class ClusterParts implements Closeable {
   private final NodeTls tls;
   private final Scheduler scheduler;
   private final SenderPlaces senders = new SenderPlaces();
+
+  /** Null while no value of undo has given way. */
+  private final AtomicReference<GivenUp> givenUp = new AtomicReference<>();
 
   /** The requests for keys that this worker has answered; null before it has routes. */
   private volatile Supplier<Traffic> traffic = () -> null;
@@ -231,6 +236,11 @@ final class ClusterParts implements Closeable {
                 ClusterClient.TIMEOUT),
             jitter);
     this.guard = stores.space();
+    guard.onGivenUp(
+        size ->
+            givenUp.accumulateAndGet(
+                GivenUp.of(size, clock.instant()),
+                (earlier, one) -> earlier == null ? one : earlier.plus(one)));
 
     this.cache =
         new FileCache(
@@ -452,6 +462,7 @@ final class ClusterParts implements Closeable {
     return replicas.all().stream()
         .map(replica -> replica.ask(Store::housekeeping).orElse(Housekeeping.UNKNOWN))
         .reduce(own.ask(Store::housekeeping).orElse(Housekeeping.UNKNOWN), Housekeeping::plus)
+        .with(givenUp.get())
         .withoutJumpBefore(cautious.confirmedAt().filter(old::isBefore).orElse(old));
   }
 

@@ -41,6 +41,8 @@ public final class SpaceGuard {
 
   private volatile LongConsumer cache = bytes -> {};
 
+  private volatile LongConsumer givenUp = size -> {};
+
   private volatile Health health = new Health() {};
 
   /** What writes have shown about a disk, however many free bytes it reports. */
@@ -253,6 +255,16 @@ public final class SpaceGuard {
     if (missing > 0) {
       cache.accept(missing);
     }
+  }
+
+  /** Sets the listener that receives the size of each kept value that was erased to make room. */
+  public void onGivenUp(LongConsumer listener) {
+    givenUp = listener;
+  }
+
+  /** Reports that a store has erased a kept value of this size to make room. */
+  public void gaveUp(long size) {
+    givenUp.accept(size);
   }
 
   /** Sets what else may refuse writes. */

@@ -7,13 +7,12 @@ import java.time.Instant;
  * What the background work of some stores has done. Immutable.
  *
  * @param verifiedAt by when each has finished a verification of all its data; null if one never has
- * @param undoGivenUp how many values they have removed before their time for undo had ended, since
- *     they were opened
+ * @param undoGivenUp of the whole worker; null if it has given up nothing, and for a single store
  * @param clockJump the last one; null if there is none to report
  */
-public record Housekeeping(Instant verifiedAt, long undoGivenUp, ClockJump clockJump) {
+public record Housekeeping(Instant verifiedAt, GivenUp undoGivenUp, ClockJump clockJump) {
   /** That of a store that is closed. */
-  public static final Housekeeping UNKNOWN = new Housekeeping(null, 0, null);
+  public static final Housekeeping UNKNOWN = new Housekeeping(null, null, null);
 
   /** That of these stores and of further ones. */
   public Housekeeping plus(Housekeeping other) {
@@ -21,10 +20,15 @@ public record Housekeeping(Instant verifiedAt, long undoGivenUp, ClockJump clock
         verifiedAt == null || other.verifiedAt == null
             ? null
             : Comparators.min(verifiedAt, other.verifiedAt),
-        undoGivenUp + other.undoGivenUp,
+        undoGivenUp,
         clockJump == null
             ? other.clockJump
             : other.clockJump == null ? clockJump : clockJump.orWorse(other.clockJump));
+  }
+
+  /** This with what its worker has given up, which may be null. */
+  public Housekeeping with(GivenUp ofWorker) {
+    return new Housekeeping(verifiedAt, ofWorker, clockJump);
   }
 
   /** Leaves out a jump of the clock that was settled before a time. */

@@ -11,6 +11,7 @@ import io.kittenfs.master.rebalance.Obstacles;
 import io.kittenfs.master.registry.Rebalance;
 import io.kittenfs.master.standby.Role;
 import io.kittenfs.model.ClockSkew;
+import io.kittenfs.model.GivenUp;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.PeerId;
 import io.kittenfs.model.SlotTable;
@@ -40,11 +41,6 @@ public final class ClusterEvents {
   private static final Logger LOGGER = LoggerFactory.getLogger(ClusterEvents.class);
   private static final long MEBIBYTE = 1 << 20;
 
-  /**
-   * On a disk that stays full, values give way all the time, and would displace all other events.
-   */
-  private static final Duration GIVEN_UP_INTERVAL = Duration.ofMinutes(10);
-
   /** The workers whose clocks are too far from the median. Guarded by this. */
   private final Set<Integer> apart = new HashSet<>();
 
@@ -54,13 +50,8 @@ public final class ClusterEvents {
   /** How many damaged values each worker reported last, by index. Guarded by this. */
   private final Map<Integer, Long> corrupt = new HashMap<>();
 
-  /** The last event about values that gave way, by the index of their worker. Guarded by this. */
-  private final Map<Integer, GivenUp> givenUp = new HashMap<>();
-
-  /**
-   * @param total as the worker counts it
-   */
-  private record GivenUp(long total, Instant time) {}
+  /** By the index of their worker. Guarded by this. */
+  private final Map<Integer, GivenUpReports> givenUp = new HashMap<>();
 
   /** The texts of the problems that were reported, and go on. Guarded by this. */
   private final Set<String> problems = new HashSet<>();
@@ -205,7 +196,9 @@ public final class ClusterEvents {
 
   /** Reports each problem of a disk or of the clock when it begins. */
   private void problemsChanged(ClusterOverview now) {
-    List<ClusterProblem> present = new ArrayList<>(new DiskProblems(now.facts()).all());
+    DiskProblems disks = new DiskProblems(now.facts());
+    List<ClusterProblem> present = new ArrayList<>(disks.all());
+    now.workers().keySet().forEach(index -> disks.failedStore(index).ifPresent(present::add));
     ClockProblems.of(now.facts()).ifPresent(present::add);
     problems.retainAll(Lists.transform(present, ClusterProblem::text));
     for (ClusterProblem problem : present) {
@@ -231,21 +224,18 @@ public final class ClusterEvents {
     }
   }
 
-  /** A worker counts from 0 again when it restarts. */
-  private void undoChanged(int index, long total) {
-    GivenUp last = givenUp.getOrDefault(index, new GivenUp(0, Instant.EPOCH));
-    Instant now = history.now();
-    if (total < last.total()) {
-      givenUp.put(index, new GivenUp(total, last.time()));
-    } else if (total > last.total()
-        && Duration.between(last.time(), now).abs().compareTo(GIVEN_UP_INTERVAL) >= 0) {
-      givenUp.put(index, new GivenUp(total, now));
+  private void undoChanged(int index, GivenUp totals) {
+    GivenUpReports reports = givenUp.computeIfAbsent(index, first -> new GivenUpReports());
+    for (GivenUp due : reports.due(totals, history.now())) {
       warn(
           "undo-given-up",
-          "Worker {} has erased {} deleted or replaced objects to make room on a nearly full disk."
-              + " Undo cannot bring them back",
+          "Worker {} has erased {} deleted or replaced objects ({} bytes) from {} to {}, to make"
+              + " room on a nearly full disk. Undo cannot bring them back",
           index,
-          total - last.total());
+          due.objects(),
+          due.bytes(),
+          due.first().truncatedTo(ChronoUnit.SECONDS),
+          due.last().truncatedTo(ChronoUnit.SECONDS));
     }
   }
 

@@ -104,15 +104,7 @@ public final class ClusterProblems {
 
   /** Adds a problem that may lie with a worker's disk, and names that. */
   private void addAt(int worker, String type, String text, String remedy) {
-    add(
-        type,
-        text
-            + facts
-                .member(worker)
-                .flatMap(MemberFacts::load)
-                .map(load -> " Its directory is " + load.directory() + ".")
-                .orElse(""),
-        remedy);
+    add(type, text + facts.member(worker).map(DiskProblems::directory).orElse(""), remedy);
   }
 
   private void addUnready(String why) {
@@ -399,14 +391,7 @@ public final class ClusterProblems {
           "Check the load and the health of that disk. If it stays slow, run `kittenfs cluster drain %d`."
               .formatted(index));
     }
-    if (disk.failed() && !faults.explains(index)) {
-      addAt(
-          index,
-          "disk-failed",
-          "The disk of worker " + index + " failed, so the worker refuses writes.",
-          "Its log shows the cause. Repair the disk, then restart the worker. If the log names"
-              + " corruption, replace the disk.");
-    }
+    faults.failedStore(index).ifPresent(found::add);
     if (disk.nearlyFull() && (!faults.explains(index) || disk.free() < MEBIBYTE)) {
       addAt(
           index,

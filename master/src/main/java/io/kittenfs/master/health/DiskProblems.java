@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * The faults of disks that workers report, and their remedies. Those that keep the data come first.
@@ -67,6 +68,28 @@ public final class DiskProblems {
                     fault.text(),
                     (fault.remedy() + further(fault)).strip()))
         .toList();
+  }
+
+  /** The problem of a worker whose store has failed, unless a fault of its disk explains that. */
+  public Optional<ClusterProblem> failedStore(int index) {
+    return facts
+        .member(index)
+        .filter(worker -> worker.disk() != null && worker.disk().failed() && !explains(index))
+        .map(
+            worker ->
+                new ClusterProblem(
+                    "disk-failed",
+                    "The disk of worker "
+                        + index
+                        + " failed, so the worker refuses writes."
+                        + directory(worker),
+                    "Its log shows the cause. Repair the disk, then restart the worker. If the log names"
+                        + " corruption, replace the disk."));
+  }
+
+  /** A further sentence that names the directory of a worker; empty if that is unknown. */
+  static String directory(MemberFacts worker) {
+    return worker.load().map(load -> " Its directory is " + load.directory() + ".").orElse("");
   }
 
   private String further(DiskFault fault) {

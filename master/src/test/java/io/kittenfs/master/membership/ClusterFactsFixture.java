@@ -194,6 +194,11 @@ public final class ClusterFactsFixture {
             null));
   }
 
+  /** Reports this state of a worker's disk. */
+  public void disk(int index, DiskSpace disk) {
+    disks.put(index, disk);
+  }
+
   /** The current state of the registry. */
   public RegistrySnapshot snapshot() {
     return registry.snapshot();

@@ -43,6 +43,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -79,7 +80,8 @@ public final class Janitor implements Leadership, AutoCloseable {
   /** Values that were deleted up to this time must go early, in milliseconds. */
   private final AtomicLong unwantedUpTo = new AtomicLong(NEVER);
 
-  private final AtomicLong givenUp = new AtomicLong();
+  /** Receives the size of each of those when it is gone. */
+  private final LongConsumer givenUp;
 
   /** When the layers were last searched for old records, in milliseconds; used only by the task. */
   private long forgotAt = NEVER;
@@ -123,7 +125,9 @@ public final class Janitor implements Leadership, AutoCloseable {
       Horizons horizons,
       IndexBuilder indexes,
       UsageCount usage,
-      ClockWatch watch) {
+      ClockWatch watch,
+      LongConsumer givenUp) {
+    this.givenUp = givenUp;
     this.database = slots.database();
     this.options = options;
     this.log = log;
@@ -233,11 +237,6 @@ public final class Janitor implements Leadership, AutoCloseable {
     return unwantedUpTo.get() != NEVER && !isClosed() && options.keepDeleted().get().isPresent();
   }
 
-  /** How many kept values it has removed early, to make room. */
-  public long undoGivenUp() {
-    return givenUp.get();
-  }
-
   public int pendingSweeps() {
     return pendingSweeps;
   }
@@ -292,9 +291,7 @@ public final class Janitor implements Leadership, AutoCloseable {
     long upTo = unwantedUpTo.get();
     if (upTo != NEVER) {
       try {
-        long count = sweep.forget(Layer.KEPT, upTo);
-        forgotten += count;
-        givenUp.addAndGet(count);
+        sweep.giveUp(upTo, givenUp.andThen(size -> forgotten++));
       } finally {
         unwantedUpTo.compareAndSet(upTo, NEVER);
       }

@@ -38,9 +38,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -131,13 +134,42 @@ final class SlotSweep {
    */
   @CanIgnoreReturnValue
   long forget(Layer layer, long upToMillis) {
+    return forget(layer, upToMillis, key -> {});
+  }
+
+  @CanIgnoreReturnValue
+  private long forget(Layer layer, long upToMillis, Consumer<byte[]> beforeRemoval) {
     return sweep(
         RowKeys.timesOfOthers(),
         SlotSweep::generation,
         key -> RowKeys.timeOf(key) <= upToMillis && isWritable(key, layer),
-        some ->
-            Optional.of(
-                new ForgetCommand(RowKeys.slotOf(some.get(0)), layer, hashes(some), upToMillis)));
+        some -> {
+          some.forEach(beforeRemoval);
+          return Optional.of(
+              new ForgetCommand(RowKeys.slotOf(some.get(0)), layer, hashes(some), upToMillis));
+        });
+  }
+
+  /**
+   * Removes the kept values that were deleted up to a {@linkplain #cutoffFor cutoff}.
+   *
+   * @param gone receives the size of each value that is gone, also if this fails halfway
+   */
+  void giveUp(long upToMillis, LongConsumer gone) {
+    Map<byte[], Long> sizes = new TreeMap<>(Arrays::compareUnsigned);
+    try {
+      forget(
+          Layer.KEPT,
+          upToMillis,
+          key -> record(key).ifPresent(kept -> sizes.put(key, kept.metadata().size())));
+    } finally {
+      sizes.forEach(
+          (key, size) -> {
+            if (database.get(key) == null) {
+              gone.accept(size);
+            }
+          });
+    }
   }
 
   /** Removes the marks that are too old, and the oldest ones of slots that have too many. */

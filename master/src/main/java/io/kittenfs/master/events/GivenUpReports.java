@@ -1,0 +1,44 @@
+package io.kittenfs.master.events;
+
+import io.kittenfs.model.GivenUp;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Decides when the values of undo that one worker has given up become an event. Each event has the
+ * worker's totals, so it is also true for a master that has just started. Not thread-safe.
+ */
+final class GivenUpReports {
+  /** On a disk that stays full, values give way all the time, and would displace other events. */
+  private static final Duration INTERVAL = Duration.ofMinutes(10);
+
+  // Each is null before the first.
+  private GivenUp seen;
+  private GivenUp reported;
+
+  private Instant reportedAt = Instant.EPOCH;
+
+  /**
+   * The totals to report now.
+   *
+   * @param totals from the worker's last heartbeat; null if it has given up nothing
+   */
+  List<GivenUp> due(GivenUp totals, Instant now) {
+    List<GivenUp> due = new ArrayList<>();
+    boolean hasRestarted = seen != null && (totals == null || !totals.first().equals(seen.first()));
+    if (hasRestarted && !seen.equals(reported)) {
+      due.add(seen);
+    }
+    seen = totals;
+    if (totals != null
+        && !totals.equals(reported)
+        && Duration.between(reportedAt, now).abs().compareTo(INTERVAL) >= 0) {
+      due.add(totals);
+      reported = totals;
+      reportedAt = now;
+    }
+    return due;
+  }
+}

@@ -1,0 +1,103 @@
+package io.kittenfs.master;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kittenfs.master.events.ClusterEvents;
+import io.kittenfs.master.events.ClusterOverview;
+import io.kittenfs.master.events.EventHistory;
+import io.kittenfs.master.membership.ClusterFactsFixture;
+import io.kittenfs.model.GivenUp;
+import io.kittenfs.model.Housekeeping;
+import io.kittenfs.wire.DiskFault;
+import io.kittenfs.wire.DiskSpace;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The events about disks, and about what undo has given up on them. */
+class DiskEventsTest {
+  private static final Instant FIRST = Instant.parse("2026-03-01T12:00:00Z");
+
+  private final FakeClock clock = new FakeClock();
+  private final ClusterFactsFixture cluster = new ClusterFactsFixture(2);
+  private final EventHistory history = new EventHistory(clock);
+  private final ClusterEvents events =
+      new ClusterEvents(ClusterOverview.of(cluster.facts(), 0), history);
+
+  private void report(boolean hasFailed, List<DiskFault> faults, GivenUp givenUp) {
+    Housekeeping work = Housekeeping.UNKNOWN.with(givenUp);
+    cluster.disk(
+        1,
+        new DiskSpace(
+            500, 900, false, 0, false, hasFailed, null, 0, false, null, false, 0, null, faults,
+            work));
+    events.observe(ClusterOverview.of(cluster.facts(), 0));
+  }
+
+  private void reportGivenUp(int objects) {
+    report(
+        false, List.of(), new GivenUp(objects, 10L * objects, FIRST, FIRST.plusSeconds(objects)));
+  }
+
+  private void reportHealth() {
+    report(false, List.of(), null);
+  }
+
+  private List<String> texts(String type) {
+    return history.after(0).stream()
+        .filter(event -> event.type().equals(type))
+        .map(EventHistory.Event::text)
+        .toList();
+  }
+
+  @Test
+  void aFaultIsAnEventEachTimeItBegins() {
+    List<DiskFault> faults =
+        List.of(new DiskFault(1, "/mnt/one", DiskFault.Cause.FAILED, "", false));
+    report(true, faults, null);
+    report(true, faults, null);
+    assertThat(texts("disk-failed"))
+        .containsExactly("The disk /mnt/one of worker 1 returns errors.");
+    reportHealth();
+    report(true, faults, null);
+    assertThat(texts("disk-failed")).hasSize(2);
+  }
+
+  @Test
+  void aStoreThatFailsWithoutAFaultIsAnEventToo() {
+    report(true, List.of(), null);
+    report(true, List.of(), null);
+    assertThat(texts("disk-failed")).singleElement().asString().contains("worker 1 failed");
+  }
+
+  @Test
+  void whatUndoHasGivenUpIsReportedEveryTenMinutesAtMost() {
+    reportGivenUp(2);
+    reportGivenUp(3);
+    reportGivenUp(5);
+    assertThat(texts("undo-given-up"))
+        .singleElement()
+        .asString()
+        .contains(" 2 deleted", "(20 bytes)");
+    for (int i = 0; i < 2; i++) {
+      clock.move(Duration.ofMinutes(10));
+      reportGivenUp(5);
+    }
+    assertThat(texts("undo-given-up"))
+        .hasSize(2)
+        .last()
+        .asString()
+        .startsWith(
+            "Worker 1 has erased 5 deleted or replaced objects (50 bytes) from 2026-03-01T12:00:00Z to 2026-03-01T12:00:05Z");
+  }
+
+  @Test
+  void aRestartOfTheWorkerHidesNothingThatItHasGivenUp() {
+    reportGivenUp(2);
+    reportGivenUp(7);
+    reportHealth();
+    reportHealth();
+    assertThat(texts("undo-given-up")).hasSize(2).last().asString().contains(" 7 deleted");
+  }
+}
