@@ -141,6 +141,7 @@ class CommandsIT {
     assertThat(run("status", "--details")).isZero();
     assertThat(cluster.out())
         .contains("All objects can be read and written.", "http://127.0.0.1:")
+        .contains("Disk 0: no complete check of all data is known")
         .containsPattern("Disk 0: .*B objects, .*B kept for undo, 0 B logs, .*B being freed");
     assertThat(run("status", "--json")).isZero();
     assertThat(cluster.out()).startsWith("{\"problems\":[]");

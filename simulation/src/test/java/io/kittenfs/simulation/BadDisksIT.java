@@ -102,6 +102,26 @@ class BadDisksIT {
   }
 
   @Test
+  void theMasterReportsWhenAllDataWasLastChecked() throws IOException {
+    Scenario.play(
+        directory,
+        1,
+        1,
+        test -> {
+          String metric = "kittenfs_workers_verified_timestamp_seconds{";
+          test.fill("value");
+          assertThat(test.ask("GET", "/metrics").text()).doesNotContain(metric);
+          test.pause(Duration.ofMinutes(2));
+          test.kill(0);
+          test.pause(Duration.ofHours(1));
+          test.start(0);
+          test.await(
+              "the check", () -> test.ask("GET", "/workers/0").json().hasNonNull("verified_at"));
+          assertThat(test.ask("GET", "/metrics").text()).contains(metric);
+        });
+  }
+
+  @Test
   void aMasterThatHasLostItsRegistryFoundsNoCluster() throws IOException {
     Scenario.play(
         directory,

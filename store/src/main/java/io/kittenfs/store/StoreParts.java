@@ -31,7 +31,6 @@ import io.kittenfs.store.database.SavedDeadBytes;
 import io.kittenfs.store.database.SlotReader;
 import io.kittenfs.store.database.SlotStatesCache;
 import io.kittenfs.store.database.StoreDatabases;
-import io.kittenfs.store.database.VerificationProgress;
 import io.kittenfs.store.database.WatchedMachine;
 import io.kittenfs.store.feed.Horizons;
 import io.kittenfs.store.feed.RecentChanges;
@@ -153,15 +152,7 @@ final class StoreParts implements Closeable {
             peers, values.incoming(), reaper, new BlobScan(database, files), damage, time, upkeep);
     this.verification =
         new Verification(
-            database,
-            databases::liveTables,
-            files,
-            keeper,
-            damage,
-            new VerificationProgress(databases, clock.steady()),
-            this::verifyUsage,
-            clock,
-            options);
+            database, databases, files, keeper, damage, this::verifyUsage, clock, options);
     this.recent = new RecentChanges(database);
     this.log =
         logs.open(

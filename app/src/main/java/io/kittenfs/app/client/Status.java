@@ -16,6 +16,7 @@ import io.kittenfs.wire.WorkerStatus;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -45,7 +46,9 @@ public final class Status extends ClientCommand {
           "For cron: print only problems, and exit with other than 0 if there is one. Planned work is no problem.")
   private boolean isCheck;
 
-  @Option(names = "--details", description = "Also show slots and ports.")
+  @Option(
+      names = "--details",
+      description = "Also show slots, ports, and the last check of all data.")
   private boolean hasDetails;
 
   public Status(CommandContext context) {
@@ -156,6 +159,9 @@ public final class Status extends ClientCommand {
       out().println("Each object counts at one disk; data includes all copies.");
     }
     printSpace(now.workers());
+    if (hasDetails) {
+      printChecks(now.workers());
+    }
     String progress = ClusterWork.describe(now.rebalance());
     if (!progress.isEmpty()) {
       out().printf("%n%s%n", progress);
@@ -268,6 +274,20 @@ public final class Status extends ClientCommand {
                 size(space.other()));
         separator = "";
       }
+    }
+  }
+
+  private void printChecks(List<WorkerStatus> workers) {
+    out().println();
+    for (WorkerStatus worker : workers) {
+      out()
+          .printf(
+              "Disk %d: %s%n",
+              worker.index(),
+              worker.verifiedAt() == null
+                  ? "no complete check of all data is known"
+                  : "the last check of all data finished at "
+                      + worker.verifiedAt().truncatedTo(ChronoUnit.SECONDS));
     }
   }
 

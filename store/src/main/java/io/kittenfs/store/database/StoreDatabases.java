@@ -125,8 +125,8 @@ public final class StoreDatabases {
     return store.resolve(liveName()).resolve("DEAD-BYTES");
   }
 
-  /** The file of {@link VerificationProgress}. */
-  Path verificationFile() throws IOException {
+  /** The file that records how far the verification of the live database has come. */
+  public Path verificationFile() throws IOException {
     return store.resolve(liveName()).resolve("VERIFIED");
   }
 

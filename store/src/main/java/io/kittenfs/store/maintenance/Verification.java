@@ -1,96 +1,44 @@
 package io.kittenfs.store.maintenance;
 
-import com.google.common.collect.Ordering;
-import com.google.common.primitives.UnsignedBytes;
-import com.google.common.util.concurrent.RateLimiter;
-import io.kittenfs.error.ErrorCode;
-import io.kittenfs.error.KittenException;
-import io.kittenfs.leveldb.Cursor;
 import io.kittenfs.leveldb.Database;
-import io.kittenfs.model.Key;
-import io.kittenfs.model.ValueDigests;
-import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.blob.BlobFiles;
 import io.kittenfs.store.blob.BlobKeeper;
-import io.kittenfs.store.blob.BlobReader;
 import io.kittenfs.store.database.Damage;
-import io.kittenfs.store.database.RowWalk;
-import io.kittenfs.store.database.VerificationProgress;
-import io.kittenfs.store.database.VerificationProgress.Stage;
-import io.kittenfs.store.record.Counters;
-import io.kittenfs.store.record.Formats;
-import io.kittenfs.store.record.GenerationState;
-import io.kittenfs.store.record.InlineValue;
-import io.kittenfs.store.record.NameEntry;
-import io.kittenfs.store.record.RowKeys;
-import io.kittenfs.store.record.StoredRecord;
+import io.kittenfs.store.database.StoreDatabases;
 import io.kittenfs.store.runtime.StoreClock;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.store.runtime.Upkeep;
 import io.kittenfs.tasks.Job;
-import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.channels.ReadableByteChannel;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
-import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
-import java.util.Arrays;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Verifies all data of a store on its disk, slowly and repeatedly: the checksums of the database
- * for each row, the counters of each generation against its records, and the SHA-256 of each value.
- * After a restart it goes on where it was. After a loss of power it begins with a {@link
- * CountersCheck} at full speed. Reports damaged rows to {@link Damage}, and damaged files to the
- * {@link BlobKeeper}. Thread-safe.
+ * Decides when a {@link VerificationPass} runs: once a day, on request, and after a start with
+ * known damage. After a restart it goes on where it was. After a loss of power it begins with a
+ * {@link CountersCheck} at full speed. Thread-safe.
  */
 public final class Verification implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(Verification.class);
-  private static final Duration FIRST = Duration.ofHours(1);
-  private static final Duration PACE = Duration.ofHours(24);
 
-  /** Larger generations are not compared with their counters: see {@link RowWalk}. */
-  private static final long MAX_AT_ONE_MOMENT = 1L << 30;
+  /** The disk has other work for so long after a start. */
+  private static final Duration AFTER_START = Duration.ofMinutes(1);
 
   /** Known damage is verified after a start even if verification is off; bytes per second. */
   private static final long RECHECK_RATE = 8 << 20;
 
-  private static final int BUFFER_BYTES = 64 << 10;
-
-  /** Lists the files with the rows of a database. */
-  @FunctionalInterface
-  public interface Tables {
-    /** The current files. */
-    List<Path> list() throws IOException;
-  }
-
   private final Database database;
-  private final Tables tables;
-  private final BlobFiles files;
-  private final BlobKeeper blobs;
   private final Damage damage;
-  private final Runnable checkUsage;
-  private final InstantSource clock;
   private final boolean isOn;
-  private final RateLimiter limiter;
-  private final Job task;
   private final VerificationProgress progress;
-  private final Instant started;
+  private final VerificationPass pass;
+  private final Job task;
+  private final LongSupplier steady;
+  private final long started;
   private final AtomicBoolean isRequested = new AtomicBoolean();
 
   /** Once the task has started, used only by it. */
@@ -102,28 +50,32 @@ public final class Verification implements AutoCloseable {
    */
   public Verification(
       Database database,
-      Tables tables,
+      StoreDatabases databases,
       BlobFiles files,
       BlobKeeper blobs,
       Damage damage,
-      VerificationProgress progress,
       Runnable checkUsage,
       StoreClock clock,
       StoreOptions options) {
     this.database = database;
-    this.tables = tables;
-    this.files = files;
-    this.blobs = blobs;
     this.damage = damage;
-    this.checkUsage = checkUsage;
-    this.clock = clock.source();
-    long bytesPerSecond = options.verifyRate();
-    this.isOn = bytesPerSecond > 0;
-    this.limiter = RateLimiter.create((double) (isOn ? bytesPerSecond : RECHECK_RATE));
-    this.progress = progress;
-    this.started = clock.source().instant();
+    this.isOn = options.verifyRate() > 0;
+    this.steady = clock.steady();
+    this.started = steady.getAsLong();
     this.isAfterPowerLoss = database.isAfterPowerLoss();
     this.task = new Upkeep(clock.scheduler(), options.pause()).job("verification", this::run);
+    this.progress = new VerificationProgress(databases, damage, clock);
+    this.pass =
+        new VerificationPass(
+            database,
+            databases,
+            files,
+            blobs,
+            damage,
+            progress,
+            checkUsage,
+            isOn ? options.verifyRate() : RECHECK_RATE,
+            task::isClosed);
   }
 
   public void start() {
@@ -148,18 +100,19 @@ public final class Verification implements AutoCloseable {
       isAfterPowerLoss = false;
       checkCounters();
     }
-    Instant now = clock.instant();
-    // Earlier damage may lie before the saved place, so it needs a new beginning.
-    boolean needsAll = (isRequested.getAndSet(false) && isOn) || damage.isUnverified();
-    boolean mayRun = isOn && (now.isBefore(started) || !now.isBefore(started.plus(FIRST)));
-    if (needsAll || (mayRun && !progress.isUnfinished() && progress.isOlderThan(PACE, now))) {
-      progress.begin(now);
-    }
-    if (needsAll || (mayRun && progress.isUnfinished())) {
-      verify();
-      if (!task.isClosed()) {
-        damage.verified();
-      }
+    boolean mayRun =
+        damage.isUnverified() || (isOn && steady.getAsLong() - started >= AFTER_START.toNanos());
+    if (isRequested.getAndSet(false) && isOn) {
+      progress.begin();
+      pass.run();
+    } else if (mayRun && progress.isUnfinished()) {
+      progress.resume();
+      pass.run();
+    } else if (mayRun && (damage.isUnverified() || progress.isDue())) {
+      progress.begin();
+      pass.run();
+    } else if (mayRun) {
+      progress.saveSeldom();
     }
     return true;
   }
@@ -172,276 +125,10 @@ public final class Verification implements AutoCloseable {
     }
   }
 
-  private void verify() {
-    if (!canReadTables()) {
-      progress.end(Optional.empty());
-    } else if (!reads(this::inOrder)) {
-      progress.end(Optional.empty());
-      // Rows behind one that cannot be read may still be readable.
-      boolean unused = reads(this::byName);
-    }
-  }
-
-  /** Runs one step of a stage, unless that was done before a restart. */
-  private void step(Stage stage, byte[] place, Runnable work) {
-    if (!task.isClosed() && !progress.hasPassed(stage, place)) {
-      work.run();
-      pass(stage, place);
-    }
-  }
-
-  /** Work that the closing has interrupted does not count. */
-  private void pass(Stage stage, byte[] place) {
-    if (!task.isClosed()) {
-      progress.pass(stage, place);
-    }
-  }
-
-  /**
-   * Reads the files of the database directly first. The native engine maps them into memory, where
-   * an unreadable sector would crash the process.
-   */
-  private boolean canReadTables() {
-    try {
-      for (Path table :
-          Ordering.natural().onResultOf(Path::getFileName).sortedCopy(tables.list())) {
-        byte[] name = table.getFileName().toString().getBytes(StandardCharsets.UTF_8);
-        if (!progress.hasPassed(Stage.TABLES, name)) {
-          try (FileChannel file = FileChannel.open(table)) {
-            read(file, bytes -> {});
-          } catch (NoSuchFileException e) {
-            // Its content is in a newer file.
-          }
-          pass(Stage.TABLES, name);
-        }
-      }
-      return true;
-    } catch (IOException e) {
-      damage.found("a file of the database cannot be read: " + e);
-      return false;
-    }
-  }
-
-  /** Reads a file to its end, or until this is closed. */
-  private void read(ReadableByteChannel file, Consumer<ByteBuffer> piece) throws IOException {
-    ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
-    while (!task.isClosed() && file.read(buffer) >= 0) {
-      double unused = limiter.acquire(Math.max(1, buffer.position()));
-      piece.accept(buffer.flip());
-      buffer.clear();
-    }
-  }
-
-  /** Returns whether all rows could be read; records any problem as damage. */
-  private boolean reads(Runnable reading) {
-    try {
-      return damage.watch(
-          () -> {
-            reading.run();
-            return true;
-          });
-    } catch (KittenException e) {
-      if (e.code() != ErrorCode.UNAVAILABLE && e.code() != ErrorCode.INTERNAL) {
-        throw e;
-      }
-      // UNAVAILABLE: the store was closed or replaced with another copy meanwhile.
-      return e.code() == ErrorCode.UNAVAILABLE;
-    }
-  }
-
-  private void inOrder() {
-    generations();
-    step(Stage.OTHER_ROWS, new byte[] {0}, checkUsage);
-    otherRows();
-    values();
-    if (!task.isClosed()) {
-      progress.end(Optional.of(clock.instant()));
-      LOGGER.debug("Verified all data on the disk");
-    }
-  }
-
-  private void values() {
-    NavigableMap<byte[], StoredRecord> large = new TreeMap<>(Arrays::compareUnsigned);
-    inStage(
-        Stage.VALUES,
-        RowKeys.records(),
-        cursor ->
-            value(
-                Formats.decode(cursor.value(), StoredRecord::decode),
-                record -> large.put(cursor.key(), record)),
-        () -> {
-          large.forEach((row, record) -> step(Stage.VALUES, row, () -> largeValue(record)));
-          large.clear();
-        });
-  }
-
-  /** Reads each record by its key, to find out which keys have unreadable records. */
-  private void byName() {
-    Map<Key, NameEntry> some = new LinkedHashMap<>();
-    inPieces(
-        new RowWalk(database, RowKeys.names()),
-        cursor ->
-            some.put(
-                Key.ofUtf8(RowKeys.withoutFamily(cursor.key())),
-                Formats.decode(cursor.value(), NameEntry::decode)),
-        () -> {
-          some.forEach(this::records);
-          some.clear();
-        });
-  }
-
-  private void records(Key key, NameEntry name) {
-    for (int generation : name.generations()) {
-      if (task.isClosed()) {
-        return;
-      }
-      try {
-        byte[] row = database.get(RowKeys.record(name.slot(), generation, key.hash()));
-        if (row != null) {
-          double unused = limiter.acquire(row.length);
-          value(Formats.decode(row, StoredRecord::decode), this::largeValue);
-        }
-      } catch (KittenException e) {
-        if (e.code() != ErrorCode.INTERNAL) {
-          throw e;
-        }
-        damage.unreadable(key);
-      }
-    }
-  }
-
-  private void generations() {
-    for (byte[] row : database.residentRows().keySet()) {
-      if (row[0] == RowKeys.generations()[0]) {
-        step(Stage.COUNTERS, row, () -> generation(RowKeys.slotOf(row), RowKeys.generationOf(row)));
-      }
-    }
-  }
-
-  /** Compares the counters of a generation with its records, both as of one moment. */
-  private void generation(int slot, int generation) {
-    try (Cursor cursor = database.cursor()) {
-      byte[] row = cursor.get(RowKeys.generation(slot, generation));
-      Counters counted = Formats.decode(row, GenerationState::decode).counters();
-      if (counted.bytes() - counted.blobBytes() > MAX_AT_ONE_MOMENT) {
-        return;
-      }
-      Counters held = Counters.ZERO;
-      byte[] records = RowKeys.records(slot, generation);
-      cursor.seek(records);
-      while (cursor.nextWithin(records)) {
-        if (task.isClosed()) {
-          return;
-        }
-        read(cursor);
-        held = held.plus(Formats.decode(cursor.value(), StoredRecord::decode));
-      }
-      if (!counted.equals(held)) {
-        damage.found(
-            String.format(
-                "slot %d, generation %d: %d keys (%d bytes) counted, %d (%d bytes) found%s",
-                slot,
-                generation,
-                counted.keys(),
-                counted.bytes(),
-                held.keys(),
-                held.bytes(),
-                counted.digest().equals(held.digest()) ? "" : ", with a different digest"));
-      }
-    }
-  }
-
-  private void read(Cursor cursor) {
-    double unused = limiter.acquire(Math.max(1, cursor.key().length + cursor.value().length));
-  }
-
-  /** Reads all other rows. Their content cannot be checked against anything. */
-  private void otherRows() {
-    byte[] families = RowKeys.diskFamilies().clone();
-    UnsignedBytes.sort(families);
-    for (byte family : families) {
-      if (family != RowKeys.records()[0]) {
-        inStage(Stage.OTHER_ROWS, new byte[] {family}, cursor -> {}, () -> {});
-      }
-    }
-  }
-
-  private void value(StoredRecord record, Consumer<StoredRecord> large) {
-    if (!(record.value() instanceof InlineValue inline)) {
-      large.accept(record);
-    } else if (!inline.isWhole()) {
-      damage.value(record);
-    }
-  }
-
-  /** As {@link #inPieces}, for the rows of a family that are not verified yet. */
-  private void inStage(Stage stage, byte[] family, Consumer<Cursor> row, Runnable pause) {
-    if (progress.hasEnded(stage)) {
-      return;
-    }
-    RowWalk walk = new RowWalk(database, family);
-    progress.lastPlace(stage).ifPresent(walk::skipThrough);
-    AtomicReference<byte[]> last = new AtomicReference<>();
-    inPieces(
-        walk,
-        row.andThen(cursor -> last.set(cursor.key())),
-        () -> {
-          pause.run();
-          Optional.ofNullable(last.getAndSet(null)).ifPresent(place -> pass(stage, place));
-        });
-  }
-
-  /**
-   * Reads all rows of a walk, not as of one moment.
-   *
-   * @param row checks the row under a cursor
-   * @param pause runs after every few rows, without an open cursor
-   */
-  private void inPieces(RowWalk walk, Consumer<Cursor> row, Runnable pause) {
-    while (!walk.hasEnded() && !task.isClosed()) {
-      walk.step(
-          cursor -> {
-            read(cursor);
-            row.accept(cursor);
-            return !task.isClosed();
-          });
-      pause.run();
-    }
-  }
-
-  private void largeValue(StoredRecord record) {
-    BlobContent blob = BlobContent.of(record).orElseThrow();
-    BlobReader opened;
-    try {
-      opened = files.read(blob.id());
-    } catch (NoSuchFileException e) {
-      blobs.missing(record);
-      return;
-    } catch (IOException e) {
-      // For example because of too many open files, which does not mean that this one is damaged.
-      LOGGER.error("Blob {} cannot be opened; the next check will try again", blob.id().hex(), e);
-      return;
-    }
-    try (BlobReader file = opened) {
-      MessageDigest digest = ValueDigests.begin(ValueDigests.isSha256(blob.digest()));
-      read(file, digest::update);
-      if (!task.isClosed() && !Arrays.equals(digest.digest(), blob.digest().asBytes())) {
-        blobs.damaged(record);
-      }
-    } catch (IOException e) {
-      if (BlobReader.isDamage(e)) {
-        LOGGER.warn("The check of blob {} failed: {}", blob.id().hex(), e.toString());
-        blobs.damaged(record);
-      } else {
-        LOGGER.error("Blob {} cannot be read; the next check will try again", blob.id().hex(), e);
-      }
-    }
-  }
-
   /** Waits for the current step. Idempotent. */
   @Override
   public void close() {
     task.close();
-    progress.save();
+    progress.saveUnfinished();
   }
 }

@@ -1,0 +1,222 @@
+package io.kittenfs.store.maintenance;
+
+import com.google.common.io.BaseEncoding;
+import io.kittenfs.files.SyncedFile;
+import io.kittenfs.store.database.Damage;
+import io.kittenfs.store.database.StoreDatabases;
+import io.kittenfs.store.runtime.StoreClock;
+import io.kittenfs.wire.WireJson;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * How far the verification of a store has come, when the last one finished, and when the next one
+ * is due. It is saved beside the database, so that a machine which restarts daily still verifies
+ * everything. One thread changes it; any may ask for {@link #finished}.
+ */
+final class VerificationProgress {
+  private static final Logger LOGGER = LoggerFactory.getLogger(VerificationProgress.class);
+  private static final Duration FIRST = Duration.ofHours(1);
+  private static final Duration PACE = Duration.ofHours(24);
+  private static final Duration SAVE_INTERVAL = Duration.ofMinutes(1);
+  private static final BaseEncoding HEX = BaseEncoding.base16();
+
+  /** The steps of a verification, in their order. Each has its places in ascending order. */
+  enum Stage {
+    TABLES,
+    COUNTERS,
+    OTHER_ROWS,
+    VALUES
+  }
+
+  /**
+   * What is verified.
+   *
+   * @param place the last one of that stage, in hex
+   * @param file a large value after that place; may be empty
+   * @param bytes how many of that file
+   */
+  private record Position(Stage stage, String place, String file, long bytes) {
+    static final Position START = new Position(Stage.TABLES, "", "", 0);
+
+    boolean isValid() {
+      return stage != null && place != null && HEX.canDecode(place) && file != null && bytes >= 0;
+    }
+  }
+
+  /**
+   * The content of the file.
+   *
+   * @param due when the next verification begins
+   * @param position null unless one is unfinished
+   * @param isCleanRecheck whether that one began because of earlier damage, and has found none
+   * @param finished when the last complete one ended; null before the first
+   */
+  private record Saved(Instant due, Position position, boolean isCleanRecheck, Instant finished) {}
+
+  private final StoreDatabases databases;
+  private final Damage damage;
+  private final StoreClock clock;
+  private volatile Saved state;
+
+  /** The content of the file; null if it has no valid one. */
+  private Saved saved;
+
+  private long savedAt;
+
+  /** Whether {@link Damage} has all that the present verification has found. A restart loses it. */
+  private boolean hasAllDamage;
+
+  /** Reads the file. Without a valid one, the store counts as never verified. */
+  VerificationProgress(StoreDatabases databases, Damage damage, StoreClock clock) {
+    this.databases = databases;
+    this.damage = damage;
+    this.clock = clock;
+    this.savedAt = clock.steady().getAsLong();
+    this.saved = read(databases).orElse(null);
+    this.state =
+        saved != null ? saved : new Saved(clock.source().instant().plus(FIRST), null, false, null);
+    this.hasAllDamage = state.isCleanRecheck();
+  }
+
+  private static Optional<Saved> read(StoreDatabases databases) {
+    try {
+      return Optional.ofNullable(
+              WireJson.read(Files.readAllBytes(databases.verificationFile()), Saved.class))
+          .filter(it -> it.due() != null && (it.position() == null || it.position().isValid()));
+    } catch (IOException e) {
+      LOGGER.debug("No earlier verification is known: {}", e.toString());
+      return Optional.empty();
+    }
+  }
+
+  /** When the last complete verification ended; empty if a clock that was ahead has dated it. */
+  Optional<Instant> finished() {
+    return Optional.ofNullable(state.finished()).filter(time -> !time.isAfter(now()));
+  }
+
+  private Instant now() {
+    return clock.source().instant();
+  }
+
+  boolean isUnfinished() {
+    return state.position() != null;
+  }
+
+  /** Whether the next one should begin. A clock that was ahead has put it off for too long. */
+  boolean isDue() {
+    Instant now = now();
+    return !now.isBefore(state.due()) || state.due().isAfter(now.plus(PACE));
+  }
+
+  void begin() {
+    hasAllDamage = true;
+    state = new Saved(now().plus(PACE), Position.START, damage.isUnverified(), state.finished());
+  }
+
+  /**
+   * Prepares to go on. Until the next save, the file names the start: if an unreadable table
+   * crashes the process here, the next one reads the tables first, and does not crash again.
+   */
+  void resume() {
+    save(at(Position.START));
+  }
+
+  /** Whether the present verification has already passed a place. */
+  boolean hasPassed(Stage stage, byte[] place) {
+    return hasEnded(stage)
+        || lastPlace(stage).filter(last -> Arrays.compareUnsigned(place, last) <= 0).isPresent();
+  }
+
+  /** Whether the present verification is in a later stage. */
+  boolean hasEnded(Stage stage) {
+    return position().filter(it -> stage.compareTo(it.stage()) < 0).isPresent();
+  }
+
+  /** The last place that is verified, if the present verification is in this stage. */
+  Optional<byte[]> lastPlace(Stage stage) {
+    return position().filter(it -> it.stage() == stage).map(it -> HEX.decode(it.place()));
+  }
+
+  /** How many bytes at the start of a large value are verified. */
+  long verifiedBytes(String file) {
+    return position().filter(it -> it.file().equals(file)).map(Position::bytes).orElse(0L);
+  }
+
+  private Optional<Position> position() {
+    return Optional.ofNullable(state.position());
+  }
+
+  /** Notes that all up to a place is verified. */
+  void pass(Stage stage, byte[] place) {
+    moveTo(new Position(stage, HEX.encode(place), "", 0));
+  }
+
+  /** Notes that so many bytes of the next large value are verified. */
+  void passInFile(String file, long bytes) {
+    position().ifPresent(it -> moveTo(new Position(it.stage(), it.place(), file, bytes)));
+  }
+
+  private void moveTo(Position position) {
+    state = at(position);
+    saveSeldom();
+  }
+
+  private Saved at(Position position) {
+    return new Saved(
+        state.due(),
+        position,
+        state.isCleanRecheck() && damage.found().isEmpty(),
+        state.finished());
+  }
+
+  /** Ends the present verification, which has read everything. */
+  void finish() {
+    end(now());
+  }
+
+  /** Ends the present verification, because damage keeps it from reading everything. */
+  void abandon() {
+    end(state.finished());
+  }
+
+  private void end(Instant finished) {
+    if (hasAllDamage) {
+      damage.verified();
+    }
+    state = new Saved(state.due(), null, false, finished);
+    save(state);
+  }
+
+  /** Writes the file if it is outdated, at most once a minute. */
+  void saveSeldom() {
+    if (clock.steady().getAsLong() - savedAt >= SAVE_INTERVAL.toNanos()) {
+      save(state);
+    }
+  }
+
+  /** Writes the position of an unfinished verification. */
+  void saveUnfinished() {
+    position().ifPresent(it -> save(at(it)));
+  }
+
+  /** If this fails, the next start only repeats some work. */
+  private void save(Saved content) {
+    if (content.equals(saved)) {
+      return;
+    }
+    savedAt = clock.steady().getAsLong();
+    try {
+      SyncedFile.replace(databases.verificationFile(), WireJson.write(content));
+      saved = content;
+    } catch (IOException e) {
+      LOGGER.debug("The progress of the verification cannot be saved", e);
+    }
+  }
+}
