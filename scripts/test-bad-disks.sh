@@ -2,6 +2,7 @@
 # Tests kittenfs serve on three real file systems of which one goes bad. Exit status 77: root or a program is missing.
 # usage: test-bad-disks.sh [TYPE:COPIES[:CASE,...]]...     such as ext4:3:frozen; by default all, two at a time
 # Each fault that a type of file system can have hits the master's disk and another, while running and at a start.
+# After each case in which bytes stayed free, undo must bring back all that was deleted before it.
 set -euo pipefail
 self=$(readlink -f "${BASH_SOURCE[0]}")
 # shellcheck source=scripts/lib.sh
@@ -40,6 +41,7 @@ case $type:$copies in
 esac
 pid=""
 rounds=0
+lacked_bytes=""
 case_name=start
 
 # ---------------------------------------------------------------- the server
@@ -92,6 +94,18 @@ reads_all() { [ "$(readable 99999)" -eq "$(wc -l <acknowledged)" ]; }
 
 reads_first() { [ "$(readable 32 --fail-early -f -m 3)" -eq 32 ]; }
 
+# Leaves 16 small and 16 large values for undo.
+deletes() {
+  ask '/kv/undo/small-[1-16]' -m 3 -Z --fail-early -T small && ask '/kv/undo/large-[1-16]' -m 3 -Z --fail-early -T large &&
+    ask '/kv/undo/{small,large}-[1-16]' -m 3 -Z --fail-early -X DELETE
+}
+
+undoes_all() {
+  ask '/kv:undo?prefix=undo/' -X POST && [ "$(ask '/kv/undo/{small,large}-[1-16]' | grep -c 'meow$')" -eq 32 ]
+}
+
+keeps_bytes() { ask /workers | jq -en "input | map(.space.kept) | add == $1"; } # COUNT
+
 home() { jq -rs 'max_by(.generation) | .master as $id | .disks[] | select(.id == $id) | .path[-2:]' d?/disks.json; }
 
 workers_have() { ask /workers | jq -en "input | length == 3 and all(.slots >= $1)"; } # SLOTS
@@ -119,6 +133,7 @@ repair() { # DISK
 }
 
 cause_full() {
+  lacked_bytes=yes
   mkdir "$1/other"
   fallocate -l $(($(df -B1 --output=avail "$1" | tail -n 1) - (8 << 20))) "$1/other/most"
   for n in 1 2; do dd if=/dev/zero of="$1/other/$n" bs=4k 2>/dev/null || sync -f "$1"; done
@@ -173,6 +188,9 @@ recovers() {
   await "health" is_healthy
   await "writes" writes 16
   await "reads of all that was acknowledged" reads_all
+  [ -n "$lacked_bytes" ] || await "undo of all that was deleted" undoes_all
+  lacked_bytes=""
+  await "deletions" deletes
   say "ok - $case_name, after $SECONDS seconds"
 }
 
@@ -201,6 +219,14 @@ check_table() { # FAULT
       check_fault "$1" "$disk" $moment
     done
   done
+}
+
+# The databases go on meanwhile, because only the worker's own folder refuses writes.
+case_passing_error() {
+  chattr +i d2/worker d2/worker/identity.json
+  await "event" eval "ask /events | grep 'The disk $scratch/d2 [^\"]*Operation not permitted'"
+  chattr -i d2/worker d2/worker/identity.json
+  recovers
 }
 
 case_emptied() {
@@ -252,6 +278,7 @@ begin_another() { # DIRECTORY...
   KITTEN_URL=http://127.0.0.1:3000
   start
   await "writes" writes 16
+  await "deletions" deletes
 }
 
 # A store on one disk has the native engine, unless the file system has checksums.
@@ -271,6 +298,8 @@ case_alone() {
   : >acknowledged
   start
   await "writes" writes 16
+  await "deletions" deletes
+  lacked_bytes=""
   cause_unmounted one
   await "report" reports missing one
   remedy_unmounted one
@@ -310,6 +339,8 @@ case_flipped_bit() {
   await "readiness" ask /ready
   [ "$(send -o /dev/null -w '%{http_code}' "$KITTEN_URL/kv/victim")" = 500 ] || fail "$case_name: the read has not failed"
   await "report" eval "ask /problems | grep 'values-damaged.*$scratch/one'"
+  # The damaged page may have a value of undo, so they are only counted.
+  await "values of undo" keeps_bytes $((16 * $(cat small large | wc -c)))
   say "ok - $case_name"
 }
 
@@ -336,8 +367,8 @@ finish() {
 
 # Btrfs has no limit on inodes, and tmpfs no device that could fail or freeze.
 [ -n "$cases" ] || case $type:$copies in
-  ext4:1) cases=full,no_inodes,read_only,unmounted,read_error,frozen,emptied ;;
-  ext4:3) cases=full,no_inodes,read_only,unmounted,read_error,frozen ;;
+  ext4:1) cases=passing_error,full,no_inodes,read_only,unmounted,read_error,frozen,emptied ;;
+  ext4:3) cases=passing_error,full,no_inodes,read_only,unmounted,read_error,frozen ;;
   btrfs:1) cases=full,read_only,unmounted,read_error,frozen,flipped_bit,subvolumes ;;
   btrfs:3) cases=full,read_only,unmounted,read_error,frozen,replaced ;;
   tmpfs:1) cases=full,no_inodes,read_only,unmounted,overlay_away,alone,rescued ;;
@@ -362,6 +393,7 @@ if [ "$copies" = 1 ]; then
   await "equal shares" workers_have 341
 fi
 await "writes" writes 16
+await "deletions" deletes
 for name in ${cases//,/ }; do
   case_name="$type, $copies copies: $name"
   if declare -F "case_$name" >/dev/null; then "case_$name"; else check_table "$name"; fi
