@@ -40,7 +40,15 @@ class PackageArrowsTest {
         .from("log", "leveldb", "tasks", "error")
         .from("store.record", "leveldb", "wire", "model", "error")
         .from("store.database", "store.record", "log", "leveldb", "files", "model", "error")
-        .from("store.runtime", "log", "tasks", "wire", "model", "error")
+        .from(
+            "store.runtime",
+            "store.command",
+            "store.record",
+            "log",
+            "tasks",
+            "wire",
+            "model",
+            "error")
         .from(
             "store.blob",
             "store.runtime",

@@ -65,7 +65,8 @@ public final class TimeParameters {
             GivenOrigin.parseSpans(query.get("spans").orElse("")),
             query.get("same_as").orElse(""),
             query.flag("undone"),
-            query.flag("held")));
+            query.flag("held"),
+            query.get("stored_at").map(text -> parse("stored_at", text)).orElse(null)));
   }
 
   /**

@@ -265,6 +265,7 @@ paths:
         - {name: same_as, in: query, description: the id of a newer version whose bytes it shares, schema: {type: string}}
         - {name: undone, in: query, description: a marker whose key was restored, schema: {type: boolean}}
         - {name: held, in: query, description: an old version that safe_write has deleted or replaced, schema: {type: boolean}}
+        - {name: stored_at, in: query, description: "when it got its id, if a wrong clock has given that", schema: {type: string, format: date-time}}
         - {name: ended_at, in: query, description: when it was deleted or replaced, schema: {type: string, format: date-time}}
         - {name: modified_at, in: query, description: when the value was last changed; now by default, schema: {type: string, format: date-time}}
         - {name: expires_at, in: query, description: when the value expires, schema: {type: string, format: date-time}}

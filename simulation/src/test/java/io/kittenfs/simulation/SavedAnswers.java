@@ -58,10 +58,10 @@ record SavedAnswers(
     return history.stream().filter(entry -> entry.kind() != VersionEntry.Kind.UNDO).toList();
   }
 
-  /** An ETag is new after a restore, and whether safe_write has ended a version is not saved. */
+  /** An ETag is new after a restore. */
   private static List<String> texts(List<VersionEntry> history) {
     return versions(history).stream()
-        .map(entry -> WireJson.text(entry).replaceAll("\"(etag|held)\":[^,]*,", ""))
+        .map(entry -> WireJson.text(entry).replaceAll("\"etag\":[^,]*,", ""))
         .toList();
   }
 

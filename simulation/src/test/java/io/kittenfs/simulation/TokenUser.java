@@ -262,7 +262,7 @@ final class TokenUser {
       case "expires_at" -> now().plus(Duration.ofDays(100)).toString();
       case "dry_run" -> "false";
       case "url" -> "http://127.0.0.1:1";
-      case "since", "at", "modified_at", "ended_at" ->
+      case "since", "at", "modified_at", "stored_at", "ended_at" ->
           now().minusSeconds(any(List.of(0, 5, 100_000, 40_000_000))).toString();
       default -> schema.path("type").asText().equals("boolean") ? "true" : "1";
     };

@@ -41,36 +41,27 @@ record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioni
 
   private VersionDetails details(HistoryEntry entry) {
     Origin origin = entry.metadata().origin();
+    boolean hasOwnDates = entry.metadata().hasOwnDates();
+    boolean isPlain = (entry.timeline().since() == 0 && !hasOwnDates) || entry.isMarker();
     GivenOrigin given =
         new GivenOrigin(
             "",
             "",
-            spans(entry),
+            isPlain ? List.of() : entry.spans().isEmpty() ? List.of(Span.NONE) : entry.spans(),
             history.twins(entry).stream()
                 .map(HistoryEntry::id)
                 .filter(id -> id > entry.id())
                 .max(Long::compare)
                 .map(id -> new VersionId(id).text())
                 .orElse(""),
-            origin.is(Origin.Trait.UNDONE));
+            origin.is(Origin.Trait.UNDONE),
+            false,
+            hasOwnDates ? entry.metadata().stored() : null);
     return new VersionDetails(
         given.equals(GivenOrigin.NONE) ? null : given,
         Maps.filterKeys(entry.metadata().fields().values(), VersionDetails.CHANGING::contains),
         entry.timeline().lost().isEmpty() ? null : entry.timeline().lost(),
-        origin.added().equals(Origin.Added.NONE) ? null : origin.added(),
-        entry.metadata().hasOwnDates() ? entry.metadata().stored() : null);
-  }
-
-  /** Empty if the id and the end of an entry show them. An empty span may carry its date. */
-  private static List<Span> spans(HistoryEntry entry) {
-    if (entry.metadata().hasOwnDates()) {
-      long stored = entry.metadata().stored().toEpochMilli();
-      return entry.spans().isEmpty() ? List.of(new Span(stored, stored)) : entry.spans();
-    }
-    if (entry.timeline().since() == 0 || entry.isMarker()) {
-      return List.of();
-    }
-    return entry.spans().isEmpty() ? List.of(Span.NONE) : entry.spans();
+        origin.added().equals(Origin.Added.NONE) ? null : origin.added());
   }
 
   /** A version that has expired is about to become an old one. Any other such value is gone. */

@@ -153,10 +153,7 @@ final class StoreWriter {
 
   private void checkWritable(Key key, PutRequest request) {
     submitter.requireWritable();
-    GivenTimes times = request.times();
-    int format = commands.options().commonFormat().getAsInt();
-    if ((times.isRepair() && format < RepairCommand.FORMAT)
-        || ((times.isObject() || times.isHeldVersion()) && format < SavedObjectCommand.FORMAT)) {
+    if (request.times().needFormat7() && !hasFormat7()) {
       throw Releases.notUpgraded();
     }
     request.ttl().ifPresent(StoreWriter::checkTtl);
@@ -164,7 +161,6 @@ final class StoreWriter {
   }
 
   private StoreCommand<Stored> command(Key key, PutRequest request, boolean holds, long now) {
-    expectSavedId(request.times(), now);
     KeyHash hash = key.hash();
     int slot = hash.slot(slots);
     StoreCommand<Stored> plain =
@@ -193,24 +189,38 @@ final class StoreWriter {
         : remembered;
   }
 
+  private boolean hasFormat7() {
+    return commands.options().commonFormat().getAsInt() >= RepairCommand.FORMAT;
+  }
+
   /**
    * An id from the future is taken if its value is older, since a clock that was ahead has then
    * given it. The other ids in that backup lie near it.
    */
-  private void expectSavedId(GivenTimes times, long now) {
-    if (!times.isRepair() && times.storedMillis().filter(stored -> stored <= now).isPresent()) {
-      times
-          .version()
-          .map(place -> place.id().value())
-          .filter(
-              id ->
-                  id > view.lastVersion().version()
-                      && id / Metadata.PER_MILLI > now + AddVersionCommand.MAX_MILLIS_AHEAD)
-          .ifPresent(id -> submitter.watch().expect(LongMath.saturatedAdd(id, NEAR_IDS)));
+  private StoreCommand<Stored> adding(GivenTimes times, PutCommand put) {
+    long id = times.version().orElseThrow().id().value();
+    long now = put.nowMillis();
+    boolean isFuture = id / Metadata.PER_MILLI > now + AddVersionCommand.MAX_MILLIS_AHEAD;
+    if (!times.needFormat7() && !(isFuture && hasFormat7())) {
+      return new AddVersionCommand(times.withoutFormat7(), put);
     }
+    long stored =
+        times
+            .storedAt()
+            .or(() -> times.modified().filter(any -> isFuture))
+            .orElse(Metadata.timeOf(id))
+            .toEpochMilli();
+    if (isFuture && stored <= now && id > view.lastVersion().version()) {
+      submitter.watch().expect(LongMath.saturatedAdd(id, NEAR_IDS));
+    }
+    return new AddVersionCommand.OfFormat7(
+        times.withoutFormat7(),
+        times.isHeldVersion(),
+        Math.min(stored, now + AddVersionCommand.MAX_MILLIS_AHEAD),
+        put);
   }
 
-  private static StoreCommand<Stored> dated(GivenTimes times, PutCommand put) {
+  private StoreCommand<Stored> dated(GivenTimes times, PutCommand put) {
     if (times.isEmpty()) {
       return put;
     }
@@ -222,11 +232,8 @@ final class StoreWriter {
     if (times.isRepair()) {
       return new RepairCommand(times.version().orElseThrow().id().value(), put);
     }
-    if (times.isHeldVersion()) {
-      return new AddVersionCommand.Held(times.withoutHold(), put);
-    }
     if (times.version().isPresent() && !times.isObject()) {
-      return new AddVersionCommand(times.withoutHold(), put);
+      return adding(times, put);
     }
     DatedPutCommand dated =
         new DatedPutCommand(

@@ -215,12 +215,14 @@ public final class RandomCommands {
                             optional(this::time))),
                 put()));
     add(
-        AddVersionCommand.Held.class,
+        AddVersionCommand.OfFormat7.class,
         () ->
-            new AddVersionCommand.Held(
+            new AddVersionCommand.OfFormat7(
                 GivenTimes.NONE.with(
                     new GivenVersion(
                         version(), GivenVersion.Kind.VERSION, flag(), optional(this::time))),
+                flag(),
+                anyLong(),
                 put()));
     add(
         TagVersionCommand.class,

@@ -187,7 +187,7 @@ final class RestoreTarget {
       return false;
     }
     if (!isDryRun && !there.atLeast(value.lock()).equals(there)) {
-      Outcome unused = put(sendable(value.withoutHold()), KvProtocol.VERSIONS, Map.of());
+      Outcome unused = put(sendable(value.withoutFormat7()), KvProtocol.VERSIONS, Map.of());
     }
     return true;
   }
@@ -226,9 +226,9 @@ final class RestoreTarget {
           KvProtocol.VERSIONS,
           isPresent ? Map.of("If-None-Match", "*") : Map.of());
     } catch (CommandFailure e) {
-      if (value.times().isHeldVersion() && mayNeedUpgrade(e)) {
-        Outcome outcome = addVersion(value.withoutHold());
-        if (outcome == Outcome.RESTORED) {
+      if (!value.times().equals(value.times().withoutFormat7()) && mayNeedUpgrade(e)) {
+        Outcome outcome = addVersion(value.withoutFormat7());
+        if (outcome == Outcome.RESTORED && value.times().isHeldVersion()) {
           hasLostHolds = true;
         }
         return outcome;

@@ -102,8 +102,8 @@ record SavedValue(
   }
 
   /** Leaves out what a cluster of format 6 would refuse. */
-  SavedValue withoutHold() {
-    return with(times.withoutHold());
+  SavedValue withoutFormat7() {
+    return with(times.withoutFormat7());
   }
 
   private SavedValue with(GivenTimes other) {

@@ -8,8 +8,10 @@ import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Maps;
 import io.kittenfs.error.KittenException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -21,6 +23,7 @@ import java.util.stream.Collectors;
  * @param sameAs the id of a newer version whose bytes it shares
  * @param undone as {@link Origin.Trait#UNDONE}
  * @param held whether an old version has {@link Origin.Trait#HELD}
+ * @param storedAt when it got its id; null if the id shows that
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record GivenOrigin(
@@ -30,12 +33,12 @@ public record GivenOrigin(
     String sameAs,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
         boolean undone,
-    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        boolean held) {
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY) boolean held,
+    Instant storedAt) {
 
   /** The names of its {@link #parameters}. */
   public static final ImmutableList<String> PARAMETERS =
-      ImmutableList.of("stored_by", "ended_by", "spans", "same_as", "undone", "held");
+      ImmutableList.of("stored_by", "ended_by", "spans", "same_as", "undone", "held", "stored_at");
 
   private static final Pattern NAME = Pattern.compile("[ -~]{0,128}");
   private static final Pattern SPAN = Pattern.compile("([0-9]{1,15})-([0-9]{1,15})");
@@ -58,10 +61,10 @@ public record GivenOrigin(
     }
   }
 
-  /** The origin of a version that is not held. */
+  /** An origin with only what format 6 has. */
   public GivenOrigin(
       String storedBy, String endedBy, List<Span> spans, String sameAs, boolean undone) {
-    this(storedBy, endedBy, spans, sameAs, undone, false);
+    this(storedBy, endedBy, spans, sameAs, undone, false, null);
   }
 
   /** Reads spans in the form of {@link #parameters}. */
@@ -99,18 +102,24 @@ public record GivenOrigin(
             "undone",
             undone ? "true" : "",
             "held",
-            held ? "true" : ""),
+            held ? "true" : "",
+            "stored_at",
+            Objects.toString(storedAt, "")),
         value -> !value.isEmpty());
   }
 
   /** Replaces the names of the tokens. */
   public GivenOrigin by(String storing, String ending) {
-    return new GivenOrigin(storing, ending, spans, sameAs, undone, held);
+    return new GivenOrigin(storing, ending, spans, sameAs, undone, held, storedAt);
   }
 
   /** Sets whether it is held. */
   public GivenOrigin withHeld(boolean isHeld) {
-    return new GivenOrigin(storedBy, endedBy, spans, sameAs, undone, isHeld);
+    return new GivenOrigin(storedBy, endedBy, spans, sameAs, undone, isHeld, storedAt);
+  }
+
+  GivenOrigin withoutFormat7() {
+    return new GivenOrigin(storedBy, endedBy, spans, sameAs, undone);
   }
 
   /** Who has stored a version that had this id in MinIO. No token is named so. */

@@ -64,20 +64,20 @@ public record GivenTimes(
         .isPresent();
   }
 
-  /** These times for a version that is not held. */
-  public GivenTimes withoutHold() {
+  /** Leaves out what format 6 cannot store: the hold of a version, and a date apart from its id. */
+  public GivenTimes withoutFormat7() {
     return new GivenTimes(
-        modified, expires, version.map(place -> place.with(place.origin().withHeld(false))));
+        modified, expires, version.map(place -> place.with(place.origin().withoutFormat7())));
   }
 
-  /** When its version was stored, by all but the id; in milliseconds since 1970. */
-  public Optional<Long> storedMillis() {
-    return version.stream()
-        .flatMap(place -> place.origin().spans().stream())
-        .map(Span::from)
-        .filter(from -> from > 0)
-        .findFirst()
-        .or(() -> modified.map(Instant::toEpochMilli));
+  /** As {@link GivenOrigin#storedAt}. */
+  public Optional<Instant> storedAt() {
+    return version.map(place -> place.origin().storedAt());
+  }
+
+  /** Whether only format 7 can store them. */
+  public boolean needFormat7() {
+    return isRepair() || isObject() || isHeldVersion() || storedAt().isPresent();
   }
 
   /** Whether no time is given. */

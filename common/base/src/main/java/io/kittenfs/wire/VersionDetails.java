@@ -20,17 +20,16 @@ import java.util.Map;
  * @param origin without the names of tokens
  * @param fields those of {@link #CHANGING} that it has
  * @param lost as {@link io.kittenfs.model.Timeline#lost}
- * @param stored when it got its id, unless the id shows that
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record VersionDetails(
-    GivenOrigin origin, Map<String, String> fields, Span lost, Origin.Added added, Instant stored) {
+    GivenOrigin origin, Map<String, String> fields, Span lost, Origin.Added added) {
   /** The fields that can change while a version keeps its id and its ETag. */
   public static final ImmutableSet<String> CHANGING =
       ImmutableSet.of(RepresentationFields.LOCK, RepresentationFields.TAGS);
 
   /** For most entries. */
-  public static final VersionDetails NONE = new VersionDetails(null, null, null, null, null);
+  public static final VersionDetails NONE = new VersionDetails(null, null, null, null);
 
   /** Copies the map. */
   public VersionDetails {
@@ -39,11 +38,13 @@ public record VersionDetails(
 
   /** Leaves out the name of a token. */
   public VersionDetails withoutTokens() {
-    return new VersionDetails(origin, fields, lost, null, stored);
+    return new VersionDetails(origin, fields, lost, null);
   }
 
   /** When an entry got its id. Unlike the date of its value, no client can choose that. */
   public Instant storedAt(VersionEntry entry) {
-    return stored == null ? Metadata.timeOf(VersionId.of(entry.version()).value()) : stored;
+    return origin == null || origin.storedAt() == null
+        ? Metadata.timeOf(VersionId.of(entry.version()).value())
+        : origin.storedAt();
   }
 }

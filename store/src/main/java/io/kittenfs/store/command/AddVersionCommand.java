@@ -52,17 +52,24 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
     return times.version().orElseThrow();
   }
 
-  /** The same for an old version that the right safe_write has deleted or replaced. */
-  public record Held(GivenTimes times, StoreCommand<Stored> put) implements StoreCommand<Stored> {
+  /**
+   * The same with what format 7 adds.
+   *
+   * @param isHeld whether the right safe_write has deleted or replaced this old version
+   * @param storedMillis when it got its id, in milliseconds since 1970
+   */
+  public record OfFormat7(
+      GivenTimes times, boolean isHeld, long storedMillis, StoreCommand<Stored> put)
+      implements StoreCommand<Stored> {
     /** Checks what is read from a log. */
-    public Held {
+    public OfFormat7 {
       Preconditions.checkArgument(
           put instanceof PutCommand && times.version().isPresent(), "not a saved version");
     }
 
     @Override
     public Stored apply(StoreTransaction transaction) {
-      return new AddVersionCommand(times, put).apply(transaction, true);
+      return new AddVersionCommand(times, put).apply(transaction, isHeld, storedMillis);
     }
 
     @Override
@@ -73,10 +80,10 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
 
   @Override
   public Stored apply(StoreTransaction transaction) {
-    return apply(transaction, false);
+    return apply(transaction, false, idMillis());
   }
 
-  private Stored apply(StoreTransaction transaction, boolean isHeldVersion) {
+  private Stored apply(StoreTransaction transaction, boolean isHeldVersion, long storedMillis) {
     PutCommand value = (PutCommand) put;
     History history = History.of(transaction, value.slot(), value.key(), value.nowMillis());
     value.condition().require(history.present().map(StoredRecord::metadata));
@@ -84,11 +91,7 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
     StoredRecord saved =
         history
             .newLocks()
-            .ofSaved(
-                saved(
-                    value,
-                    origin(transaction, value, isHeldVersion),
-                    date(transaction, idMillis())));
+            .ofSaved(saved(value, origin(transaction, value, isHeldVersion), storedMillis));
     boolean hasFormat6 = transaction.view().hasFormat6();
     Optional<HistoryEntry> known = known(history.entries(), saved.metadata());
     if (known.isPresent()) {
@@ -117,7 +120,7 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
           Layer.HELD,
           transaction.dated(saved.withVersion(transaction.nextVersion(value.nowMillis()))));
     } else if (isNewest) {
-      insertNewest(transaction, history, saved);
+      insertNewest(history, saved);
     } else {
       StoredRecord old =
           asOld(saved, place().ended().orElse(Instant.ofEpochMilli(value.nowMillis())));
@@ -166,7 +169,7 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
                     && entries.holder(other).metadata().digest().equals(saved.digest()));
   }
 
-  private void insertNewest(StoreTransaction transaction, History history, StoredRecord saved) {
+  private void insertNewest(History history, StoredRecord saved) {
     new Precondition.Absent().require(history.present().map(StoredRecord::metadata));
     if (place().ended().isEmpty()) {
       history.insertNewest(saved);
@@ -182,7 +185,7 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
               saved.metadata().key(),
               next,
               new Origin(next, Set.of(Trait.HAS_ID), "", ""),
-              Instant.ofEpochMilli(date(transaction, next / Metadata.PER_MILLI))));
+              saved.metadata().hasOwnDates() ? saved.metadata().stored() : Metadata.timeOf(next)));
     }
   }
 
@@ -200,13 +203,6 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
 
   private long idMillis() {
     return place().id().value() / Metadata.PER_MILLI;
-  }
-
-  /** The time in an id, or what the backup knows better if a clock that was ahead has given it. */
-  private long date(StoreTransaction transaction, long ofId) {
-    long date = transaction.view().lastVersion().date();
-    long now = Math.max(date, ((PutCommand) put).nowMillis());
-    return date == 0 || ofId <= now ? ofId : Math.min(now, times.storedMillis().orElse(now));
   }
 
   private Origin origin(StoreTransaction transaction, PutCommand value, boolean isHeldVersion) {

@@ -111,28 +111,25 @@ final class GapRecorder {
   /** Gives the gaps right dates. */
   void redate(Redating dates) {
     for (List<Gap> gaps : GapRows.all(txn.residentRows()).toList()) {
-      List<Gap> right = widened(gaps, dates);
-      if (!right.isEmpty() && !right.equals(gaps)) {
-        txn.put(rowOf(gaps.get(0)), GapRows.encode(right));
-      }
+      redate(rowOf(gaps.get(0)), gaps, dates);
     }
-    if (!view.gapsOfRecoveries().isEmpty()) {
-      txn.put(RowKeys.gapsOfRecoveries(), GapRows.encode(widened(view.gapsOfRecoveries(), dates)));
-    }
+    redate(RowKeys.gapsOfRecoveries(), view.gapsOfRecoveries(), dates);
     view.gapState().ifPresent(state -> put(state.withTimes(dates::latest)));
-  }
-
-  private static List<Gap> widened(List<Gap> gaps, Redating dates) {
-    List<Gap> right = List.of();
-    for (Gap gap : gaps) {
-      right = Gap.add(right, Gap.of(gap.prefix(), dates.widened(gap.span())));
-    }
-    return right;
   }
 
   void addOfRecoveries(List<Gap> gaps) {
     for (Gap gap : gaps) {
       txn.put(RowKeys.gapsOfRecoveries(), GapRows.encode(Gap.add(view.gapsOfRecoveries(), gap)));
+    }
+  }
+
+  private void redate(byte[] row, List<Gap> gaps, Redating dates) {
+    List<Gap> right = List.of();
+    for (Gap gap : gaps) {
+      right = Gap.add(right, Gap.of(gap.prefix(), dates.widened(gap.span())));
+    }
+    if (!right.isEmpty() && !right.equals(gaps)) {
+      txn.put(row, GapRows.encode(right));
     }
   }
 

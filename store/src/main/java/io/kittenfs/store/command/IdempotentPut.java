@@ -31,7 +31,7 @@ public record IdempotentPut(
         put instanceof PutCommand
             || put instanceof DatedPutCommand
             || put instanceof AddVersionCommand
-            || put instanceof AddVersionCommand.Held
+            || put instanceof AddVersionCommand.OfFormat7
             || put instanceof SavedObjectCommand
             || put instanceof RepairCommand,
         "only a put is remembered");

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 public record SavedObjectCommand(String storedBy, StoreCommand<Stored> put)
     implements StoreCommand<Stored> {
-  /** The first format of data directories that has it, and {@link AddVersionCommand.Held}. */
+  /** The first format of data directories that has it, and {@link AddVersionCommand.OfFormat7}. */
   public static final int FORMAT = 7;
 
   /** Checks what is read from a log. */

@@ -25,7 +25,7 @@ public sealed interface StoreCommand<R> extends Command<R>
         RepairCommand,
         RestoreCommand,
         AddVersionCommand,
-        AddVersionCommand.Held,
+        AddVersionCommand.OfFormat7,
         SavedObjectCommand,
         TagVersionCommand,
         LockCommand,

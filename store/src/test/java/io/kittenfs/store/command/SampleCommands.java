@@ -316,14 +316,16 @@ final class SampleCommands {
     all.put("CountCommand.AddOverhead", new CountCommand.AddOverhead());
     all.put("SavedObjectCommand", new SavedObjectCommand("one", new DatedPutCommand(now, 0, put)));
     all.put(
-        "AddVersionCommand.Held",
-        new AddVersionCommand.Held(
+        "AddVersionCommand.OfFormat7",
+        new AddVersionCommand.OfFormat7(
             GivenTimes.NONE.with(
                 new GivenVersion(
                     new VersionId(move),
                     GivenVersion.Kind.VERSION,
                     false,
                     Optional.of(Instant.ofEpochMilli(now)))),
+            true,
+            now,
             put));
     return all;
   }
