@@ -19,6 +19,7 @@ import io.kittenfs.http.request.MediaTypes;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.KeyCall;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.VersionId;
@@ -46,8 +47,9 @@ import java.util.stream.Stream;
  * @param ttl as in {@code ?ttl=}
  * @param headers header fields of the request; the case of their names does not matter
  * @param body the value of a PUT; empty otherwise
- * @param removal by {@code ?forever=} and {@code ?since=}
- * @param version as in {@code ?version=} of an undo
+ * @param removal by {@code ?forever=}, {@code ?held=} and {@code ?since=}, or of one old version
+ * @param holds as in {@code ?hold=}
+ * @param version as in {@code ?version=}
  */
 record BatchLine(
     String method,
@@ -56,6 +58,7 @@ record BatchLine(
     Map<String, String> headers,
     byte[] body,
     Removal removal,
+    boolean holds,
     Optional<VersionId> version) {
   /** The largest value that a line puts or gets. */
   static final int VALUE_BYTES = 1 << 20;
@@ -84,7 +87,7 @@ record BatchLine(
           "put",
           List.of("value", "base64", "content_type", "ttl", "if_match", "if_none_match"),
           "delete",
-          List.of("if_match", "forever", "since"),
+          List.of("if_match", "forever", "held", "hold", "since", "version"),
           "undo",
           List.of("if_match", "if_none_match", "version"));
 
@@ -135,21 +138,37 @@ record BatchLine(
     }
     byte[] body = request.equals("put") ? value(line, headers) : new byte[0];
     String method = request.equals("undo") ? "POST" : request.toUpperCase(Locale.ROOT);
+    Optional<VersionId> version = optional(line, KvProtocol.VERSION).map(VersionId::of);
+    Removal removal = removal(line, version.filter(any -> request.equals("delete")));
     return new BatchLine(
-        method,
-        key,
-        ttl,
-        headers,
-        body,
+        method, key, ttl, headers, body, removal, flag(line, KvProtocol.HOLD), version);
+  }
+
+  private static Removal removal(JsonNode line, Optional<VersionId> oldVersion) {
+    Removal removal =
         TimeParameters.removal(
-            flag(line, KvProtocol.FOREVER), optional(line, PrefixOperations.SINCE)),
-        optional(line, KvProtocol.VERSION).map(VersionId::of));
+            flag(line, KvProtocol.FOREVER),
+            flag(line, KvProtocol.HELD),
+            optional(line, PrefixOperations.SINCE));
+    if (oldVersion.isPresent()) {
+      TimeParameters.requirePlain(removal, KvProtocol.VERSION);
+      removal = Removal.ofOldVersion(oldVersion.get());
+    }
+    if (flag(line, KvProtocol.HOLD)) {
+      TimeParameters.requirePlain(removal, KvProtocol.HOLD);
+    }
+    return removal;
   }
 
   KeyActions actions() {
-    return ttl.isEmpty() && removal.equals(Removal.PRESENT)
+    return ttl.isEmpty() && !holds && removal.equals(Removal.PRESENT)
         ? KeyActions.of(method)
         : KeyActions.WRITE;
+  }
+
+  /** Whether it names a former value. */
+  boolean usesHistory() {
+    return isUndo() || version.isPresent();
   }
 
   boolean isUndo() {
@@ -162,8 +181,8 @@ record BatchLine(
    * @param maxBytes of the value that a get takes
    * @throws KittenException as the same request by itself would be refused
    */
-  KeyCall call(ChangeOptions change, int maxBytes) {
-    if (change.holds() && (!removal.equals(Removal.PRESENT) || isUndo())) {
+  KeyCall call(ChangeOptions change, int maxBytes, PrefixRules rules) {
+    if (change.holds() && (!removal.equals(Removal.PRESENT) || isUndo() || holds)) {
       throw new KittenException(
           ErrorCode.FORBIDDEN,
           "The right safe_write allows neither \"undo\" nor \"forever\". Nothing was changed.");
@@ -178,7 +197,12 @@ record BatchLine(
               RepresentationFields.checked(headers),
               TimeToLive.of(ttl),
               body);
-      case "DELETE" -> new KeyCall.Delete(key, change.when(Conditions.ofChange(fields)), removal);
+      case "DELETE" ->
+          new KeyCall.Delete(
+              key,
+              (holds ? StepCalls.holding(change, key, rules) : change)
+                  .when(Conditions.ofChange(fields)),
+              removal);
       default -> new KeyCall.Undo(key, change.when(Conditions.ofPut(fields)), version);
     };
   }

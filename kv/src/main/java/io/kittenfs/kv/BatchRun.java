@@ -124,10 +124,11 @@ final class BatchRun {
     for (Pending next : round) {
       try {
         control.requireForKey(exchange, next.line.actions(), next.line.key().text());
-        if (next.line.isUndo()) {
+        if (next.line.usesHistory()) {
           control.requireOwnHistory(exchange, next.line.key().text());
         }
-        calls.add(next.line.call(next.change, Math.max(smallBytes, next.largeBytes)));
+        calls.add(
+            next.line.call(next.change, Math.max(smallBytes, next.largeBytes), control.rules()));
         allowed.add(next);
       } catch (KittenException e) {
         fail(next, e);

@@ -12,11 +12,14 @@ import io.kittenfs.http.access.KeyActions;
 import io.kittenfs.http.server.Route;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.BucketDirectory;
+import io.kittenfs.keys.DueRemovals;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.AccessToken.Right;
 import io.kittenfs.model.Action;
 import io.kittenfs.model.BucketName;
+import io.kittenfs.model.Key;
 import io.kittenfs.model.LockRule;
+import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.Quota;
 import io.kittenfs.model.SettingsChange;
 import io.kittenfs.model.Versioning;
@@ -24,7 +27,9 @@ import io.kittenfs.wire.BucketInfo;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.UsagePage;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,13 +41,15 @@ import java.util.stream.Stream;
  * Lists, describes, creates and deletes buckets, and sets their quotas and versions. Safe for use
  * by many threads.
  */
-record BucketRoutes(BucketDirectory buckets, AccessControl control, Bulkhead lists) {
+record BucketRoutes(
+    BucketDirectory buckets, AccessControl control, Bulkhead lists, InstantSource clock) {
   private static final String ONE = KvProtocol.BUCKETS + "/{name}";
   private static final String BYTES = "quota_bytes";
   private static final String OBJECTS = "quota_objects";
   private static final String VERSIONING = "versioning";
   private static final String DAYS = "keep_versions";
   private static final String LOCK = "lock_days";
+  private static final String LIKE = "like";
   private static final int MAX_DAYS = 999_999;
 
   void addTo(Routes routes) {
@@ -50,9 +57,10 @@ record BucketRoutes(BucketDirectory buckets, AccessControl control, Bulkhead lis
         .openTo(Access.KNOWN)
         .get(KvProtocol.BUCKETS, limited(this::list))
         .get(ONE, limited(this::describe))
-        .command(ONE, limited(this::create), BYTES, OBJECTS, VERSIONING, DAYS, LOCK)
+        .command(ONE, limited(this::create), BYTES, OBJECTS, VERSIONING, DAYS, LOCK, LIKE)
         .delete(ONE, limited(this::delete));
     routes
+        .get(ONE + "/due", limited(this::countDue))
         .set(
             ONE + "/quota",
             limited(
@@ -145,12 +153,7 @@ record BucketRoutes(BucketDirectory buckets, AccessControl control, Bulkhead lis
   private void create(Exchange exchange) {
     String name = name(exchange);
     control.requireForKey(exchange, KeyActions.forAll(Action.CREATE_BUCKET), name + "/");
-    SettingsChange settings = settings(exchange, name);
-    // A new bucket has no old versions that such a rule could take by surprise.
-    settings
-        .newLock()
-        .filter(any -> exchange.query().get(DAYS).isEmpty())
-        .ifPresent(lock -> settings.versionDays(lock.days()));
+    SettingsChange settings = settingsOfNew(exchange, name);
     Optional<AccessToken> token = control.tokenOf(exchange);
     if (settings.needsBucket()) {
       token.ifPresent(it -> control.require(it, Right.ADMIN));
@@ -182,6 +185,55 @@ record BucketRoutes(BucketDirectory buckets, AccessControl control, Bulkhead lis
           : e;
     }
     exchange.status(201);
+  }
+
+  private SettingsChange settingsOfNew(Exchange exchange, String name) {
+    SettingsChange settings = settings(exchange, name);
+    Optional<String> model = exchange.query().get(LIKE).map(BucketName::require);
+    if (model.isEmpty()) {
+      // A new bucket has no old versions that such a rule could take by surprise.
+      settings
+          .newLock()
+          .filter(any -> exchange.query().get(DAYS).isEmpty())
+          .ifPresent(lock -> settings.versionDays(lock.days()));
+      return settings;
+    }
+    if (settings.needsBucket()) {
+      throw KittenException.invalid(
+          "Give ?" + LIKE + "= without other settings. Nothing was changed.");
+    }
+    control.requireForKey(exchange, KeyActions.forAll(Action.LIST_BUCKET), model.get() + "/");
+    if (!buckets.isReal(model.get())) {
+      throw missing(model.get());
+    }
+    return SettingsChange.copying(model.get(), buckets.settings(model.get()), name);
+  }
+
+  /** Versions that are held count, too: they go when their hold ends. */
+  private void countDue(Exchange exchange) throws IOException {
+    String name = name(exchange);
+    Query query = exchange.query();
+    PrefixRules.Expiry rule =
+        new PrefixRules.Expiry(
+            "",
+            name + "/" + query.get("folder").orElse(""),
+            query.number("days", 0, 0, MAX_DAYS),
+            true,
+            true,
+            query.number("noncurrent_days", 0, 0, MAX_DAYS),
+            0,
+            0,
+            false);
+    if (!Key.fits(rule.prefix())) {
+      throw KittenException.invalid("The ?folder= is longer than any key.");
+    }
+    if (!buckets.exists(name)) {
+      throw missing(name);
+    }
+    Json.write(
+        exchange,
+        200,
+        new DueRemovals(buckets.keys(), rule, clock.instant(), Duration.ZERO).count());
   }
 
   private void set(Exchange exchange, String parameters) {

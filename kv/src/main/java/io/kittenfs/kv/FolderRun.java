@@ -1,5 +1,6 @@
 package io.kittenfs.kv;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.google.common.collect.EnumMultiset;
 import com.google.common.collect.Multiset;
 import io.kittenfs.error.KittenException;
@@ -7,10 +8,11 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Problem;
 import io.kittenfs.http.RequestNotes;
 import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.FolderPlans;
+import io.kittenfs.keys.FolderStep;
+import io.kittenfs.keys.FolderStep.Note;
 import io.kittenfs.keys.KeyCall;
 import io.kittenfs.keys.KeyOutcome;
-import io.kittenfs.kv.FolderPlans.Note;
-import io.kittenfs.kv.FolderPlans.Planned;
 import io.kittenfs.model.Gap;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.VersionId;
@@ -23,6 +25,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
@@ -41,7 +44,7 @@ final class FolderRun {
   }
 
   private final Kind kind;
-  private final Iterator<Planned> plan;
+  private final Iterator<FolderStep> plan;
   private final Supplier<List<Gap>> gaps;
   private final Multiset<Note> notes = EnumMultiset.create(Note.class);
   private final Multiset<Kind> changes = EnumMultiset.create(Kind.class);
@@ -51,33 +54,72 @@ final class FolderRun {
   /**
    * @param gaps is asked again for each line, since entries may be removed meanwhile
    */
-  FolderRun(Kind kind, Iterator<Planned> plan, Supplier<List<Gap>> gaps) {
+  FolderRun(Kind kind, Iterator<FolderStep> plan, Supplier<List<Gap>> gaps) {
     this.kind = kind;
     this.plan = plan;
     this.gaps = gaps;
   }
 
-  FolderRun(Kind kind, Iterator<Planned> plan) {
+  FolderRun(Kind kind, Iterator<FolderStep> plan) {
     this(kind, plan, List::of);
   }
 
-  private List<Planned> nextStep() {
-    List<Planned> step = new ArrayList<>();
+  private List<FolderStep> nextStep() {
+    List<FolderStep> step = new ArrayList<>();
     while (step.size() < ClusterKeys.KEYS_PER_STEP && plan.hasNext()) {
-      Planned next = plan.next();
-      next.call().ifPresent(any -> step.add(next));
-      bytes += next.bytes();
-      notes.add(next.note());
+      FolderStep next = plan.next();
+      note(next);
+      if (next.changes()) {
+        step.add(next);
+      }
     }
-    found += step.size();
     return step;
+  }
+
+  private void note(FolderStep step) {
+    found += step.changes() ? 1 : 0;
+    // The bytes of an undo are those that come back.
+    bytes += step.action() == FolderStep.Action.DELETE_AND_HOLD ? 0 : step.bytes();
+    notes.add(step.note());
+  }
+
+  /**
+   * A step as a dry run shows it.
+   *
+   * @param note why the key stays, or may stay
+   * @param line runs it in a batch, unless the key has changed; null if the key stays
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  private record Shown(
+      String key, String version, long bytes, String note, Map<String, Object> line) {}
+
+  /** Changes nothing, and writes a line for each step, and then the totals. */
+  void show(Exchange exchange) throws IOException {
+    boolean unused = plan.hasNext();
+    exchange.begin(200, KvList.LINES);
+    while (plan.hasNext()) {
+      FolderStep step = plan.next();
+      note(step);
+      Note why =
+          step.action() == FolderStep.Action.DESTROY_VERSION ? step.ifUnchanged() : step.note();
+      exchange
+          .output()
+          .write(
+              WireJson.write(
+                  new Shown(
+                      step.key(),
+                      step.version(),
+                      step.bytes(),
+                      why == Note.NONE ? null : WireName.of(why),
+                      step.changes() ? step.line(true) : null)));
+      exchange.output().write('\n');
+    }
+    line(exchange, totals(any -> null));
   }
 
   /** The totals of a dry run. */
   FolderTotals count() {
-    while (!nextStep().isEmpty()) {
-      // Only counted.
-    }
+    plan.forEachRemaining(this::note);
     return totals(any -> null);
   }
 
@@ -86,9 +128,9 @@ final class FolderRun {
         found,
         bytes,
         notes.count(Note.NOT_OLDER),
-        notes.count(Note.LOST),
+        (long) notes.count(Note.LOST) + notes.count(Note.UNKNOWN),
         notes.count(Note.OVERTAKEN),
-        notes.count(Note.LOCKED),
+        (long) notes.count(Note.LOCKED) + notes.count(Note.HELD),
         notes.count(Note.NOT_KEPT),
         notes.count(Note.OLDER_HELD),
         gaps.get(),
@@ -98,13 +140,14 @@ final class FolderRun {
   }
 
   /** Changes the keys, and writes a line after each step. */
-  void change(ClusterKeys keys, Exchange exchange) throws IOException {
+  void change(ClusterKeys keys, Function<FolderStep, KeyCall> callOf, Exchange exchange)
+      throws IOException {
     try {
       do {
         if (found > 0) {
           exchange.notes().flush(exchange.requestId());
         }
-        change(keys, nextStep(), exchange.notes());
+        change(keys, callOf, nextStep(), exchange.notes());
         writeProgress(exchange);
       } while (plan.hasNext());
     } catch (KittenException e) {
@@ -125,8 +168,12 @@ final class FolderRun {
     }
   }
 
-  private void change(ClusterKeys keys, List<Planned> step, RequestNotes log) {
-    List<KeyCall> calls = step.stream().map(it -> it.call().orElseThrow()).toList();
+  private void change(
+      ClusterKeys keys,
+      Function<FolderStep, KeyCall> callOf,
+      List<FolderStep> step,
+      RequestNotes log) {
+    List<KeyCall> calls = step.stream().map(callOf).toList();
     List<IntConsumer> statuses = calls.stream().map(call -> list(call, log)).toList();
     List<KeyOutcome> outcomes = keys.runAll(calls);
     List<KittenException> failures = new ArrayList<>();

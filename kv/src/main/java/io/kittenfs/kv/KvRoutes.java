@@ -6,13 +6,17 @@ import io.kittenfs.http.Bulkheads;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.NonBlockingRoute;
+import io.kittenfs.http.Query;
 import io.kittenfs.http.access.Access;
 import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.http.access.KeyActions;
 import io.kittenfs.http.server.Routes;
+import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.ReadSource;
 import io.kittenfs.kv.watch.WatchRoutes;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.Removal;
 import io.kittenfs.model.RequestId;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.KvProtocol;
@@ -75,8 +79,7 @@ public final class KvRoutes {
     watch.addTo(routes);
     new VersionRoutes(keys, routes.control(), limits, clock).addTo(routes);
     Sites sites = new Sites(keys, pages, routes.control(), limits.forwarding());
-    PrefixOperations prefixes =
-        new PrefixOperations(keys, limits.lists(), clock, routes.control()::rules);
+    PrefixOperations prefixes = new PrefixOperations(keys, limits.lists(), clock, routes.control());
     routes.command(KvProtocol.PROTECT, prefixes::protect, "prefix", "exact", "dry_run");
     Routes perKey = routes.openTo(Access.PER_KEY);
     routes
@@ -94,7 +97,13 @@ public final class KvRoutes {
             KvProtocol.MODIFIED_AT,
             KvProtocol.EXPIRES_AT,
             KeyLocks.ID)
-        .deleteKey("/kv", this::delete, KvProtocol.FOREVER, PrefixOperations.SINCE);
+        .deleteKey(
+            "/kv",
+            (exchange, key) -> delete(exchange, key, routes.control()),
+            KvProtocol.FOREVER,
+            KvProtocol.HELD,
+            KvProtocol.HOLD,
+            PrefixOperations.SINCE);
     routes.openTo(Access.PER_LIST).getList("/kv", exchange -> list(exchange, routes.control()));
     perKey
         .patchKey("/kv", this::touch, "ttl")
@@ -108,11 +117,19 @@ public final class KvRoutes {
             "prefix",
             "exact",
             "dry_run",
+            PrefixOperations.STEPS,
             KvProtocol.FOREVER,
             KvProtocol.HELD,
             PrefixOperations.SINCE)
-        .deleteKey(KvProtocol.VERSIONS, prefixes::removeOldVersionsOf, "dry_run")
-        .deleteList(KvProtocol.VERSIONS, prefixes::removeOldVersions, "prefix", "exact", "dry_run")
+        .deleteKey(
+            KvProtocol.VERSIONS, prefixes::removeOldVersionsOf, "dry_run", KvProtocol.VERSION)
+        .deleteList(
+            KvProtocol.VERSIONS,
+            prefixes::removeOldVersions,
+            "prefix",
+            "exact",
+            "dry_run",
+            PrefixOperations.STEPS)
         .postKey("/kv:undo", this::undo, KvProtocol.VERSION)
         .postList(
             "/kv:undo",
@@ -120,6 +137,7 @@ public final class KvRoutes {
             "prefix",
             "exact",
             "dry_run",
+            PrefixOperations.STEPS,
             PrefixOperations.SINCE,
             PrefixOperations.REPLACED,
             VersionRoutes.AT)
@@ -207,8 +225,27 @@ public final class KvRoutes {
     }
   }
 
-  private void delete(Exchange exchange, Key key) throws IOException {
-    answer(exchange, values -> values.delete(exchange, key));
+  private void delete(Exchange exchange, Key key, AccessControl control) throws IOException {
+    Query query = exchange.query();
+    Removal removal =
+        TimeParameters.removal(
+            query.flag(KvProtocol.FOREVER),
+            query.flag(KvProtocol.HELD),
+            query.get(PrefixOperations.SINCE));
+    boolean holds = query.flag(KvProtocol.HOLD) && exchange.mayDestroy();
+    if (holds) {
+      TimeParameters.requirePlain(removal, KvProtocol.HOLD);
+      control.requireForKey(exchange, KeyActions.WRITE, key.text());
+    }
+    ChangeOptions options = WriteHeaders.ofChange(exchange);
+    answer(
+        exchange,
+        values ->
+            values.remove(
+                exchange,
+                key,
+                holds ? StepCalls.holding(options, key, control.rules()) : options,
+                removal));
   }
 
   private void touch(Exchange exchange, Key key) throws IOException {

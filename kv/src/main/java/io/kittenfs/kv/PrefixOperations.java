@@ -1,21 +1,26 @@
 package io.kittenfs.kv;
 
+import com.google.common.collect.Iterators;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.Query;
+import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.http.access.KeyActions;
 import io.kittenfs.http.request.Conditions;
+import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
-import io.kittenfs.kv.FolderPlans.Planned;
+import io.kittenfs.keys.FolderPlans;
+import io.kittenfs.keys.FolderStep;
+import io.kittenfs.keys.KeyCall;
 import io.kittenfs.model.Gap;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.LockRule;
 import io.kittenfs.model.Precondition;
-import io.kittenfs.model.PrefixRules;
-import io.kittenfs.model.Removal;
+import io.kittenfs.model.VersionId;
 import io.kittenfs.wire.FolderUndo;
 import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
@@ -25,6 +30,8 @@ import java.time.InstantSource;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -36,18 +43,19 @@ final class PrefixOperations {
   static final String SINCE = "since";
   static final String REPLACED = "replaced";
   static final String DRY_RUN = "dry_run";
+  static final String STEPS = "steps";
 
   private final ClusterKeys keys;
   private final Bulkhead bulkhead;
   private final InstantSource clock;
-  private final Supplier<PrefixRules> rules;
+  private final AccessControl control;
 
   /**
    * @param bulkhead limits lists; each request counts as one
    */
   PrefixOperations(
-      ClusterKeys keys, Bulkhead bulkhead, InstantSource clock, Supplier<PrefixRules> rules) {
-    this.rules = rules;
+      ClusterKeys keys, Bulkhead bulkhead, InstantSource clock, AccessControl control) {
+    this.control = control;
     this.keys = keys;
     this.bulkhead = bulkhead;
     this.clock = clock;
@@ -56,59 +64,70 @@ final class PrefixOperations {
   /** Answers a request that deletes keys. */
   void delete(Exchange exchange) throws IOException {
     FolderPlans plans =
-        plans(exchange, "Use DELETE /kv/KEY, or ?prefix=photos/ to delete all keys below photos/.");
+        plans(
+            scope(
+                exchange,
+                "Use DELETE /kv/KEY, or ?prefix=photos/ to delete all keys below photos/."));
     Instant since = TimeParameters.past(exchange, SINCE, clock).orElse(Instant.EPOCH);
     boolean isOnlyHeld = exchange.query().flag(KvProtocol.HELD);
     boolean isForever = isOnlyHeld || exchange.query().flag(KvProtocol.FOREVER);
     boolean countsHeld =
         !isOnlyHeld
             && (since.isAfter(Instant.EPOCH) || (!isForever && exchange.query().flag(DRY_RUN)));
+    if (isForever) {
+      requireHistoryForSteps(exchange);
+    }
     answer(
         exchange,
         () -> {
-          Iterator<Planned> plan =
-              isForever
-                  ? plans.remove((isOnlyHeld ? Removal.HELD : Removal.FOREVER).onlySince(since))
-                  : plans.delete(since);
+          Iterator<FolderStep> plan =
+              isForever ? plans.destroy(isOnlyHeld, since, clock.instant()) : plans.delete(since);
           return new FolderRun(FolderRun.Kind.DELETED, countsHeld ? plans.notingHeld(plan) : plan);
         });
   }
 
   /** Answers a request that removes the old versions of a folder. */
   void removeOldVersions(Exchange exchange) throws IOException {
-    FolderPlans plans =
-        plans(exchange, "Name a key, or use ?prefix=photos/ for all keys below photos/.");
-    answer(exchange, () -> new FolderRun(FolderRun.Kind.DELETED, plans.removeOldVersions()));
+    ListScope scope =
+        scope(exchange, "Name a key, or use ?prefix=photos/ for all keys below photos/.");
+    requireHistoryForSteps(exchange);
+    answer(
+        exchange,
+        () ->
+            new FolderRun(FolderRun.Kind.DELETED, plans(scope).removeOldVersions(clock.instant())));
   }
 
-  /** Answers a request that removes the old versions of one key. */
+  /** Answers a request that removes the old versions of one key, or one of them. */
   void removeOldVersionsOf(Exchange exchange, Key key) throws IOException {
     FolderPlans plans =
-        new FolderPlans(
-            keys,
-            ListScope.of("").as(ListScope.Kind.VERSIONS).below(key, Long.MAX_VALUE),
-            WriteHeaders.of(exchange, new Precondition.None()));
-    answer(exchange, () -> new FolderRun(FolderRun.Kind.DELETED, plans.removeOldVersions()));
+        plans(ListScope.of("").as(ListScope.Kind.VERSIONS).below(key, Long.MAX_VALUE));
+    Optional<VersionId> only = ValueHandler.version(exchange);
+    answer(
+        exchange,
+        () ->
+            new FolderRun(
+                FolderRun.Kind.DELETED,
+                Iterators.filter(
+                    plans.removeOldVersions(clock.instant()),
+                    step -> only.map(VersionId.of(step.version())::equals).orElse(true))));
   }
 
   /** Answers a request that locks the objects which lack the lock of their bucket. */
   void protect(Exchange exchange) throws IOException {
-    FolderPlans plans =
-        plans(exchange, "Use ?prefix=backups/ to lock all objects of the bucket backups.");
-    LockRule rule = rules.get().of(plans.scope().prefix()).lock();
+    ListScope scope =
+        scope(exchange, "Use ?prefix=backups/ to lock all objects of the bucket backups.");
+    LockRule rule = control.rules().of(scope.prefix()).lock();
     if (rule.mode() == null) {
       throw new KittenException(
           ErrorCode.CONFLICT,
           "This bucket gives its objects no lock. Set one with `kittenfs bucket set BUCKET --lock DAYS`. Nothing was changed.");
     }
     // The clock of an owner may be behind, and the longest period must pass there.
+    Instant now = clock.instant().minus(Duration.ofMinutes(rule.renews() ? 1 : 0));
     answer(
         exchange,
-        () ->
-            new FolderRun(
-                FolderRun.Kind.LOCKED,
-                plans.protect(
-                    rule, clock.instant().minus(Duration.ofMinutes(rule.renews() ? 1 : 0)))));
+        () -> new FolderRun(FolderRun.Kind.LOCKED, plans(scope).protect(rule, now)),
+        step -> new KeyCall.Lock(Key.of(step.key()), rule.lockUntil(now.plus(rule.length()))));
   }
 
   /**
@@ -116,8 +135,8 @@ final class PrefixOperations {
    * repeated request reverts nothing.
    */
   void undo(Exchange exchange) throws IOException {
-    FolderPlans plans =
-        plans(exchange, "Use ?key=KEY, or ?prefix=photos/ to restore all keys below photos/.");
+    ListScope scope =
+        scope(exchange, "Use ?key=KEY, or ?prefix=photos/ to restore all keys below photos/.");
     FolderUndo undo =
         new FolderUndo(
             TimeParameters.past(exchange, SINCE, clock), exchange.query().flag(REPLACED));
@@ -125,41 +144,62 @@ final class PrefixOperations {
     if (at.isPresent() && (undo.since().isPresent() || undo.withReplaced())) {
       throw invalid("Give ?at= without ?since= and ?replaced=.");
     }
-    Optional<Instant> time =
-        at.or(
-            () ->
-                undo.since().filter(any -> undo.withReplaced()).map(since -> since.minusMillis(1)));
-    if (time.isEmpty()) {
-      answer(exchange, () -> new FolderRun(FolderRun.Kind.RESTORED, plans.undo(undo)));
-      return;
-    }
+    requireHistoryForSteps(exchange);
     Supplier<List<Gap>> gaps =
-        () -> new HistoryGaps(keys, rules).at(plans.scope().prefix(), time.get());
+        () ->
+            at.or(undo::time)
+                .map(time -> new HistoryGaps(keys, control::rules).at(scope.prefix(), time))
+                .orElse(List.of());
     answer(
         exchange,
         () ->
             new FolderRun(
                 FolderRun.Kind.RESTORED,
                 at.isPresent()
-                    ? plans.restore(at.get(), true, gaps.get())
-                    : plans.undoTo(time.get(), undo),
+                    ? plans(scope).putBack(at.get(), anyOf(gaps.get()))
+                    : plans(scope).undo(undo),
                 gaps));
   }
 
-  private FolderPlans plans(Exchange exchange, String usage) {
-    return new FolderPlans(
-        keys, scope(exchange, usage), WriteHeaders.of(exchange, new Precondition.None()));
+  private static Predicate<String> anyOf(List<Gap> gaps) {
+    return key -> gaps.stream().anyMatch(gap -> gap.concerns(key));
+  }
+
+  private FolderPlans plans(ListScope scope) {
+    return new FolderPlans(new ClusterLists(keys, scope));
+  }
+
+  /** The steps name former values, as a list of versions does. */
+  private void requireHistoryForSteps(Exchange exchange) {
+    if (exchange.query().flag(STEPS)) {
+      String prefix = exchange.query().get("prefix").orElse("");
+      control.requireForKey(exchange, KeyActions.READ, prefix);
+      control.requireOwnHistory(exchange, prefix);
+    }
   }
 
   private void answer(Exchange exchange, Supplier<FolderRun> run) throws IOException {
+    ChangeOptions options = WriteHeaders.of(exchange, new Precondition.None());
+    answer(exchange, run, step -> new StepCalls(options, control.rules()).of(step));
+  }
+
+  private void answer(
+      Exchange exchange, Supplier<FolderRun> run, Function<FolderStep, KeyCall> callOf)
+      throws IOException {
     Conditions.refuse(exchange);
     boolean isDryRun = exchange.query().flag(DRY_RUN);
+    boolean showsSteps = exchange.query().flag(STEPS);
+    if (showsSteps && !isDryRun) {
+      throw invalid("Give ?steps= only with ?dry_run=true.");
+    }
     bulkhead.run(
         () -> {
-          if (isDryRun) {
+          if (showsSteps) {
+            run.get().show(exchange);
+          } else if (isDryRun) {
             Json.write(exchange, 200, run.get().count());
           } else {
-            run.get().change(keys.forRequest(exchange.requestId()), exchange);
+            run.get().change(keys.forRequest(exchange.requestId()), callOf, exchange);
           }
         });
   }

@@ -74,14 +74,22 @@ public final class TimeParameters {
    *
    * @param since the time from which on values go for good
    */
-  static Removal removal(boolean isForever, Optional<String> since) {
-    if (since.isPresent() && !isForever) {
+  static Removal removal(boolean isForever, boolean isOnlyHeld, Optional<String> since) {
+    if (since.isPresent() && !isForever && !isOnlyHeld) {
       throw KittenException.invalid("For one key, since needs forever. Nothing was changed.");
     }
-    return isForever
-        ? Removal.FOREVER.onlySince(
-            since.map(text -> parse(PrefixOperations.SINCE, text)).orElse(Instant.EPOCH))
+    return isForever || isOnlyHeld
+        ? (isOnlyHeld ? Removal.HELD : Removal.FOREVER)
+            .onlySince(since.map(text -> parse(PrefixOperations.SINCE, text)).orElse(Instant.EPOCH))
         : Removal.PRESENT;
+  }
+
+  /** Refuses a parameter that only an ordinary deletion can have. */
+  static void requirePlain(Removal removal, String name) {
+    if (!removal.equals(Removal.PRESENT)) {
+      throw KittenException.invalid(
+          "Give " + name + " without another kind of deletion. Nothing was changed.");
+    }
   }
 
   /** A parameter with a time such as 2026-03-01T12:00:00Z, or with a time span before now. */

@@ -5,6 +5,7 @@ import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.Problem;
+import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.KeyOperations;
 import io.kittenfs.keys.NotModifiedException;
 import io.kittenfs.keys.ReadOptions;
@@ -129,12 +130,16 @@ public record ValueHandler(KeyOperations keys) {
     remove(
         exchange,
         key,
-        TimeParameters.removal(isForever, exchange.query().get(PrefixOperations.SINCE)));
+        TimeParameters.removal(isForever, false, exchange.query().get(PrefixOperations.SINCE)));
   }
 
   /** The same for any kind of deletion. */
   public void remove(Exchange exchange, Key key, Removal removal) {
-    keys.remove(key, WriteHeaders.ofChange(exchange), removal)
+    remove(exchange, key, WriteHeaders.ofChange(exchange), removal);
+  }
+
+  void remove(Exchange exchange, Key key, ChangeOptions options, Removal removal) {
+    keys.remove(key, options, removal)
         .orElseThrow(KvResponses::missing)
         .version()
         .filter(version -> removal.kind() != Removal.Kind.FOREVER)

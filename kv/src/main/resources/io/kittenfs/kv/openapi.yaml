@@ -53,6 +53,7 @@ paths:
         - {name: prefix, in: query, required: true, schema: {type: string}, example: photos/}
         - {name: exact, in: query, description: required for a prefix without a final slash, schema: {type: boolean}}
         - {name: dry_run, in: query, description: only count, schema: {type: boolean}}
+        - {name: steps, in: query, description: "with dry_run: a line for each step, and then the totals", schema: {type: boolean}}
         - {name: since, in: query, description: "only values that were stored in this time, or since this timestamp", schema: {type: string}, example: 2h}
         - {name: held, in: query, description: "delete no keys, but the values that tokens with safe_write have deleted or replaced", schema: {type: boolean}}
         - {$ref: "#/components/parameters/Forever"}
@@ -61,7 +62,7 @@ paths:
           description: the count, or lines of progress
           content:
             application/json: {schema: {$ref: "#/components/schemas/Deleted"}}
-            application/x-ndjson: {schema: {$ref: "#/components/schemas/Deleted"}}
+            application/x-ndjson: {schema: {anyOf: [{$ref: "#/components/schemas/Deleted"}, {$ref: "#/components/schemas/Step"}]}}
         default: {$ref: "#/components/responses/Problem"}
   /kv/{key}:
     parameters:
@@ -121,7 +122,9 @@ paths:
       parameters:
         - {$ref: "#/components/parameters/IfMatch"}
         - {$ref: "#/components/parameters/Forever"}
-        - {name: since, in: query, description: "with forever: what was stored earlier stays in the history", schema: {type: string, format: date-time}}
+        - {name: since, in: query, description: "with forever or held: what was stored earlier stays in the history", schema: {type: string, format: date-time}}
+        - {name: held, in: query, description: destroys only the held values, schema: {type: boolean}}
+        - {name: hold, in: query, description: the deleted value stays on a full disk, schema: {type: boolean}}
         - {$ref: "#/components/parameters/IdempotencyKey"}
       responses:
         "204": {description: it is gone}
@@ -154,6 +157,7 @@ paths:
         - {$ref: "#/components/parameters/Versioning"}
         - {$ref: "#/components/parameters/KeepVersions"}
         - {$ref: "#/components/parameters/LockDays"}
+        - {name: like, in: query, description: a bucket whose settings it gets; not with other settings, schema: {type: string}}
       responses:
         "201": {description: it exists}
         default: {$ref: "#/components/responses/Problem"}
@@ -162,6 +166,19 @@ paths:
       summary: Delete an empty bucket with all its settings
       responses:
         "204": {description: it is gone}
+        default: {$ref: "#/components/responses/Problem"}
+  /kv:buckets/{name}/due:
+    parameters:
+      - {name: name, in: path, required: true, schema: {type: string}, example: photos}
+    get:
+      tags: [keys]
+      summary: Count what a lifecycle rule would remove at once
+      parameters:
+        - {name: folder, in: query, description: the prefix of the rule inside the bucket, schema: {type: string}}
+        - {name: days, in: query, description: after which it deletes objects, schema: {type: integer, minimum: 0, maximum: 999999}}
+        - {name: noncurrent_days, in: query, description: after which it destroys old versions, schema: {type: integer, minimum: 0, maximum: 999999}}
+      responses:
+        "200": {$ref: "#/components/responses/Document"}
         default: {$ref: "#/components/responses/Problem"}
   /kv:buckets/{name}/quota:
     parameters:
@@ -214,12 +231,13 @@ paths:
         - {name: prefix, in: query, required: true, schema: {type: string}, example: photos/}
         - {name: exact, in: query, description: required for a prefix without a final slash, schema: {type: boolean}}
         - {name: dry_run, in: query, description: only count, schema: {type: boolean}}
+        - {name: steps, in: query, description: "with dry_run: a line for each step, and then the totals", schema: {type: boolean}}
       responses:
         "200":
           description: the count, or lines of progress
           content:
             application/json: {schema: {$ref: "#/components/schemas/Deleted"}}
-            application/x-ndjson: {schema: {$ref: "#/components/schemas/Deleted"}}
+            application/x-ndjson: {schema: {anyOf: [{$ref: "#/components/schemas/Deleted"}, {$ref: "#/components/schemas/Step"}]}}
         default: {$ref: "#/components/responses/Problem"}
   /kv:versions/{key}:
     parameters:
@@ -245,6 +263,7 @@ paths:
       summary: Destroy the old versions of a key; its present value stays
       parameters:
         - {name: dry_run, in: query, description: only count, schema: {type: boolean}}
+        - {$ref: "#/components/parameters/Version"}
       responses:
         "200":
           description: the count, or lines of progress
@@ -324,13 +343,14 @@ paths:
         - {name: replaced, in: query, description: "replaced values too, if they are older than the present ones; with since, the values of that time", schema: {type: boolean}}
         - {$ref: "#/components/parameters/At"}
         - {name: dry_run, in: query, description: only count, schema: {type: boolean}}
+        - {name: steps, in: query, description: "with dry_run: a line for each step, and then the totals", schema: {type: boolean}}
         - {$ref: "#/components/parameters/IdempotencyKey"}
       responses:
         "200":
           description: the count, or lines of progress
           content:
             application/json: {schema: {$ref: "#/components/schemas/Restored"}}
-            application/x-ndjson: {schema: {$ref: "#/components/schemas/Restored"}}
+            application/x-ndjson: {schema: {anyOf: [{$ref: "#/components/schemas/Restored"}, {$ref: "#/components/schemas/Step"}]}}
         default: {$ref: "#/components/responses/Problem"}
   /kv:undo/{key}:
     parameters:
@@ -1183,7 +1203,7 @@ components:
         bytes: {type: integer}
         deleted: {type: integer}
         not_kept: {type: integer, description: "with since or dry_run: the keys that hold an earlier value. Undo brings back the deleted one first"}
-        locked: {type: integer, description: "the old versions that stay, because they are locked or held"}
+        locked: {type: integer, description: "the old versions that stay, because they are locked or held; with forever, the keys that have a locked version"}
     Restored:
       type: object
       required: [keys, bytes]
@@ -1197,6 +1217,15 @@ components:
         gaps: {$ref: "#/components/schemas/Gaps"}
         older_held: {type: integer, description: the keys that hold an older value than the one that came back}
         overtaken: {type: integer, description: "the keys that stay, because they have changed meanwhile"}
+    Step:
+      type: object
+      required: [key, bytes]
+      properties:
+        key: {type: string}
+        version: {type: string}
+        bytes: {type: integer}
+        note: {type: string, description: "why the key stays, or may stay"}
+        line: {$ref: "#/components/schemas/BatchLine"}
     BatchLine:
       type: object
       description: has get, put, delete or undo, each with a key
@@ -1206,8 +1235,10 @@ components:
         delete: {type: string}
         undo: {type: string}
         forever: {type: boolean}
-        since: {type: string, format: date-time, description: with forever}
-        version: {type: string, description: for undo}
+        held: {type: boolean, description: destroys only the held values}
+        hold: {type: boolean, description: the deleted value stays on a full disk}
+        since: {type: string, format: date-time, description: with forever or held}
+        version: {type: string, description: "for undo; with delete, the old version to destroy"}
         value: {type: string}
         base64: {type: string}
         content_type: {type: string}

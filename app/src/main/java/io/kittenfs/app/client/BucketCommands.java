@@ -2,9 +2,11 @@ package io.kittenfs.app.client;
 
 import com.google.common.base.CharMatcher;
 import io.kittenfs.client.internal.Call;
+import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.BucketName;
 import io.kittenfs.model.PastBucket;
 import io.kittenfs.wire.BucketInfo;
+import io.kittenfs.wire.DueTotals;
 import io.kittenfs.wire.FolderTotals;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.WireJson;
@@ -47,9 +49,13 @@ public final class BucketCommands {
       super(context);
     }
 
-    /** Also takes the bucket as other commands name it: kv:photos/. */
     final String name() {
-      String name = CharMatcher.is('/').trimTrailingFrom(keyOrFolder(place));
+      return nameIn(place);
+    }
+
+    /** Also takes the bucket as other commands name it: kv:photos/. */
+    final String nameIn(String argument) {
+      String name = CharMatcher.is('/').trimTrailingFrom(keyOrFolder(argument));
       if (!BucketName.isValid(name)) {
         throw wrong(BucketName.RULE + ".");
       }
@@ -73,13 +79,24 @@ public final class BucketCommands {
     @Mixin private QuotaFlags quota;
     @Mixin private VersionFlags versions;
 
+    @Option(
+        names = "--like",
+        paramLabel = "BUCKET",
+        description =
+            "Give it all settings of this bucket, also public folders and lock. Use it before kittenfs mv, to rename a bucket.")
+    private String model;
+
     Create(CommandContext context) {
       super(context);
     }
 
     @Override
     protected int run(RemoteKeys keys) throws IOException {
-      keys.ask(versions.addedTo(quota.addedTo(Call.of("POST", path()))));
+      if (model != null && !(quota.isEmpty() && versions.isEmpty())) {
+        throw wrong("Give --like without other settings.");
+      }
+      Call call = versions.addedTo(quota.addedTo(Call.of("POST", path())));
+      keys.ask(model == null ? call : call.with("like", nameIn(model)));
       messages().println("Created the bucket " + name() + ".");
       return ExitCode.OK;
     }
@@ -134,6 +151,11 @@ public final class BucketCommands {
     @Mixin private QuotaFlags quota;
     @Mixin private VersionFlags versions;
 
+    @Option(
+        names = {"-y", "--yes"},
+        description = "At a terminal: do not ask before --keep-versions destroys old versions.")
+    private boolean isSure;
+
     Change(CommandContext context) {
       super(context);
     }
@@ -142,6 +164,9 @@ public final class BucketCommands {
     protected int run(RemoteKeys keys) throws IOException {
       if (quota.isEmpty() && versions.isEmpty()) {
         throw wrong("Give --quota, --quota-objects, --versions, --keep-versions or --lock.");
+      }
+      if (!isSure && versions.keptDays().isPresent() && context().isAtTerminal().getAsBoolean()) {
+        confirm(keys, versions.keptDays().get());
       }
       if (!quota.isEmpty()) {
         keys.ask(quota.addedTo(Call.of("PUT", path() + "/quota")));
@@ -159,6 +184,31 @@ public final class BucketCommands {
         aboutLock(keys, bucket).forEach(messages()::println);
       }
       return ExitCode.OK;
+    }
+
+    private void confirm(RemoteKeys keys, String days) throws IOException {
+      String amount;
+      try {
+        DueTotals due =
+            keys.read(
+                Call.of("GET", path() + "/due").with("noncurrent_days", days), DueTotals.class);
+        if (due.versions() == 0) {
+          return;
+        }
+        amount = "%,d old versions with %,d bytes".formatted(due.versions(), due.versionBytes());
+      } catch (CommandFailure e) {
+        if (!e.is(ErrorCode.NOT_FOUND)) {
+          throw e;
+        }
+        // If the bucket exists, the store runs a release that cannot count them.
+        keys.ask(Call.of("GET", path()));
+        amount = "all old versions";
+      }
+      if (!isConfirmed(
+          "Destroy %s of %s that were deleted or replaced more than %s days ago? This cannot be undone."
+              .formatted(amount, name(), days))) {
+        throw new CommandFailure("Nothing was changed.");
+      }
     }
   }
 

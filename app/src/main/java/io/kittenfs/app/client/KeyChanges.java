@@ -3,10 +3,11 @@ package io.kittenfs.app.client;
 import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.kittenfs.api.ListingEntry;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.error.ErrorCode;
+import io.kittenfs.keys.FolderStep;
+import io.kittenfs.keys.FolderStep.Action;
+import io.kittenfs.keys.FolderStep.Note;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.WireJson;
 import java.io.BufferedReader;
@@ -14,19 +15,17 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
- * Deletes or brings back many keys with {@code POST /kv:batch}. What a batch refuses for the
- * moment, or a proxy does not pass, is sent by itself. Not thread-safe.
+ * Runs the steps of a plan with {@code POST /kv:batch}. What a batch refuses for the moment, or a
+ * proxy does not pass, is sent by itself. Not thread-safe.
  */
 final class KeyChanges {
 
@@ -47,66 +46,40 @@ final class KeyChanges {
   private final RemoteKeys keys;
   private final List<Change> waiting = new ArrayList<>();
   private int bytes;
-  private long changed;
+  private final PrintWriter messages;
+  private long restored;
+  private long deleted;
+  private long overtaken;
+  private long staying;
 
-  /** A line of a batch, and the same as a request. */
-  private record Change(String key, byte[] line, Call alone) {}
+  /** False once a node of an earlier release has refused to hold a value. */
+  private boolean canHold = true;
 
-  private record Answer(String key, int status, String detail) {}
-
-  KeyChanges(RemoteKeys keys) {
-    this.keys = keys;
-  }
-
-  /**
-   * Deletes a key.
-   *
-   * @param since with forever: values from before this stay
-   */
-  void delete(String key, boolean forever, Optional<Instant> since) throws IOException {
-    Map<String, Object> line = new HashMap<>(Map.of("delete", key));
-    Call call = Call.ofKey("DELETE", key);
-    if (forever) {
-      line.put(KvProtocol.FOREVER, true);
-      since.ifPresent(time -> line.put("since", time.toString()));
-      call =
-          call.with(KvProtocol.FOREVER, true)
-              .withAll(since.map(time -> Map.of("since", time.toString())).orElse(Map.of()));
+  /** A step, and its line of a batch. */
+  private record Change(FolderStep step, Map<String, Object> members, byte[] line) {
+    String key() {
+      return step.key();
     }
-    add(key, line, call);
   }
 
-  /** Deletes a key, unless it has changed since it was listed. */
-  void delete(ListingEntry listed) throws IOException {
-    add(
-        listed.key(),
-        Map.of("delete", listed.key(), "if_match", listed.etag()),
-        Call.ofKey("DELETE", listed.key()).withHeaders(Map.of("If-Match", listed.etag())));
+  private record Answer(String key, int status, String detail, String etag) {}
+
+  KeyChanges(RemoteKeys keys, PrintWriter messages) {
+    this.keys = keys;
+    this.messages = messages;
   }
 
   /**
-   * Brings back a value, unless its key has changed since it was listed.
+   * Runs a step, now or later.
    *
-   * @param etag of the present value; empty if there is none
-   * @param version empty for the newest former value
+   * @param isConfirmed as for {@link FolderStep#line}
    */
-  void undo(String key, Optional<String> etag, Optional<String> version) throws IOException {
-    Map<String, String> which = version.map(id -> Map.of(KvProtocol.VERSION, id)).orElse(Map.of());
-    Map<String, String> line = new HashMap<>(which);
-    line.putAll(
-        Map.of("undo", key, etag.isPresent() ? "if_match" : "if_none_match", etag.orElse("*")));
-    add(
-        key,
-        line,
-        Call.of("POST", "/kv:undo")
-            .with("key", key)
-            .withAll(which)
-            .withHeaders(
-                Map.of(etag.isPresent() ? "If-Match" : "If-None-Match", etag.orElse("*"))));
-  }
-
-  private void add(String key, Map<String, ?> line, Call alone) throws IOException {
-    Change change = new Change(key, WireJson.write(line), alone);
+  void add(FolderStep step, boolean isConfirmed) throws IOException {
+    Map<String, Object> members = step.line(isConfirmed);
+    if (!canHold) {
+      members.remove(KvProtocol.HOLD);
+    }
+    Change change = new Change(step, members, WireJson.write(members));
     waiting.add(change);
     bytes += change.line().length;
     if (waiting.size() == MAX_LINES || bytes >= MAX_BYTES) {
@@ -114,26 +87,87 @@ final class KeyChanges {
     }
   }
 
-  /** Sends the rest, and returns for how many keys there was something to change. */
-  @CanIgnoreReturnValue
-  long finish() throws IOException {
+  /** Sends the rest. */
+  FolderWork.Result finish() throws IOException {
     flush();
-    return changed;
+    return new FolderWork.Result(restored, deleted, overtaken, staying);
   }
 
   private void flush() throws IOException {
     for (Change refused : waiting.isEmpty() ? waiting : sendTogether()) {
       try {
-        keys.send(refused.alone()).close();
-        changed++;
+        count(refused, sendAlone(refused), false);
       } catch (CommandFailure e) {
         if (!isUnchanged(e)) {
           throw e;
         }
+        count(refused, false, e.is(ErrorCode.PRECONDITION_FAILED) && keys.exists(refused.key()));
       }
     }
     waiting.clear();
     bytes = 0;
+  }
+
+  private void count(Change change, boolean hasChanged, boolean hasOtherValue) {
+    if (!hasChanged) {
+      Note why = change.step().ifUnchanged();
+      overtaken += hasOtherValue || why == Note.OVERTAKEN ? 1 : 0;
+      staying += why == Note.LOCKED || why == Note.HELD ? 1 : 0;
+    } else if (change.step().action() == Action.RESTORE) {
+      restored++;
+    } else {
+      deleted++;
+    }
+  }
+
+  /** Returns whether something has changed. Releases before 1.3 refuse some of the parameters. */
+  private boolean sendAlone(Change change) throws IOException {
+    Action action = change.step().action();
+    try {
+      if (action == Action.DESTROY_VERSION) {
+        return keys.changeMany(request(change)).deleted() > 0;
+      }
+      keys.send(request(change)).close();
+      return true;
+    } catch (CommandFailure e) {
+      if (!e.is(ErrorCode.INVALID_REQUEST)) {
+        throw e;
+      }
+      if (action == Action.DESTROY_VERSION || action == Action.DESTROY_HELD) {
+        throw new CommandFailure(
+            "This store cannot limit the removal to what was counted. Upgrade it, or add --yes. It answered: "
+                + e.getMessage());
+      }
+      if (action != Action.DELETE_AND_HOLD || !canHold) {
+        throw e;
+      }
+      canHold = false;
+      messages.println(
+          "This store runs an earlier release, so a full disk can remove the deleted objects from undo.");
+      return sendAlone(change);
+    }
+  }
+
+  /** The request that does the same as a line. */
+  private Call request(Change change) {
+    Call call =
+        switch (change.step().action()) {
+          case RESTORE -> Call.of("POST", "/kv:undo").with("key", change.key());
+          case DESTROY_VERSION -> Call.of("DELETE", KvProtocol.VERSIONS).with("key", change.key());
+          default -> Call.ofKey("DELETE", change.key());
+        };
+    for (Map.Entry<String, Object> member : change.members().entrySet()) {
+      String text = member.getValue().toString();
+      call =
+          switch (member.getKey()) {
+            case "undo", "delete" -> call;
+            case "if_match" -> call.withHeaders(Map.of("If-Match", text));
+            case "if_none_match" -> call.withHeaders(Map.of("If-None-Match", text));
+            case KvProtocol.HOLD -> canHold ? call.with(KvProtocol.HOLD, text) : call;
+            default -> call.with(member.getKey(), text);
+          };
+    }
+    return call;
   }
 
   private static boolean isUnchanged(CommandFailure failure) {
@@ -184,7 +218,10 @@ final class KeyChanges {
     for (int i = 0; i < answers.size(); i++) {
       Answer answer = answers.get(i);
       if (answer.status() / 100 == 2) {
-        changed++;
+        count(waiting.get(i), true, false);
+      } else if (answer.status() == ErrorCode.NOT_FOUND.status()
+          || answer.status() == ErrorCode.PRECONDITION_FAILED.status()) {
+        count(waiting.get(i), false, answer.etag() != null);
       } else if (answer.status() == ErrorCode.UNAVAILABLE.status()) {
         refused.add(waiting.get(i));
       } else {
@@ -194,7 +231,6 @@ final class KeyChanges {
                 ClientCommand.printable("kv:" + answer.key() + ": " + answer.detail())));
       }
     }
-    failures.removeIf(KeyChanges::isUnchanged);
     if (!failures.isEmpty()) {
       // The refusal of one key must not hide that another may have changed.
       throw Collections.max(

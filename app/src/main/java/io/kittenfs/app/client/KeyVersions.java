@@ -22,20 +22,6 @@ public record KeyVersions(RemoteKeys keys) {
     boolean holdsFor(String key) throws IOException;
   }
 
-  Sequence<ListingEntry> present(String prefix) {
-    return visitor -> keys.list(prefix, Map.of(), visitor);
-  }
-
-  /** The kept values of keys that do not exist. */
-  Sequence<ListingEntry> deleted(String prefix) {
-    return visitor -> keys.list(prefix, Map.of(DELETED, "true"), visitor);
-  }
-
-  /** The kept values of all keys. */
-  Sequence<ListingEntry> kept(String prefix) {
-    return visitor -> keys.list(prefix, Map.of(DELETED, "all"), visitor);
-  }
-
   /**
    * The pages of a list of histories.
    *
@@ -70,8 +56,11 @@ public record KeyVersions(RemoteKeys keys) {
 
   /** Those of one key. */
   public Sequence<VersionEntry> historyOf(String key) {
-    return entries(
-        pages(Call.of("GET", KvProtocol.VERSIONS).with("key", key).with("limit", RemoteKeys.PAGE)));
+    return entries(pages(firstCallOf(key)));
+  }
+
+  static Call firstCallOf(String key) {
+    return Call.of("GET", KvProtocol.VERSIONS).with("key", key).with("limit", RemoteKeys.PAGE);
   }
 
   private static Sequence<VersionEntry> entries(Sequence<HistoryPage> pages) {

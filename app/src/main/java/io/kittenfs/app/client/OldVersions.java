@@ -1,70 +1,85 @@
 package io.kittenfs.app.client;
 
-import io.kittenfs.api.VersionEntry;
 import io.kittenfs.client.internal.Call;
+import io.kittenfs.keys.FolderPlans;
+import io.kittenfs.keys.FolderStep;
+import io.kittenfs.keys.FolderStep.Note;
 import io.kittenfs.wire.FolderTotals;
 import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
-import java.util.Map;
-import java.util.concurrent.atomic.LongAdder;
+import java.util.Iterator;
+import java.util.LongSummaryStatistics;
 
 /**
  * Removes the versions of a key or a folder that are not present: {@code kittenfs rm
  * --old-versions}.
  */
-record OldVersions(ClientCommand command, RemoteKeys keys, boolean isSure, boolean isDryRun) {
+record OldVersions(ClientCommand command, RemoteKeys keys, Selection selection, boolean asks) {
 
   /** Returns whether there were any. Fails if some stay. */
   boolean remove(String place) throws IOException {
-    if (isDryRun) {
-      return preview(place);
-    }
+    return (asks || selection.isDryRun()) ? byName(place) : atOnce(place);
+  }
+
+  private boolean atOnce(String place) throws IOException {
     Call call =
         Call.of("DELETE", KvProtocol.VERSIONS).with(place.endsWith("/") ? "prefix" : "key", place);
-    FolderTotals found = keys.ask(call.with("dry_run", true), FolderTotals.class);
-    if (found.keys() == 0) {
+    if (keys.ask(call.with("dry_run", true), FolderTotals.class).keys() == 0) {
       return false;
     }
-    if (!isSure
-        && !command.isConfirmed(
-            "Destroy %,d old versions and delete markers with %,d bytes of kv:%s? Present objects stay, but deleted ones cannot come back."
-                .formatted(found.keys(), found.bytes(), ClientCommand.printable(place)))) {
-      throw new CommandFailure("Nothing was deleted.");
-    }
     FolderTotals done = keys.changeMany(call);
-    command.messages().printf("Removed %,d old versions and delete markers.%n", done.deleted());
+    report(done.deleted());
     if (done.locked() > 0) {
-      throw new CommandFailure(
-          "%,d old versions stay, because they are locked or held. If a token was stolen, `kittenfs purge-token TOKEN --since TIME` on the machine destroys all that it has stored since then."
-              .formatted(done.locked()));
+      throw staying(place, done.locked());
     }
     return true;
   }
 
-  private boolean preview(String place) throws IOException {
-    KeyVersions versions = new KeyVersions(keys);
-    LongAdder found = new LongAdder();
-    (place.endsWith("/")
-            ? versions.history(place, Map.of("former", "true"))
-            : versions.historyOf(place))
-        .filter(
-            entry ->
-                entry.kind() != VersionEntry.Kind.UNDO
-                    && !(entry.latest() && entry.value() != null))
-        .forEach(
-            entry -> {
-              found.increment();
-              Selection.would(
-                  command,
-                  "delete",
-                  "version "
-                      + entry.version()
-                      + " of kv:"
-                      + entry.key()
-                      + (entry.lock() != null || entry.held()
-                          ? ", unless it is still locked or held"
-                          : ""));
-            });
-    return found.sum() > 0;
+  private boolean byName(String place) throws IOException {
+    try (FolderWork work = new FolderWork(command, selection, place)) {
+      work.addAll(plan(place));
+      LongSummaryStatistics found = work.sizes(FolderStep::changes);
+      if (found.getCount() == 0) {
+        return false;
+      }
+      if (asks
+          && !command.isConfirmed(
+              "Destroy %,d old versions and delete markers with %,d bytes of kv:%s? Present objects stay, but deleted ones cannot come back."
+                  .formatted(found.getCount(), found.getSum(), ClientCommand.printable(place)))) {
+        throw new CommandFailure("Nothing was deleted.");
+      }
+      FolderWork.Result done = work.run(keys, asks);
+      if (asks) {
+        report(done.deleted());
+      }
+      if (done.staying() > 0) {
+        throw staying(place, done.staying());
+      }
+      return true;
+    }
+  }
+
+  private Iterator<FolderStep> plan(String place) {
+    return new FolderPlans(new RemoteLists(keys, place))
+        .removeOldVersions(command.context().clock().instant());
+  }
+
+  private void report(long deleted) {
+    command.messages().printf("Removed %,d old versions and delete markers.%n", deleted);
+  }
+
+  /** Names a lock only if what is left has one. */
+  private CommandFailure staying(String place, long count) throws IOException {
+    long locked;
+    try (FolderWork left = new FolderWork(command, selection, place)) {
+      left.addAll(plan(place));
+      locked = left.sizes(step -> step.ifUnchanged() == Note.LOCKED).getCount();
+    }
+    String held =
+        "held. A version is held for the time of undo if a token with safe_write has deleted or replaced it, and while `kittenfs status` reports a jump of the clock";
+    return new CommandFailure(
+        "%,d old versions stay, because they are %s. If a token was stolen, `kittenfs purge-token TOKEN --since TIME` on the machine destroys all that it has stored since then."
+            .formatted(
+                count, locked >= count ? "locked" : locked > 0 ? "locked or " + held : held));
   }
 }

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
@@ -58,21 +57,6 @@ public final class PastKeys {
     return entry;
   }
 
-  /** Whether a key of a folder has no entry. It reads the list once. */
-  KeyVersions.KeyPredicate isMissingBelow(String folder) {
-    AtomicReference<HistoryPage> page = new AtomicReference<>();
-    return key -> {
-      while (page.get() == null
-          || (page.get().next() != null && KeyLookup.ORDER.compare(page.get().next(), key) < 0)) {
-        page.set(
-            versions.read(
-                KeyVersions.firstCall(folder, parameters)
-                    .with("after", page.get() == null ? "" : page.get().next())));
-      }
-      return KeyVersions.entryOf(key, page.get()).isEmpty();
-    };
-  }
-
   /** The gaps of all that was read so far. */
   List<Gap> gaps() {
     return List.copyOf(gaps);
@@ -90,8 +74,17 @@ public final class PastKeys {
         .forEach((prefix, some) -> failures.add("kv:" + prefix, describe(some)));
   }
 
+  /** Whether a gap is all the time before the store began to record its history. */
+  static boolean isBeforeHistory(Gap gap) {
+    return gap.from().equals(Instant.EPOCH) && gap.span().to() != Span.OPEN;
+  }
+
   private static String describe(Collection<Gap> gaps) {
     Gap last = Collections.max(gaps, Comparator.comparing(Gap::to));
+    if (isBeforeHistory(last)) {
+      return "objects of that time may be missing, because the history of this store begins at "
+          + last.to();
+    }
     return "objects of that time may be missing, because the history is incomplete until "
         + (last.span().to() == Span.OPEN ? "all machines are upgraded" : last.to());
   }

@@ -1,9 +1,10 @@
 package io.kittenfs.app.client;
 
-import io.kittenfs.api.ListingEntry;
-import io.kittenfs.api.VersionEntry;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.error.ErrorCode;
+import io.kittenfs.keys.FolderPlans;
+import io.kittenfs.keys.FolderStep;
+import io.kittenfs.keys.FolderStep.Note;
 import io.kittenfs.wire.FolderTotals;
 import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
@@ -11,12 +12,10 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.time.Instant;
-import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.atomic.LongAdder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
@@ -68,7 +67,7 @@ public final class Rm extends ClientCommand {
       names = "--held",
       description =
           "Delete no objects, but the versions below a folder that tokens with safe_write have deleted or"
-              + " replaced. This cannot be undone.")
+              + " replaced, or that undo --at or --by has deleted. This cannot be undone.")
   private boolean isOnlyHeld;
 
   @Option(
@@ -198,11 +197,15 @@ public final class Rm extends ClientCommand {
     if (isOnlyOld) {
       return removeOldVersions(keys, folder);
     }
-    return selection.needsNames() ? byName(keys, folder) : atOnce(keys, folder);
+    return (selection.needsNames() || asks()) ? byName(keys, folder) : atOnce(keys, folder);
   }
 
   private boolean removeOldVersions(RemoteKeys keys, String place) throws IOException {
-    return new OldVersions(this, keys, isSure || isForced, selection.isDryRun()).remove(place);
+    return new OldVersions(this, keys, selection, asks()).remove(place);
+  }
+
+  private boolean asks() {
+    return !isSure && !isForced && !selection.isDryRun();
   }
 
   private boolean atOnce(RemoteKeys keys, String folder) throws IOException {
@@ -217,72 +220,52 @@ public final class Rm extends ClientCommand {
     if (found.keys() == 0) {
       return false;
     }
-    confirm(keys, folder, found.keys(), found.bytes());
+    requireNoLocks(folder, found.locked());
     return keys.changeMany(call).deleted() > 0 || !isOnlyHeld;
   }
 
-  /** A value that goes with its key. A delete marker has no bytes. */
-  private record Deletion(String key, long size, Instant modified) {
-    static Deletion of(ListingEntry value) {
-      return new Deletion(value.key(), value.size(), value.modifiedAt());
-    }
-
-    static Deletion of(VersionEntry entry) {
-      return entry.value() == null
-          ? new Deletion(entry.key(), 0, entry.storedAt())
-          : of(entry.value());
-    }
-  }
-
   private boolean byName(RemoteKeys keys, String folder) throws IOException {
-    Optional<Instant> start = Optional.ofNullable(since).map(it -> it.time(context().clock()));
-    // Only the keys that the user has confirmed are deleted.
-    try (SortedSpool<Deletion> plan =
-        new SortedSpool<>(Deletion.class, Comparator.comparing(Deletion::key, KeyLookup.ORDER))) {
-      LongAdder count = new LongAdder();
-      LongAdder bytes = new LongAdder();
-      AtomicReference<String> last = new AtomicReference<>();
-      candidates(new KeyVersions(keys), folder)
-          .filter(
-              value ->
-                  start.filter(value.modified()::isBefore).isEmpty()
-                      && !selection.excludes(value.key(), folder))
-          .forEach(
-              value -> {
-                bytes.add(value.size());
-                if (!value.key().equals(last.getAndSet(value.key()))) {
-                  count.increment();
-                  plan.add(value);
-                }
-              });
-      if (selection.isDryRun()) {
-        plan.forEach(value -> Selection.would(this, "delete", "kv:" + value.key()));
-      } else if (count.sum() > 0) {
-        confirm(keys, folder, count.sum(), bytes.sum());
-        KeyChanges changes = new KeyChanges(keys);
-        plan.forEach(value -> changes.delete(value.key(), isForever, start));
-        changes.finish();
+    Instant start = since == null ? Instant.EPOCH : since.time(context().clock());
+    try (FolderWork work = new FolderWork(this, selection, folder)) {
+      work.addAll(plan(keys, folder, start));
+      LongSummaryStatistics found = work.sizes(FolderStep::changes);
+      if (found.getCount() == 0) {
+        return false;
       }
-      return count.sum() > 0;
+      requireNoLocks(folder, work.count(Note.LOCKED));
+      if (asks()) {
+        confirm(keys, folder, found.getCount(), found.getSum());
+      }
+      FolderWork.Result done =
+          asks() && (isForever || isOnlyHeld)
+              ? work.runUnlessGrown(keys, plan(keys, folder, start))
+              : work.run(keys, asks());
+      if (done.overtaken() > 0) {
+        throw new CommandFailure(
+            "Not deleted: %,d objects that others changed after they were counted. Repeat this to delete them, too."
+                .formatted(done.overtaken()));
+      }
+      return true;
     }
   }
 
-  /** Those of one key follow each other. */
-  private Sequence<Deletion> candidates(KeyVersions versions, String folder) throws IOException {
-    if (!isForever && !isOnlyHeld) {
-      return versions.present(folder).map(Deletion::of);
+  private Iterator<FolderStep> plan(RemoteKeys keys, String folder, Instant start) {
+    FolderPlans plans = new FolderPlans(new RemoteLists(keys, folder));
+    return isForever || isOnlyHeld
+        ? plans.destroy(isOnlyHeld, start, context().clock().instant())
+        : plans.delete(start);
+  }
+
+  private static void requireNoLocks(String folder, long locked) throws CommandFailure {
+    if (locked > 0) {
+      throw new CommandFailure(
+          "%,d objects below kv:%s have a version that is locked. Nothing was deleted; leave out --forever, or spare them with --exclude."
+              .formatted(locked, printable(folder)));
     }
-    return versions
-        .history(folder, Map.of())
-        .filter(entry -> !isOnlyHeld || (entry.kind() == VersionEntry.Kind.UNDO && entry.held()))
-        .map(Deletion::of);
   }
 
   /** Asks, and says if undo cannot bring the keys back. */
   private void confirm(RemoteKeys keys, String folder, long count, long bytes) throws IOException {
-    if (isSure || isForced) {
-      return;
-    }
     boolean isFinal = isForever || isOnlyHeld || new KeyVersions(keys).isUndoOff().orElse(false);
     String question =
         "Delete %s%,d objects with %,d bytes below kv:%s?%s"

@@ -1,13 +1,13 @@
 package io.kittenfs.app.client;
 
-import io.kittenfs.api.ListingEntry;
 import io.kittenfs.app.home.ThisProgram;
 import io.kittenfs.client.internal.Call;
+import io.kittenfs.keys.FolderPlans;
+import io.kittenfs.keys.FolderStep.Note;
 import io.kittenfs.model.Gap;
 import io.kittenfs.wire.FolderTotals;
 import io.kittenfs.wire.FolderUndo;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
@@ -160,7 +160,7 @@ public final class Undo extends ClientCommand {
   private void reportOlderHeld(String subject, String key) {
     messages()
         .printf(
-            "%s an older version, which a token with safe_write has deleted or replaced. `kittenfs ls -r --versions %s` lists it, and --at brings it back.%n",
+            "%s an older version, which a token with safe_write or an undo has deleted or replaced. `kittenfs ls -r --versions %s` lists it, and --at brings it back.%n",
             subject, printable(ThisProgram.quoted("kv:" + key)));
   }
 
@@ -233,55 +233,15 @@ public final class Undo extends ClientCommand {
     FolderUndo undo =
         new FolderUndo(
             Optional.ofNullable(since).map(it -> it.time(context().clock())), withReplaced);
-    if (!withReplaced || undo.since().isEmpty()) {
-      long olderHeld =
-          selection.isDryRun()
-              ? 0
-              : keys.read(request(folder).with("dry_run", true), FolderTotals.class).olderHeld();
-      Totals last = undoLast(keys, folder, undo, any -> true);
-      return new Totals(last.restored(), last.notOlder(), 0, olderHeld, List.of());
+    RemoteLists lists = new RemoteLists(keys, folder);
+    try (FolderWork work = new FolderWork(this, selection, folder)) {
+      work.addAll(new FolderPlans(lists).undo(undo));
+      return new Totals(
+          work.run(keys, false).restored(),
+          work.count(Note.NOT_OLDER),
+          work.count(Note.LOST),
+          work.count(Note.OLDER_HELD),
+          lists.gaps(selection));
     }
-    Instant justBefore = undo.since().get().minusMillis(1);
-    UndoToTime.Totals ofThatTime =
-        new UndoToTime(this, keys, selection, new Since(justBefore.toString()))
-            .byName(folder, false, new FailureLog(messages()));
-    // A value from a backup was stored later than it is dated.
-    Totals dated =
-        undoLast(keys, folder, undo, new PastKeys(keys, justBefore).isMissingBelow(folder));
-    return new Totals(
-        ofThatTime.restored() + dated.restored(),
-        dated.notOlder(),
-        ofThatTime.lost(),
-        0,
-        ofThatTime.gaps());
-  }
-
-  private Totals undoLast(
-      RemoteKeys keys, String folder, FolderUndo undo, KeyVersions.KeyPredicate isWanted)
-      throws IOException {
-    KeyVersions versions = new KeyVersions(keys);
-    KeyLookup present = versions.lookUpPresent(folder);
-    KeyChanges changes = new KeyChanges(keys);
-    LongAdder previewed = new LongAdder();
-    LongAdder notOlder = new LongAdder();
-    (withReplaced ? versions.kept(folder) : versions.deleted(folder))
-        .filter(value -> undo.covers(value) && !selection.excludes(value.key(), folder))
-        .forEach(
-            value -> {
-              if (!isWanted.holdsFor(value.key())) {
-                return;
-              }
-              Optional<ListingEntry> now =
-                  withReplaced ? present.find(value.key()) : Optional.empty();
-              if (now.isPresent() && !FolderUndo.isOlder(value, now.get())) {
-                notOlder.increment();
-              } else if (selection.isDryRun()) {
-                Selection.would(this, "restore", "kv:" + value.key());
-                previewed.increment();
-              } else {
-                changes.undo(value.key(), now.map(ListingEntry::etag), Optional.empty());
-              }
-            });
-    return new Totals(previewed.sum() + changes.finish(), notOlder.sum(), 0, 0, List.of());
   }
 }

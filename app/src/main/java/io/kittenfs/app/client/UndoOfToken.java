@@ -3,10 +3,10 @@ package io.kittenfs.app.client;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.EnumMultiset;
 import com.google.common.collect.Multiset;
-import io.kittenfs.api.ListingEntry;
 import io.kittenfs.api.VersionEntry;
 import io.kittenfs.app.client.TokenTrace.Verdict;
 import io.kittenfs.http.RequestNotes;
+import io.kittenfs.keys.FolderStep;
 import io.kittenfs.model.BucketName;
 import io.kittenfs.model.Gap;
 import io.kittenfs.model.InternalKeys;
@@ -14,7 +14,6 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.PartKey;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -48,14 +47,6 @@ final class UndoOfToken {
   private TokenTrace trace;
 
   /**
-   * A change to make.
-   *
-   * @param present null if the key has no value
-   * @param version null to delete it
-   */
-  private record Step(String key, ListingEntry present, String version) {}
-
-  /**
    * @param name that of the token, or its id
    */
   UndoOfToken(
@@ -73,8 +64,7 @@ final class UndoOfToken {
    * @param folder empty text for the whole store
    */
   int run(String folder, boolean isSure) throws IOException {
-    try (SortedSpool<Step> steps =
-        new SortedSpool<>(Step.class, Comparator.comparing(Step::key, KeyLookup.ORDER))) {
+    try (FolderWork steps = new FolderWork(command, selection, folder)) {
       plan(folder, steps);
       // A gap from the beginning of time may be just the time before the store.
       List<Gap> blind =
@@ -113,7 +103,7 @@ final class UndoOfToken {
     }
   }
 
-  private void plan(String folder, SortedSpool<Step> steps) throws IOException {
+  private void plan(String folder, FolderWork steps) throws IOException {
     new KeyVersions(keys)
         .pages(folder, Map.of("details", "true"))
         .forEach(
@@ -146,7 +136,7 @@ final class UndoOfToken {
     return isIt;
   }
 
-  private void decide(String folder, SortedSpool<Step> steps) throws IOException {
+  private void decide(String folder, FolderWork steps) throws IOException {
     if (trace == null
         || selection.excludes(trace.key, folder)
         || trace.key.startsWith(PartKey.PREFIX)
@@ -157,8 +147,13 @@ final class UndoOfToken {
         trace.verdict() == Verdict.DELETE && isInGap() ? Verdict.LOST : trace.verdict();
     verdicts.add(verdict);
     switch (verdict) {
-      case RESTORE -> steps.add(new Step(trace.key, trace.present, trace.before.version()));
-      case DELETE -> steps.add(new Step(trace.key, trace.present, null));
+      case RESTORE ->
+          steps.add(
+              FolderStep.restoring(
+                  trace.before.value(),
+                  trace.before.version(),
+                  Optional.ofNullable(trace.present)));
+      case DELETE -> steps.add(FolderStep.deletingNewer(trace.present));
       case OVERTAKEN -> left("somebody else has changed it since");
       case LOST -> left("what it had before is no longer kept");
       default -> {}
@@ -208,37 +203,15 @@ final class UndoOfToken {
   }
 
   /** Returns how many keys had changed meanwhile. */
-  private long apply(SortedSpool<Step> steps) throws IOException {
-    if (selection.isDryRun()) {
-      steps.forEach(
-          step ->
-              Selection.would(
-                  command, step.version() == null ? "delete" : "restore", "kv:" + step.key()));
-      return 0;
+  private long apply(FolderWork steps) throws IOException {
+    FolderWork.Result done = steps.run(keys, false);
+    if (!selection.isDryRun()) {
+      command
+          .messages()
+          .printf(
+              "Restored %,d objects, and deleted %,d that %s had created.%n",
+              done.restored(), done.deleted(), name);
     }
-    KeyChanges deletions = new KeyChanges(keys);
-    KeyChanges restores = new KeyChanges(keys);
-    steps.forEach(
-        step -> {
-          if (step.version() == null) {
-            deletions.delete(step.present());
-          } else {
-            restores.undo(
-                step.key(),
-                Optional.ofNullable(step.present()).map(ListingEntry::etag),
-                Optional.of(step.version()));
-          }
-        });
-    long restored = restores.finish();
-    long deleted = deletions.finish();
-    command
-        .messages()
-        .printf(
-            "Restored %,d objects, and deleted %,d that %s had created.%n",
-            restored, deleted, name);
-    return verdicts.count(Verdict.RESTORE)
-        + (long) verdicts.count(Verdict.DELETE)
-        - restored
-        - deleted;
+    return done.overtaken();
   }
 }

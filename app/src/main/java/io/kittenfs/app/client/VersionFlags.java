@@ -63,6 +63,11 @@ final class VersionFlags {
     }
   }
 
+  /** The days after which old versions go, if a flag gives a number. */
+  Optional<String> keptDays() {
+    return Optional.ofNullable(days).filter(text -> !text.equals("forever"));
+  }
+
   boolean changesLock() {
     return lockDays != null;
   }

@@ -25,6 +25,11 @@ final class Transfers {
   private final PrintWriter messages;
   private final AtomicInteger copied = new AtomicInteger();
   private final AtomicInteger there = new AtomicInteger();
+  private final AtomicInteger skipped = new AtomicInteger();
+
+  /** Set by a failure that all further files would meet, too. */
+  private volatile boolean isStopped;
+
   private final FailureLog failures;
   private final String verb;
 
@@ -51,7 +56,7 @@ final class Transfers {
     boolean run() throws IOException;
   }
 
-  /** Runs all transfers, even if some fail, and returns the exit code. */
+  /** Runs all transfers, unless a failure concerns them all, and returns the exit code. */
   int run(Sequence<? extends Transfer> transfers) throws IOException {
     LongAdder bytes = new LongAdder();
     transfers.forEach(transfer -> bytes.add(transfer.size()));
@@ -72,6 +77,9 @@ final class Transfers {
     messages.printf(
         "%,d %s, %,d there already, %,d failed%n",
         copied.get(), verb, there.get(), failures.count());
+    if (skipped.get() > 0) {
+      messages.printf("Stopped: %,d more were not tried.%n", skipped.get());
+    }
     return copied.get() > 0
         ? CommandFailure.afterChanges(failures.exitCode())
         : failures.exitCode();
@@ -112,10 +120,13 @@ final class Transfers {
 
   private void run(Transfer transfer, ProgressBar progress, Semaphore room) {
     try {
-      (transfer.run() ? copied : there).incrementAndGet();
+      (isStopped ? skipped : transfer.run() ? copied : there).incrementAndGet();
     } catch (IOException | RuntimeException | Error e) {
       // Errors, too: the file must not be missing unnoticed.
       failures.add(transfer.name(), e);
+      if (CommandFailure.of(e).concernsAllKeys()) {
+        isStopped = true;
+      }
     } finally {
       room.release();
       progress.stepBy(transfer.size());

@@ -8,7 +8,7 @@ public final class Remedies {
 
   /** For the values that the right safe_write holds in a bucket. */
   public static String removeHeld(String bucket) {
-    return " `kittenfs rm --held kv:%s/` destroys what tokens with safe_write have deleted or replaced."
+    return " `kittenfs rm --held kv:%s/` destroys what tokens with safe_write have deleted or replaced, and what undo has deleted."
         .formatted(bucket);
   }
 

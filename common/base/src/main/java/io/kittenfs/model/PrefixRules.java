@@ -179,6 +179,20 @@ public record PrefixRules(
       this(id, prefix, days, enabled, inFilter, 0, 0, 0, false);
     }
 
+    /** The same rule for another prefix. */
+    Expiry below(String other) {
+      return new Expiry(
+          id,
+          other,
+          days,
+          enabled,
+          inFilter,
+          noncurrentDays,
+          abortUploadsAfterDays,
+          newerVersions,
+          expiredMarkers);
+    }
+
     /** Whether it is for all keys of its bucket. */
     public boolean coversBucket() {
       return prefix.indexOf('/') == prefix.length() - 1;

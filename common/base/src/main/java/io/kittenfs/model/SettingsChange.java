@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Replaces some settings of one bucket, and leaves the others. Nobody modifies it once it is built.
@@ -64,6 +65,30 @@ public final class SettingsChange {
             .block(now.block().equals(PublicAccessBlock.NONE) ? null : PublicAccessBlock.NONE)
             .events(now.events().isEmpty() ? null : List.of());
     return now.lock().enabled() ? change.lock(LockRule.OFF) : change;
+  }
+
+  /** Gives a new bucket the settings of another. It names only those that the other has. */
+  public static SettingsChange copying(String from, BucketSettings settings, String bucket) {
+    SettingsChange change = of(bucket);
+    if (settings.equals(BucketSettings.NONE)) {
+      return change;
+    }
+    UnaryOperator<String> moved = prefix -> bucket + prefix.substring(from.length());
+    change
+        .open(PublicPrefixes.from(kind -> kind.apply(settings.open()).stream().map(moved).toList()))
+        .expiries(
+            settings.expiries().stream()
+                .map(rule -> rule.below(moved.apply(rule.prefix())))
+                .toList())
+        .cors(settings.cors())
+        .tags(settings.tags())
+        .versioning(settings.versioning() == Versioning.OFF ? null : settings.versioning())
+        .block(settings.block().equals(PublicAccessBlock.NONE) ? null : settings.block())
+        .events(settings.events().isEmpty() ? null : settings.events());
+    if (!settings.quota().equals(Quota.NONE)) {
+      change.quota(settings.quota().maxBytes(), settings.quota().maxObjects());
+    }
+    return settings.lock().enabled() ? change.lock(settings.lock()) : change;
   }
 
   /** Replaces the public prefixes that begin with its scope. */

@@ -12,6 +12,11 @@ import java.util.Optional;
  */
 public record FolderUndo(Optional<Instant> since, boolean withReplaced) {
 
+  /** The moment to which each key goes back; empty if each gets its last former value. */
+  public Optional<Instant> time() {
+    return since.filter(any -> withReplaced).map(start -> start.minusMillis(1));
+  }
+
   /** Whether the times of a kept value are those that were asked for. */
   public boolean covers(ListingEntry kept) {
     return since.isEmpty()

@@ -3,7 +3,7 @@ package io.kittenfs.master.node;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.LogText;
 import io.kittenfs.keys.ClusterKeys;
-import io.kittenfs.keys.KeyCall;
+import io.kittenfs.keys.DueRemovals;
 import io.kittenfs.keys.KeyOutcome;
 import io.kittenfs.master.events.EventHistory;
 import io.kittenfs.model.PrefixRules;
@@ -132,7 +132,7 @@ public final class ExpirySweep implements Closeable {
 
   private boolean apply(PrefixRules.Expiry rule, DueRemovals.Steps steps, String what)
       throws IOException {
-    List<KeyCall> due = new ArrayList<>();
+    List<DueRemovals.Due> due = new ArrayList<>();
     LongAdder deleted = new LongAdder();
     try {
       while (steps.addNext(due) && isInForce(rule)) {
@@ -153,8 +153,8 @@ public final class ExpirySweep implements Closeable {
   }
 
   /** Counts all that were deleted before it throws the failure of another. */
-  private void delete(List<KeyCall> due, LongAdder deleted) {
-    List<KeyOutcome> outcomes = keys.runAll(due);
+  private void delete(List<DueRemovals.Due> due, LongAdder deleted) {
+    List<KeyOutcome> outcomes = keys.runAll(due.stream().map(DueRemovals.Due::call).toList());
     due.clear();
     deleted.add(outcomes.stream().filter(KeyOutcome.Removed.class::isInstance).count());
     outcomes.forEach(outcome -> outcome.ignoringUnmet().orThrow());

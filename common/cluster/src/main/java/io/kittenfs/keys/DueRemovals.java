@@ -1,26 +1,25 @@
-package io.kittenfs.master.node;
+package io.kittenfs.keys;
 
 import com.google.common.collect.Iterators;
 import com.google.common.collect.PeekingIterator;
 import io.kittenfs.api.ListingEntry;
 import io.kittenfs.api.VersionEntry;
-import io.kittenfs.keys.ChangeOptions;
-import io.kittenfs.keys.ClusterKeys;
-import io.kittenfs.keys.KeyCall;
-import io.kittenfs.keys.KeyListing;
-import io.kittenfs.keys.VersionListing;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.Removal;
 import io.kittenfs.model.VersionId;
+import io.kittenfs.wire.DueTotals;
 import io.kittenfs.wire.ListedKey;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -29,22 +28,52 @@ import java.util.Optional;
  * @param keepDeleted for so long a version stays that a token with the right safe_write has deleted
  *     or replaced
  */
-record DueRemovals(ClusterKeys keys, PrefixRules.Expiry rule, Instant now, Duration keepDeleted) {
+public record DueRemovals(
+    ClusterKeys keys, PrefixRules.Expiry rule, Instant now, Duration keepDeleted) {
   private static final ChangeOptions BY_RULE = ChangeOptions.NONE.by("lifecycle rule");
+
+  /**
+   * A removal.
+   *
+   * @param value null for a delete marker
+   */
+  public record Due(KeyCall call, ListingEntry value) {}
 
   /** Goes through a list. Used by one thread. */
   @FunctionalInterface
-  interface Steps {
+  public interface Steps {
     /** Adds what is due of the next entry, and returns false at the end of the list. */
-    boolean addNext(List<KeyCall> due) throws IOException;
+    boolean addNext(List<Due> due) throws IOException;
   }
 
   /** Whether a rule removes anything but uploads, which expire by themselves. */
-  static boolean hasAny(PrefixRules.Expiry rule) {
+  public static boolean hasAny(PrefixRules.Expiry rule) {
     return rule.days() > 0 || rule.noncurrentDays() > 0 || rule.expiredMarkers();
   }
 
-  Steps ofKeys() {
+  /** Counts what is due, and removes nothing. */
+  public DueTotals count() throws IOException {
+    LongSummaryStatistics objects = rule.days() > 0 ? sizes(ofKeys()) : new LongSummaryStatistics();
+    LongSummaryStatistics old =
+        rule.noncurrentDays() > 0 ? sizes(ofVersions()) : new LongSummaryStatistics();
+    return new DueTotals(objects.getCount(), objects.getSum(), old.getCount(), old.getSum());
+  }
+
+  private static LongSummaryStatistics sizes(Steps steps) throws IOException {
+    LongSummaryStatistics sizes = new LongSummaryStatistics();
+    List<Due> due = new ArrayList<>();
+    while (steps.addNext(due)) {
+      due.stream()
+          .map(Due::value)
+          .filter(Objects::nonNull)
+          .forEach(value -> sizes.accept(value.size()));
+      due.clear();
+    }
+    return sizes;
+  }
+
+  /** The present values that are deleted. */
+  public Steps ofKeys() {
     KeyListing listing =
         keys.list(ListScope.of(rule.prefix()), Optional.empty(), Integer.MAX_VALUE);
     return due -> {
@@ -54,15 +83,18 @@ record DueRemovals(ClusterKeys keys, PrefixRules.Expiry rule, Instant now, Durat
         if (!now.isBefore(rule.dueFor(value.modifiedAt()))) {
           // Unless it is stored again meanwhile.
           due.add(
-              new KeyCall.Delete(
-                  key.get().key(), BY_RULE.when(Precondition.matching(value.etag())), false));
+              new Due(
+                  new KeyCall.Delete(
+                      key.get().key(), BY_RULE.when(Precondition.matching(value.etag())), false),
+                  value));
         }
       }
       return key.isPresent();
     };
   }
 
-  Steps ofVersions() {
+  /** The old versions and delete markers that go for good. */
+  public Steps ofVersions() {
     return new OldVersions(
         new VersionListing(keys, ListScope.of(rule.prefix()).as(ListScope.Kind.VERSIONS))
             .entries()
@@ -85,7 +117,7 @@ record DueRemovals(ClusterKeys keys, PrefixRules.Expiry rule, Instant now, Durat
     }
 
     @Override
-    public boolean addNext(List<KeyCall> due) {
+    public boolean addNext(List<Due> due) {
       if (!entries.hasNext()) {
         return false;
       }
@@ -124,9 +156,11 @@ record DueRemovals(ClusterKeys keys, PrefixRules.Expiry rule, Instant now, Durat
           || (rule.days() > 0 && !now.isBefore(rule.dueFor(alone.storedAt())));
     }
 
-    private KeyCall removal(VersionEntry entry) {
-      return new KeyCall.Delete(
-          Key.of(entry.key()), BY_RULE, Removal.ofOldVersion(VersionId.of(entry.version())));
+    private Due removal(VersionEntry entry) {
+      return new Due(
+          new KeyCall.Delete(
+              Key.of(entry.key()), BY_RULE, Removal.ofOldVersion(VersionId.of(entry.version()))),
+          entry.value());
     }
   }
 }

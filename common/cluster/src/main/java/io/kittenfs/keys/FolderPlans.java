@@ -1,0 +1,301 @@
+package io.kittenfs.keys;
+
+import com.google.common.collect.AbstractIterator;
+import com.google.common.collect.Iterators;
+import com.google.common.collect.PeekingIterator;
+import io.kittenfs.api.ListingEntry;
+import io.kittenfs.api.VersionEntry;
+import io.kittenfs.keys.FolderStep.Action;
+import io.kittenfs.keys.FolderStep.Note;
+import io.kittenfs.model.InternalKeys;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.ListScope;
+import io.kittenfs.model.LockRule;
+import io.kittenfs.model.ObjectLock;
+import io.kittenfs.wire.FolderUndo;
+import io.kittenfs.wire.ListedKey;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Finds what a change of a folder does to each of its keys, for the server, the commands and the
+ * console. A plan reads its lists as it is followed. Used by one thread.
+ */
+public record FolderPlans(FolderLists lists) {
+
+  /** Deletes the keys that were stored since a time. */
+  public Iterator<FolderStep> delete(Instant since) {
+    return Iterators.transform(
+        Iterators.filter(
+            lists.values(ListScope.Kind.PRESENT), value -> !value.modifiedAt().isBefore(since)),
+        value ->
+            new FolderStep(
+                value.key(),
+                Action.DELETE,
+                value.etag(),
+                null,
+                Instant.EPOCH,
+                value.size(),
+                Note.NONE,
+                Note.NONE));
+  }
+
+  /** Notes the keys of a deletion that have a present value, and hold an earlier one. */
+  public Iterator<FolderStep> notingHeld(Iterator<FolderStep> plan) {
+    return noting(plan, Note.NOT_KEPT, entry -> entry.latest() && entry.value() != null);
+  }
+
+  /** Notes the keys whose history has a held value below an entry of some kind. */
+  private Iterator<FolderStep> noting(
+      Iterator<FolderStep> plan, Note note, Predicate<VersionEntry> isAbove) {
+    PeekingIterator<VersionEntry> entries =
+        Iterators.peekingIterator(lists.history(ListScope.Kind.FORMER));
+    return Iterators.transform(
+        plan,
+        step ->
+            step.changes()
+                    && step.note() == Note.NONE
+                    && holdsBelow(entries, Key.of(step.key()), isAbove)
+                ? step.noting(note)
+                : step);
+  }
+
+  private static boolean holdsBelow(
+      PeekingIterator<VersionEntry> entries, Key key, Predicate<VersionEntry> isAbove) {
+    boolean isBelow = false;
+    while (skipsTo(entries, key)) {
+      VersionEntry entry = entries.next();
+      if (isBelow && entry.kind() == VersionEntry.Kind.UNDO && entry.held()) {
+        return true;
+      }
+      isBelow |= isAbove.test(entry);
+    }
+    return false;
+  }
+
+  /** Removes the versions that are not present. The owner of each keeps those that are locked. */
+  public Iterator<FolderStep> removeOldVersions(Instant now) {
+    PeekingIterator<VersionEntry> entries =
+        Iterators.peekingIterator(
+            Iterators.filter(
+                lists.history(ListScope.Kind.VERSIONS),
+                entry -> !entry.latest() || entry.value() == null));
+    // The newest marker of a key can go only after the versions below it.
+    Deque<VersionEntry> marker = new ArrayDeque<>();
+    return iterate(
+        () -> {
+          if (marker.isEmpty() && entries.hasNext() && entries.peek().latest()) {
+            marker.add(entries.next());
+          }
+          boolean goesOn =
+              entries.hasNext()
+                  && (marker.isEmpty() || marker.element().key().equals(entries.peek().key()));
+          return Optional.ofNullable(goesOn ? entries.next() : marker.poll())
+              .map(old -> removalOfOld(old, now));
+        });
+  }
+
+  private static FolderStep removalOfOld(VersionEntry old, Instant now) {
+    Note ifUnchanged =
+        old.value() == null ? Note.NONE : isLocked(old, now) ? Note.LOCKED : Note.HELD;
+    return new FolderStep(
+        old.key(),
+        Action.DESTROY_VERSION,
+        null,
+        old.version(),
+        Instant.EPOCH,
+        size(old),
+        Note.NONE,
+        ifUnchanged);
+  }
+
+  private static long size(VersionEntry entry) {
+    return entry.value() == null ? 0 : entry.value().size();
+  }
+
+  private static boolean isLocked(VersionEntry entry, Instant now) {
+    ObjectLock lock = ListedKey.lockOf(entry);
+    return lock.isHeld()
+        || lock.periodAt(now).isPresent()
+        || (entry.latest() && lock.daysAfter() > 0);
+  }
+
+  /** Gives the default lock of their bucket to the present values that lack it. */
+  public Iterator<FolderStep> protect(LockRule rule, Instant now) {
+    ObjectLock lock = rule.lockUntil(now.plus(rule.length()));
+    return Iterators.transform(
+        Iterators.filter(
+            lists.history(ListScope.Kind.VERSIONS),
+            entry -> ListedKey.isUnprotected(entry, rule, now)),
+        entry ->
+            ListedKey.lockOf(entry).governsBeyond(lock)
+                ? FolderStep.staying(entry.key(), Note.LOCKED)
+                : FolderStep.changing(entry.key(), Action.LOCK, null, null, size(entry)));
+  }
+
+  /**
+   * Removes the values that were stored since a time for good: all, or the held ones. Notes the
+   * keys for which a lock forbids that.
+   */
+  public Iterator<FolderStep> destroy(boolean isOnlyHeld, Instant since, Instant now) {
+    PeekingIterator<VersionEntry> entries =
+        Iterators.peekingIterator(
+            Iterators.filter(
+                lists.history(isOnlyHeld ? ListScope.Kind.FORMER : ListScope.Kind.HISTORY),
+                entry ->
+                    (!isOnlyHeld || (entry.kind() == VersionEntry.Kind.UNDO && entry.held()))
+                        && !storedAt(entry).isBefore(since)));
+    return iterate(
+        () -> {
+          if (!entries.hasNext()) {
+            return Optional.empty();
+          }
+          VersionEntry newest = entries.peek();
+          long bytes = 0;
+          boolean hasLock = false;
+          while (entries.hasNext() && entries.peek().key().equals(newest.key())) {
+            VersionEntry entry = entries.next();
+            bytes += size(entry);
+            hasLock |= entry.kind() == VersionEntry.Kind.VERSION && isLocked(entry, now);
+          }
+          boolean isPresent = newest.latest() && newest.kind() == VersionEntry.Kind.VERSION;
+          return Optional.of(
+              new FolderStep(
+                  newest.key(),
+                  isOnlyHeld ? Action.DESTROY_HELD : Action.DESTROY,
+                  isPresent ? newest.value().etag() : null,
+                  newest.version(),
+                  since,
+                  bytes,
+                  hasLock ? Note.LOCKED : Note.NONE,
+                  Note.NONE));
+        });
+  }
+
+  private static Instant storedAt(VersionEntry entry) {
+    return entry.value() == null ? entry.storedAt() : entry.value().modifiedAt();
+  }
+
+  /**
+   * Brings back deleted keys and, if asked, replaced values. Following it twice reverts nothing.
+   *
+   * <p>With a {@linkplain FolderUndo#time time}, each key gets the value that it had then. A key
+   * that had none gets its last former value if that is dated earlier, as those from a backup are.
+   */
+  public Iterator<FolderStep> undo(FolderUndo undo) {
+    if (undo.time().isEmpty()) {
+      return noting(
+          undoLast(undo, any -> true),
+          Note.OLDER_HELD,
+          entry -> !entry.latest() && entry.value() != null);
+    }
+    Instant time = undo.time().get();
+    PeekingIterator<VersionEntry> then = Iterators.peekingIterator(lists.at(time));
+    return Iterators.concat(
+        restore(time, newer -> Optional.empty()), undoLast(undo, key -> !skipsTo(then, key)));
+  }
+
+  /** Passes the entries before a key, and returns whether the next one is of that key. */
+  private static boolean skipsTo(PeekingIterator<VersionEntry> entries, Key key) {
+    while (entries.hasNext() && Key.of(entries.peek().key()).compareTo(key) < 0) {
+      entries.next();
+    }
+    return entries.hasNext() && entries.peek().key().equals(key.text());
+  }
+
+  private Iterator<FolderStep> undoLast(FolderUndo undo, Predicate<Key> isWanted) {
+    Iterator<ListingEntry> former =
+        Iterators.filter(
+            lists.values(undo.withReplaced() ? ListScope.Kind.KEPT : ListScope.Kind.DELETED),
+            kept -> undo.covers(kept) && isWanted.test(Key.of(kept.key())));
+    PeekingIterator<ListingEntry> present =
+        Iterators.peekingIterator(
+            undo.withReplaced()
+                ? lists.values(ListScope.Kind.PRESENT)
+                : Collections.emptyIterator());
+    return Iterators.transform(
+        former,
+        kept -> {
+          while (present.hasNext()
+              && Key.of(present.peek().key()).compareTo(Key.of(kept.key())) < 0) {
+            present.next();
+          }
+          Optional<ListingEntry> now = take(present, kept.key());
+          return now.isPresent() && !FolderUndo.isOlder(kept, now.get())
+              ? FolderStep.staying(kept.key(), Note.NOT_OLDER)
+              : FolderStep.restoring(kept, null, now);
+        });
+  }
+
+  /**
+   * Gives each key the value that it had at a time, and deletes those that had none.
+   *
+   * @param isInGap whether a key without an entry of that time may have had a value; then it stays
+   */
+  public Iterator<FolderStep> putBack(Instant time, Predicate<String> isInGap) {
+    return restore(
+        time,
+        newer ->
+            Optional.of(
+                isInGap.test(newer.key())
+                    ? FolderStep.staying(newer.key(), Note.UNKNOWN)
+                    : FolderStep.deletingNewer(newer)));
+  }
+
+  private Iterator<FolderStep> restore(
+      Instant time, Function<ListingEntry, Optional<FolderStep>> ofNewer) {
+    PeekingIterator<VersionEntry> then = Iterators.peekingIterator(lists.at(time));
+    PeekingIterator<ListingEntry> present =
+        Iterators.peekingIterator(lists.values(ListScope.Kind.PRESENT));
+    return iterate(
+        () -> {
+          while (then.hasNext() || present.hasNext()) {
+            boolean isNewer =
+                !then.hasNext()
+                    || (present.hasNext()
+                        && Key.of(present.peek().key()).compareTo(Key.of(then.peek().key())) < 0);
+            Key key = Key.of(isNewer ? present.peek().key() : then.peek().key());
+            Optional<ListingEntry> now = take(present, key.text());
+            Optional<FolderStep> step =
+                isNewer ? now.flatMap(ofNewer) : restoration(then.next(), now);
+            if (step.isPresent()
+                && !InternalKeys.isOfUpload(key)
+                && !InternalKeys.isMirrorState(key)) {
+              return step;
+            }
+          }
+          return Optional.empty();
+        });
+  }
+
+  private static Optional<FolderStep> restoration(VersionEntry then, Optional<ListingEntry> now) {
+    if (then.kind() == VersionEntry.Kind.LOST) {
+      return Optional.of(FolderStep.staying(then.key(), Note.LOST));
+    }
+    return then.latest()
+        ? Optional.empty()
+        : Optional.of(FolderStep.restoring(then.value(), then.version(), now));
+  }
+
+  private static Optional<ListingEntry> take(PeekingIterator<ListingEntry> values, String key) {
+    return values.hasNext() && values.peek().key().equals(key)
+        ? Optional.of(values.next())
+        : Optional.empty();
+  }
+
+  private static <T> Iterator<T> iterate(Supplier<Optional<T>> next) {
+    return new AbstractIterator<>() {
+      @Override
+      protected T computeNext() {
+        return next.get().orElseGet(this::endOfData);
+      }
+    };
+  }
+}

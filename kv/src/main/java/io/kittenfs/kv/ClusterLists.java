@@ -1,0 +1,50 @@
+package io.kittenfs.kv;
+
+import io.kittenfs.api.ListingEntry;
+import io.kittenfs.api.VersionEntry;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.FolderLists;
+import io.kittenfs.keys.VersionListing;
+import io.kittenfs.model.ListScope;
+import io.kittenfs.wire.ListedKey;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Iterator;
+import java.util.Optional;
+
+/** The lists of a folder, or the history of one key, as a node reads them. */
+record ClusterLists(ClusterKeys keys, ListScope scope) implements FolderLists {
+  @Override
+  public Iterator<ListingEntry> values(ListScope.Kind kind) {
+    return keys.list(scope.as(kind), Optional.empty(), Integer.MAX_VALUE).stream()
+        .map(ClusterLists::entry)
+        .iterator();
+  }
+
+  private static ListingEntry entry(ListedKey listed) {
+    try {
+      return listed.entry();
+    } catch (IOException e) {
+      throw new KittenException(ErrorCode.BAD_GATEWAY, "A worker sent a malformed list.", e);
+    }
+  }
+
+  @Override
+  public Iterator<VersionEntry> history(ListScope.Kind kind) {
+    return entries(scope.isOfOneKey() ? scope : scope.as(kind));
+  }
+
+  @Override
+  public Iterator<VersionEntry> at(Instant time) {
+    return entries(scope.at(time));
+  }
+
+  /** Fetches the first page at once, so that a worker that is down is noticed before any change. */
+  private Iterator<VersionEntry> entries(ListScope which) {
+    Iterator<VersionEntry> entries = new VersionListing(keys, which).entries().iterator();
+    boolean unused = entries.hasNext();
+    return entries;
+  }
+}

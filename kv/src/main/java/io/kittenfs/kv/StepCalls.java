@@ -1,0 +1,51 @@
+package io.kittenfs.kv;
+
+import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.keys.FolderStep;
+import io.kittenfs.keys.KeyCall;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.Precondition;
+import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.Removal;
+import io.kittenfs.model.VersionId;
+import io.kittenfs.model.Versioning;
+import java.util.Optional;
+
+/**
+ * Turns the steps of a plan into calls.
+ *
+ * @param options those of each change, without a condition
+ */
+record StepCalls(ChangeOptions options, PrefixRules rules) {
+  /** The options of a deletion whose value must outlast a full disk, as a version does anyway. */
+  static ChangeOptions holding(ChangeOptions options, Key key, PrefixRules rules) {
+    return new ChangeOptions(
+        options.condition(),
+        options.idempotencyKey(),
+        rules.of(key.text()).versioning() != Versioning.ENABLED,
+        options.author());
+  }
+
+  KeyCall of(FolderStep step) {
+    Key key = Key.of(step.key());
+    return switch (step.action()) {
+      case DELETE -> new KeyCall.Delete(key, options, Removal.PRESENT);
+      case DELETE_AND_HOLD ->
+          new KeyCall.Delete(key, holding(unchanged(step), key, rules), Removal.PRESENT);
+      case DESTROY -> new KeyCall.Delete(key, options, Removal.FOREVER.onlySince(step.since()));
+      case DESTROY_HELD -> new KeyCall.Delete(key, options, Removal.HELD.onlySince(step.since()));
+      case DESTROY_VERSION ->
+          new KeyCall.Delete(key, options, Removal.ofOldVersion(VersionId.of(step.version())));
+      case RESTORE ->
+          new KeyCall.Undo(
+              key, unchanged(step), Optional.ofNullable(step.version()).map(VersionId::of));
+      case STAY, LOCK -> throw new IllegalArgumentException("no call for " + step.action());
+    };
+  }
+
+  /** A key that has changed since it was listed stays as it is. */
+  private ChangeOptions unchanged(FolderStep step) {
+    return options.when(
+        step.etag() == null ? new Precondition.Absent() : Precondition.matching(step.etag()));
+  }
+}
