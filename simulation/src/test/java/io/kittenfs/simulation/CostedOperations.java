@@ -192,6 +192,9 @@ final class CostedOperations {
     plain("s3 DELETE_BUCKET", () -> s3("DELETE", "/fresh", ""));
     plain("GET /kv:buckets", () -> kv("GET", "/kv:buckets?limit=5", ""));
     plain("GET /kv:buckets/{name}", () -> kv("GET", "/kv:buckets/box", ""));
+    plain(
+        "GET /kv:buckets/{name}/due",
+        () -> kv("GET", "/kv:buckets/box/due?folder=none/&days=1&noncurrent_days=1", ""));
     plain("POST /kv:buckets/{name}", () -> kv("POST", "/kv:buckets/limited", ""));
     plain(
         "PUT /kv:buckets/{name}/quota",
