@@ -32,7 +32,8 @@ class DeletedBucketsIT extends WithAndWithoutSecret {
     page.open("keys/");
     page.press("Select " + bucket);
     page.press(action);
-    page.awaitText(WARNING);
+    page.awaitText(
+        action.equals("Rename") ? "A new bucket gets the settings of this one." : WARNING);
   }
 
   private void assertGone(String bucket) {
@@ -71,16 +72,17 @@ class DeletedBucketsIT extends WithAndWithoutSecret {
   void renamedAndBack() {
     change("POST", "/kv:buckets/before");
     fill("before", "a");
+    String settings = get("/kv:buckets/before").json().path("settings").toString();
     start("Rename", "before");
     enter("after");
     page.awaitText("Moved 1 object.");
     assertGone("before");
-    assertOnlyFiles("after", 1);
-    fill("after");
+    assertThat(get("/kv:buckets/after").json().path("settings").toString())
+        .isEqualTo(settings.replace("before/", "after/"));
     page.press("Undo");
     page.awaitText("Moved 1 object back.");
     assertGone("after");
-    assertOnlyFiles("before", 1);
+    assertThat(get("/kv:buckets/before").json().path("settings").toString()).isEqualTo(settings);
   }
 
   @Test
@@ -146,7 +148,8 @@ class DeletedBucketsIT extends WithAndWithoutSecret {
     fill("remaining", "a");
     start("Rename", "remaining");
     enter("elsewhere");
-    page.awaitText(trouble.formatted("remaining", "Moved 1 object."));
+    page.awaitText("needs the admin right. Nothing was changed.");
+    assertGone("elsewhere");
     assertHasSettings("remaining");
 
     start("Delete", "staying");

@@ -21,7 +21,8 @@ class MovingFilesIT extends WithAndWithoutSecret {
       enter(target);
       page.awaitText("Moved 1 object.");
       assertThat(stored()).containsExactly("album/cat.jpg=cat.jpg", "album/dog.jpg=album/dog.jpg");
-      assertThat(get("/kv?deleted=true&prefix=" + folder).json().path("keys")).isEmpty();
+      assertThat(get("/kv?deleted=true&prefix=" + folder).json().findValuesAsText("key"))
+          .containsExactly(folder + "cat.jpg");
       page.press("Undo");
       page.awaitText("Moved 1 object back.");
       page.awaitNames("album", "cat.jpg");

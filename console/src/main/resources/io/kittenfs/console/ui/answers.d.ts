@@ -8,6 +8,8 @@ interface LockRule { mode?: string; days?: number; years?: number; renews?: bool
 interface VersionPage { versions: Version[]; prefixes: string[]; next: string | null; next_version: string | null; gaps?: Gap[] }
 interface Gap { prefix: string; to: string }
 interface FolderTotals { deleted?: number; locked?: number; lost?: number; overtaken?: number; gaps?: Gap[] }
+interface FolderStep { key: string; bytes: number; version?: string; note?: string; line?: {delete?: string; undo?: string; if_match?: string} }
+interface DueTotals { objects: number; bytes: number; versions: number; version_bytes: number }
 interface EventRule { arn: string; events: string[]; prefix: string; suffix: string }
 interface Caller { kind: 'anybody' | 'secret' | 'token'; id?: string; name?: string; rights: string[]; prefixes: string[]; has_ca: boolean; user?: string; session?: {kind: 'token' | 'secret' | 'person'; access_key: string; expires_at: string}; buckets: string[]; webhooks?: string[]; version: string }
 interface Token { id: string; access_key?: string; name: string; rights: string[]; prefixes?: string[]; created_at: string; expires_at?: string; last_used_on?: string; account?: {parent?: string; policies?: string[]; flags?: string[]; grants?: {prefix: string; actions: string[]}[]} }

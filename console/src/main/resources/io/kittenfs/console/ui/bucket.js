@@ -9,7 +9,7 @@ import {BUCKET_NAME} from './folder.js';
 import {changed} from './live.js';
 import {quotaFields, quotaOf} from './quota.js';
 import {describeEvents, describeLifecycle, editEvents, editLifecycle} from './rules.js';
-import {freeSpace, offerLock, versionFields} from './versions.js';
+import {askIfDue, freeSpace, offerLock, versionFields} from './versions.js';
 
 /**
  * Also draws the page after a failure, which may have changed something.
@@ -54,8 +54,11 @@ function changeVersions({name, settings = {}}) {
     label: 'Save',
     action: async () => {
       const wanted = await read();
-      if (Object.values(wanted).some(Boolean)) await change(setBucket(name, 'versions', wanted), `Changed the versions of ${name}.`);
-      if (Number(wanted.lock_days)) await offerLock(name);
+      const save = async () => {
+        if (Object.values(wanted).some(Boolean)) await change(setBucket(name, 'versions', wanted), `Changed the versions of ${name}.`);
+        if (Number(wanted.lock_days)) await offerLock(name);
+      };
+      return Number(wanted.keep_versions) ? askIfDue(name, {noncurrent_days: wanted.keep_versions}, save) : save();
     },
   });
 }
@@ -123,6 +126,6 @@ export const showBucket = async (caller, name) => {
     }).map(([fact, text]) => [h('dt', {}, fact), h('dd', {}, text)])),
     h('div.row', {}, may(caller, 'admin') && [next('Change quota', changeQuota), next('Versions and lock', changeVersions),
       next('Lifecycle rules', editLifecycle), next('Events', () => editEvents(caller, bucket))],
-      Boolean(usage?.versions) && may(caller, 'write') && mayDestroy(caller) && next('Free space', freeSpace),
+      Boolean(usage?.versions || usage?.held_bytes) && may(caller, 'write') && mayDestroy(caller) && next('Free space', freeSpace),
       !usage?.objects && mayDelete(caller, bucket) && next('Delete', askToDelete)));
 };

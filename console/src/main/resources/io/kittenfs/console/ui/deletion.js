@@ -7,6 +7,7 @@ import {ask, changeMany, hasStatus, inParallel, send, url, valueOf} from './api.
 import {SETTINGS_GO, deleteEmptied, findBucket} from './directory.js';
 import {isBucket, isWholeBucket} from './folder.js';
 import {changed} from './live.js';
+import {bytesOf, planOf, runSteps} from './plan.js';
 
 /** @import {Item} from './folder.js' */
 
@@ -64,44 +65,39 @@ export async function remove(items) {
   const {keep_deleted_seconds: kept = 0, problems} = await ask('GET', '/').catch(() => ({problems: []}));
   const hasVersions = await keepVersions(items);
   const canUndo = hasVersions || (kept > 0 && !problems.some(problem => problem.type === 'disk-nearly-full'));
-  const action = async () => {
+  /** @param {() => Promise<{done: number, left?: number}>} deleteAll */
+  const run = async deleteAll => {
     const began = Date.now();
-    /** @type {string[]} */
-    const emptied = [];
-    let done = 0;
-    let trouble;
-    try {
-      done = await changeAll(items, 'deleted', async item => {
-        if (item.value) return countOne(send('DELETE', valueOf(item.key)), 404);
-        const count = await changeMany('DELETE', url('/kv', {prefix: item.key}), 'deleted');
-        if (isWholeBucket(item)) emptied.push(item.key);
-        return count;
-      });
-    } finally {
-      // Also if the files of other items are left.
-      trouble = await deleteEmptied(emptied);
+    const {done, left} = await deleteAll().catch(async failure => {
       await changed().catch(() => {});
-      if (trouble && !done) showFailure(trouble);
-    }
-    if (done || !trouble) notice(`Deleted ${amount(done, items)}.`, (hasVersions || kept > 0) && done > 0 ? () => restore(items, done, began) : undefined, trouble);
+      throw failure;
+    });
+    const trouble = [left && `Others changed ${counted(left, 'object')} meanwhile, so that is not deleted.`,
+      await deleteEmptied(items.filter(isWholeBucket).map(({key}) => key))].filter(Boolean).join(' ');
+    await changed().catch(() => {});
+    if (trouble && !done) showFailure(trouble);
+    else notice(`Deleted ${amount(done, items)}.`, (hasVersions || kept > 0) && done > 0 ? () => restore(items, done, began) : undefined, trouble);
   };
-  if (canUndo && items.length <= 100 && items.every(item => item.value)) return action();
-  const total = {keys: 0, bytes: 0};
+  if (canUndo && items.length <= 100 && items.every(item => item.value)) {
+    return run(async () => ({done: await changeAll(items, 'deleted', ({key}) => countOne(send('DELETE', valueOf(key)), 404))}));
+  }
+  /** @type {FolderStep[][]} */
+  const plans = [];
   await inParallel(items, async ({key, value}) => {
-    const {keys, bytes} = value ? {keys: 1, bytes: value.size} : await ask('DELETE', url('/kv', {prefix: key, dry_run: true}));
-    total.keys += keys;
-    total.bytes += bytes;
+    const some = value ? [{key, bytes: value.size, line: {delete: key, if_match: value.etag}}] : (await planOf('DELETE', '/kv', {prefix: key})).steps;
+    plans.push(some);
   });
+  const steps = plans.flat();
   confirm({
-    title: `Delete ${amount(total.keys, items)}`,
+    title: `Delete ${amount(steps.length, items)}`,
     content: [
-      total.keys > 0 && h('p', {}, `That is ${size(total.bytes)}. `,
+      steps.length > 0 && h('p', {}, `That is ${size(bytesOf(steps))}. `,
         hasVersions ? 'The bucket keeps them as old versions, so they can be put back, and still take space.'
           : canUndo ? `You can undo it for ${duration(kept)}.` : 'It may be for good: undo is off, or a disk is nearly full.'),
       items.some(isWholeBucket) && h('p', {}, SETTINGS_GO)],
     word: !canUndo && 'delete',
     label: 'Delete',
     isDangerous: true,
-    action,
+    action: () => run(() => runSteps(steps).then(({done, left}) => ({done: done.length, left: left.length}))),
   });
 }

@@ -15,12 +15,15 @@ const MAX_OFFERED = 200;
 /** @param {string} [value] */
 export const nameInput = value => h('input', {value, required: true, pattern: '(?!\\.\\.?$)[^\\/]+', title: 'A name without a slash', autocapitalize: 'none'});
 
+/** @param {Item[]} items */
+const whereHistoryStays = items => `The history stays under the old name.${items.some(isWholeBucket) ? ' If the old bucket keeps versions, it remains with them, and they still take space.' : ''}`;
+
 /** @type {(caller: Caller, item: Item) => void} */
 export const rename = (caller, item) => {
   const name = nameInput(nameOf(item.key));
   confirm({
     title: 'Rename',
-    content: [field('New name', name), isWholeBucket(item) && h('p', {}, SETTINGS_GO)],
+    content: [field('New name', name), h('p', {}, isWholeBucket(item) && 'A new bucket gets the settings of this one. ', whereHistoryStays([item]))],
     label: 'Rename',
     action: () => transfer(caller, 'Move', [[item, parentOf(item.key) + name.value + (item.value ? '' : '/')]]),
   });
@@ -70,7 +73,7 @@ export const askWhereTo = (caller, verb, items) => {
   confirm({
     title: `${verb} ${items.length === 1 ? visible(nameOf(items[0].key)) : counted(items.length, 'item')}`,
     content: [field(isOneFile ? 'To this folder, or this new name' : 'To this folder', target, 'End a new folder with a slash. Objects are as public as the folder that they go to.'),
-      folderPicker(caller, target, items), verb === 'Move' && items.some(isWholeBucket) && h('p', {}, SETTINGS_GO)],
+      folderPicker(caller, target, items), verb === 'Move' && h('p', {}, whereHistoryStays(items), items.some(isWholeBucket) && ` ${SETTINGS_GO}`)],
     label: verb,
     action,
   });

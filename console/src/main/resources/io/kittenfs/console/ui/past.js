@@ -4,11 +4,12 @@ import {h, show} from './dom.js';
 import {badge, button, confirm, empty, heading, notice, table} from './controls.js';
 import {counted, number, size, time, visible} from './format.js';
 import {icon} from './icons.js';
-import {ask, changeFolder, pages, url} from './api.js';
+import {ask, url} from './api.js';
 import {address, linkTo} from './address.js';
-import {MAX_ITEMS, kindOf, nameOf} from './folder.js';
+import {kindOf, nameOf} from './folder.js';
 import {downloadVersion} from './history.js';
 import {may, mayDestroy} from './login.js';
+import {planOf, runSteps} from './plan.js';
 import {typed} from './typed.js';
 
 const NAMES_SHOWN = 8;
@@ -28,43 +29,13 @@ const read = (prefix, at, after, delimiter) => ask('GET', url('/kv:versions', {p
 /** @param {Gap[]} gaps */
 const incomplete = gaps => gaps.length > 0 && h('p.well.warn', {}, 'Objects of that time may be missing: the history is incomplete until ', time(gaps.map(gap => gap.to).sort().at(-1)), '.');
 
-/**
- * What putting a folder back would do to each key, by the rules of the store.
- * @param {string} prefix
- * @param {string} at
- */
-async function plan(prefix, at) {
-  /** @type {Map<string, Version>} */
-  const then = new Map();
-  /** @type {Record<'returns' | 'reverts' | 'goes' | 'stays', string[]>} */
-  const keys = {returns: [], reverts: [], goes: [], stays: []};
-  const requireRoom = () => {
-    if (then.size + keys.goes.length > MAX_ITEMS) throw new Error('This folder is too large for a preview. Take one inside it, or use `kittenfs undo --at`.');
-  };
-  /** @type {VersionPage | undefined} */
-  let page;
-  do {
-    page = await read(prefix, at, page?.next ?? null);
-    page.versions.forEach(entry => then.set(entry.key, entry));
-    requireRoom();
-  } while (page.next);
-  const {gaps = []} = page;
-  for await (const present of pages({prefix})) {
-    for (const {key} of present.keys) {
-      const entry = then.get(key);
-      then.delete(key);
-      if (!entry) keys[gaps.some(gap => key.startsWith(gap.prefix)) ? 'stays' : 'goes'].push(key);
-      else if (!entry.latest) keys[entry.value ? 'reverts' : 'stays'].push(key);
-    }
-    requireRoom();
-  }
-  then.forEach(({key, value}) => keys[value ? 'returns' : 'stays'].push(key));
-  return {...keys, gaps};
-}
-
 /** @type {(prefix: string, at: string) => Promise<unknown>} */
 const putBack = async (prefix, at) => {
-  const {returns, reverts, goes, stays, gaps} = await plan(prefix, at);
+  const {steps, gaps} = await planOf('POST', '/kv:undo', {prefix, at});
+  /** @param {(line: FolderStep['line']) => unknown} isMeant */
+  const keysOf = isMeant => steps.filter(({line}) => isMeant(line)).map(({key}) => key);
+  const [returns, reverts] = [keysOf(line => line?.undo && !line.if_match), keysOf(line => line?.undo && line.if_match)];
+  const [goes, stays] = [keysOf(line => line?.delete), keysOf(line => !line)];
   if (returns.length + reverts.length + goes.length === 0) return notice(stays.length + gaps.length ? 'Nothing that is known of that time differs.' : 'This folder is as it was then.');
   /** @type {(keys: string[], what: string) => import('./dom.js').Child} */
   const part = (keys, what) => keys.length > 0 && h('div', {}, h('h3', {}, `${what}: ${number(keys.length)}`),
@@ -78,10 +49,11 @@ const putBack = async (prefix, at) => {
     label: 'Put back',
     isDangerous: goes.length > 0,
     action: async () => {
-      const {restored, deleted = 0, lost = 0, overtaken = 0, gaps: left} = await changeFolder('POST', url('/kv:undo', {prefix, at}), 'restored');
+      const {done, left} = await runSteps(steps);
+      const deleted = done.filter(({line}) => line?.delete).length;
       location.assign(linkTo(prefix));
-      notice(`Restored ${counted(restored, 'object')}${deleted ? `, and deleted ${number(deleted)}` : ''}.`, undefined,
-        [(lost || left) && 'Some of the past is unknown, so objects may differ.', overtaken && `Others changed ${counted(overtaken, 'object')} meanwhile.`].filter(Boolean).join(' '));
+      notice(`Restored ${counted(done.length - deleted, 'object')}${deleted ? `, and deleted ${number(deleted)}` : ''}.`, undefined,
+        [stays.length + gaps.length && 'Some of the past is unknown, so objects may differ.', left.length && `Others changed ${counted(left.length, 'object')} meanwhile.`].filter(Boolean).join(' '));
     },
   });
 };

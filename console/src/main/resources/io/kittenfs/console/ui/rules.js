@@ -6,6 +6,7 @@ import {counted, number, visible} from './format.js';
 import {Refusal, transmit} from './api.js';
 import {changed} from './live.js';
 import {typed} from './typed.js';
+import {askIfDue} from './versions.js';
 
 /** @typedef {'lifecycle' | 'events'} Kind */
 /** @typedef {[name: string, content: string | Tree][]} Tree elements of XML */
@@ -45,9 +46,9 @@ const append = (parent, tree) => tree.forEach(([name, content]) => {
 
 /**
  * Lists rules, each with a button that removes it, above the fields of a new one.
- * @type {(title: string, bucket: string, kind: Kind, rules: string[], fields: import('./dom.js').Child, read?: () => Promise<Tree>) => Promise<void>}
+ * @type {(title: string, bucket: string, kind: Kind, rules: string[], fields: import('./dom.js').Child, submit?: (add: (rule: Tree) => Promise<void>) => Promise<unknown>) => Promise<void>}
  */
-const edit = async (title, bucket, kind, rules, fields, read) => {
+const edit = async (title, bucket, kind, rules, fields, submit) => {
   const shown = await exchange('GET', bucket, kind);
   /** @param {(root: Element) => unknown} change */
   const save = async change => {
@@ -61,7 +62,7 @@ const edit = async (title, bucket, kind, rules, fields, read) => {
   };
   const content = [rules.map((text, index) => h('div.row.apart.top.well', {}, h('p', {}, visible(text)),
     button('Remove', () => save(root => root.children[index].remove()), {'aria-label': `Remove rule ${index + 1}`}))), fields];
-  const box = read ? confirm({title, content, label: 'Add rule', action: () => save(async root => append(root, await read()))}) : dialog(title, content);
+  const box = submit ? confirm({title, content, label: 'Add rule', action: () => submit(rule => save(root => append(root, rule)))}) : dialog(title, content);
 };
 
 /** @param {Bucket} bucket */
@@ -75,9 +76,11 @@ export function editLifecycle({name, settings}) {
   const age = typed('days', 'When older than', 'Such as 30d or 1y.', {required: true});
   return edit(`Lifecycle rules of ${name}`, name, 'lifecycle', settings?.lifecycle_rules?.map(describeLifecycle) ?? [],
     [field('In the folder', folder, 'Empty: in all of the bucket.'), field('Delete', what), age.field, h('p.warn', {}, 'What is older already is deleted at once.')],
-    async () => {
-      const [action, days] = what.value.split(' ');
-      return [['Rule', [['ID', `console-${Date.now()}`], ['Status', 'Enabled'], ['Filter', [['Prefix', folder.value.trim().replace(/[^/]$/, '$&/')]]], [action, [[days, await age.read()]]]]]];
+    async add => {
+      const [action, element] = what.value.split(' ');
+      const [prefix, days] = [folder.value.trim().replace(/[^/]$/, '$&/'), await age.read()];
+      const save = () => add([['Rule', [['ID', `console-${Date.now()}`], ['Status', 'Enabled'], ['Filter', [['Prefix', prefix]]], [action, [[element, days]]]]]]);
+      return element === 'DaysAfterInitiation' ? save() : askIfDue(name, {folder: prefix, [element === 'Days' ? 'days' : 'noncurrent_days']: days}, save);
     });
 }
 
@@ -91,6 +94,6 @@ export const editEvents = ({webhooks}, {name, settings}) => {
   /** @type {(kind: string, input: HTMLInputElement) => Tree[0]} */
   const filter = (kind, {value}) => ['FilterRule', [['Name', kind], ['Value', value]]];
   return edit(title, name, 'events', rules, [field('Names begin with', prefix), field('Names end with', suffix), field('Send', what), field('To the webhook', target)],
-    async () => [['QueueConfiguration', [['Queue', `arn:minio:sqs::${target.value}:webhook`], ['Filter', [['S3Key', [filter('prefix', prefix), filter('suffix', suffix)]]]],
-      ...what.value.split(' ').map(kind => /** @type {Tree[0]} */ (['Event', `s3:Object${kind}:*`]))]]]);
+    add => add([['QueueConfiguration', [['Queue', `arn:minio:sqs::${target.value}:webhook`], ['Filter', [['S3Key', [filter('prefix', prefix), filter('suffix', suffix)]]]],
+      ...what.value.split(' ').map(kind => /** @type {Tree[0]} */ (['Event', `s3:Object${kind}:*`]))]]]));
 };

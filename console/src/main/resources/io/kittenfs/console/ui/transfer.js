@@ -1,13 +1,13 @@
-// Copies and moves files and folders. The store copies each file; a move then deletes exactly the version that was copied.
+// Copies and moves files and folders. The store copies each file; a move then deletes exactly the version that was copied, which stays in the history.
 
 import {h, byId} from './dom.js';
 import {button, confirm, notice} from './controls.js';
 import {counted, number, reason, visible} from './format.js';
 import {ask, hasStatus, inParallel, pages, send, url, valueOf} from './api.js';
-import {deleteEmptied, findBucket} from './directory.js';
-import {MAX_ITEMS, isBucket, isMarker, isWholeBucket, lookUp, markerOf} from './folder.js';
+import {createBucket, deleteEmptied, findBucket} from './directory.js';
+import {MAX_ITEMS, isBucket, isMarker, isWholeBucket, lookUp, markerOf, nameOf} from './folder.js';
 import {changed} from './live.js';
-import {covers, mayDestroy} from './login.js';
+import {may, mayDestroy} from './login.js';
 
 /** @import {Item} from './folder.js' */
 /** @typedef {'Copy' | 'Move'} Verb */
@@ -15,8 +15,8 @@ import {covers, mayDestroy} from './login.js';
 /** @typedef {{value: Value, target: string} & Buckets} Step */
 /** @typedef {Step & {etag: string, existed: boolean}} Done with the version at the target, and whether the target existed */
 
-/** @type {(caller: Caller, pairs: [Item, string][]) => Promise<Step[]>} */
-const plan = async (caller, pairs) => {
+/** @type {(pairs: [Item, string][]) => Promise<Step[]>} */
+const plan = async pairs => {
   /** @type {Map<string, Step>} */
   const steps = new Map();
   /** @type {(value: Value, wanted: string, buckets?: Buckets) => void} */
@@ -36,10 +36,8 @@ const plan = async (caller, pairs) => {
     }
     const buckets = {ends: isWholeBucket(item) ? key : undefined, begins: isBucket(target) && !await findBucket(target) ? target : undefined};
     const before = steps.size;
-    const marker = buckets.ends && covers(caller, '') && await lookUp(markerOf(key));
-    if (marker) add(marker, target, buckets);
     for await (const page of pages({prefix: key})) page.keys.forEach(each => add(each, target + each.key.slice(key.length), buckets));
-    if (buckets.ends && steps.size === before) throw new Error(`The bucket ${key.slice(0, -1)} has no objects to move. Nothing was changed.`);
+    if (buckets.ends && !buckets.begins && steps.size === before) throw new Error(`The bucket ${key.slice(0, -1)} has no objects to move. Nothing was changed.`);
   }
   const clash = [...steps.values()].find(({value}) => steps.has(value.key));
   if (clash) throw new Error(`${visible(clash.value.key)} would be replaced before it has moved. Rename it first.`);
@@ -49,8 +47,10 @@ const plan = async (caller, pairs) => {
 /** @type {(step: Step, keepsTimes: boolean, replaces: boolean) => Promise<Done | null>} null if the target is in the way */
 const copy = async (step, keepsTimes, replaces) => {
   const {value, target} = step;
+  // The undo of a folder only goes back in time, so the time of a key must not.
+  const wouldGoBack = keepsTimes && replaces && Date.parse((await lookUp(target))?.modified_at ?? '') >= Date.parse(value.modified_at);
   try {
-    const response = await send('PUT', valueOf(target, keepsTimes ? {modified_at: value.modified_at, expires_at: value.expires_at} : {}),
+    const response = await send('PUT', valueOf(target, keepsTimes ? {modified_at: wouldGoBack ? null : value.modified_at, expires_at: value.expires_at} : {}),
       {headers: {'Kitten-Copy-From': encodeURIComponent(value.key), 'Kitten-Copy-If-Match': value.etag, ...(!replaces && {'If-None-Match': '*'})}});
     return {...step, etag: (await response.json()).etag, existed: response.status === 200};
   } catch (failure) {
@@ -61,14 +61,8 @@ const copy = async (step, keepsTimes, replaces) => {
   }
 };
 
-/**
- * Deletes a file that has a copy, so that it does not appear under Deleted. Deleting for good would also remove a held version.
- * @type {(caller: Caller, key: string, etag: string) => Promise<unknown>}
- */
-const vacate = async (caller, key, etag) => {
-  const forever = mayDestroy(caller) && !(await lookUp(key, {deleted: 'all'}))?.held;
-  return send('DELETE', valueOf(key, {forever: forever || null}), {headers: {'If-Match': etag}});
-};
+/** @type {(key: string, etag: string) => Promise<unknown>} */
+const vacate = (key, etag) => send('DELETE', valueOf(key), {headers: {'If-Match': etag}});
 
 /** @type {(steps: Step[]) => string} */
 const amount = steps => {
@@ -98,20 +92,34 @@ async function withProgress(steps, action) {
   });
 }
 
-/** @type {(all: Step[], rest: Step[], side: keyof Buckets) => Promise<string>} deletes the buckets that no step is left for */
-const deleteVacated = (all, rest, side) => {
+/** @type {(all: Step[], rest: Step[], side: keyof Buckets) => Promise<string>} deletes the buckets that no step is left for, unless they have versions */
+const deleteVacated = async (all, rest, side) => {
   const occupied = new Set(rest.map(step => step[side]));
-  return deleteEmptied([...new Set(all.flatMap(step => step[side] ?? []))].filter(bucket => !occupied.has(bucket)));
+  const emptied = [];
+  for (const bucket of new Set(all.flatMap(step => step[side] ?? []))) {
+    if (!occupied.has(bucket) && !(await findBucket(bucket).catch(() => undefined))?.usage?.versions) emptied.push(bucket);
+  }
+  return deleteEmptied(emptied);
+};
+
+/** @type {(caller: Caller, from: string, to: string) => Promise<unknown>} before any object moves, so that the settings apply to all */
+const createLike = async (caller, from, to) => {
+  if (!may(caller, 'admin') && Object.keys((await findBucket(from))?.settings ?? {}).length) {
+    throw new Error(`The bucket ${nameOf(from)} has settings, and giving them to a new one needs the admin right. Nothing was changed.`);
+  }
+  return createBucket(to, {like: nameOf(from)});
 };
 
 /** @type {(caller: Caller, moved: Set<Done>) => Promise<void>} what fails stays in the set, for another attempt */
 const moveBack = async (caller, moved) => {
   const steps = [...moved];
+  const {ends, begins} = steps[0] ?? {};
+  if (ends && begins && !await findBucket(ends)) await createLike(caller, begins, ends);
   const trouble = await withProgress(steps, async step => {
     const {value, target, etag, existed} = step;
     if (!await copy({value: {...value, key: target, etag}, target: value.key}, mayDestroy(caller), false)) throw new Error('Another object has this name now.');
     moved.delete(step);
-    if (!existed) await vacate(caller, target, etag);
+    if (!existed) await vacate(target, etag);
     else if (!isMarker(value)) {
       await ask('POST', url('/kv:undo', {key: target}), undefined, {headers: {'If-Match': etag}})
         .catch(() => Promise.reject(new Error('It is back, but the object that it replaced could not be restored.')));
@@ -130,7 +138,7 @@ const run = async (caller, verb, steps, replaces) => {
   const failure = await withProgress(steps, async step => {
     const copied = await copy(step, verb === 'Move' && mayDestroy(caller), replaces);
     if (!copied) return blocked.push(step);
-    if (verb === 'Move') await vacate(caller, step.value.key, step.value.etag);
+    if (verb === 'Move') await vacate(step.value.key, step.value.etag);
     rest.delete(step);
     return done.add(copied);
   }).then(() => '', reason);
@@ -153,7 +161,15 @@ const run = async (caller, verb, steps, replaces) => {
  * @type {(caller: Caller, verb: Verb, pairs: [item: Item, target: string][]) => Promise<void>}
  */
 export const transfer = async (caller, verb, pairs) => {
-  const steps = await plan(caller, pairs);
+  const steps = await plan(pairs);
+  const [[item, target]] = pairs;
+  if (verb === 'Move' && isWholeBucket(item) && isBucket(target) && !await findBucket(target)) {
+    await createLike(caller, item.key, target);
+    if (steps.length === 0) {
+      notice(`Created the bucket ${nameOf(target)}.`, undefined, await deleteEmptied([item.key]));
+      return changed();
+    }
+  }
   if (steps.length === 0) throw new Error('The folder has no objects.');
   void run(caller, verb, steps, false);
 };

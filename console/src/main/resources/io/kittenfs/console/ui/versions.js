@@ -5,6 +5,7 @@ import {checkbox, confirm, notice} from './controls.js';
 import {counted, size} from './format.js';
 import {ask, changeFolder, url} from './api.js';
 import {changed} from './live.js';
+import {bytesOf, planOf, runSteps} from './plan.js';
 import {typed} from './typed.js';
 
 /** @param {number} [count] */
@@ -29,19 +30,43 @@ export const versionFields = settings => {
   })];
 };
 
+/**
+ * Runs an action that sets a rule, and asks first if that rule removes something at once.
+ * @type {(name: string, rule: {folder?: string, days?: string, noncurrent_days?: string}, action: () => Promise<unknown>) => Promise<unknown>}
+ */
+export const askIfDue = async (name, rule, action) => {
+  /** @type {DueTotals} */
+  const {objects, bytes, versions, version_bytes: oldBytes} = await ask('GET', url(`/kv:buckets/${name}/due`, rule));
+  return objects + versions === 0 ? action() : confirm({
+    title: 'This removes data at once',
+    content: objects ? `It deletes ${counted(objects, 'object')} with ${size(bytes)} from ${name}.`
+      : `It destroys ${counted(versions, 'old version')} with ${size(oldBytes)} in ${name}. That cannot be undone.`,
+    label: 'Remove them',
+    isDangerous: true,
+    action,
+  });
+};
+
 /** @param {Bucket} bucket */
 export async function freeSpace({name}) {
   const prefix = `${name}/`;
-  const {keys, bytes} = await ask('DELETE', url('/kv:versions', {prefix, dry_run: true}));
+  const planHeld = async () => (await planOf('DELETE', '/kv', {prefix, held: true})).steps;
+  const [{steps: old}, held] = await Promise.all([planOf('DELETE', '/kv:versions', {prefix}), planHeld()]);
+  const unlocked = [...old.filter(({note}) => note !== 'locked'), ...held];
   confirm({
     title: `Remove the old versions of ${name}`,
-    content: `This frees up to ${size(bytes)} in ${counted(keys, 'old version')}. What was deleted or replaced can then no longer be put back. Present objects and locked versions stay.`,
+    content: `This frees up to ${size(bytesOf(unlocked))} in ${counted(unlocked.length, 'old version')}. What was deleted or replaced can then no longer be put back. Present objects and locked versions stay.`,
     word: 'remove',
     label: 'Remove',
     isDangerous: true,
     action: async () => {
-      const {deleted, locked} = await changeFolder('DELETE', url('/kv:versions', {prefix}), 'deleted').finally(changed);
-      notice(`Removed ${counted(deleted, 'old version')}.`, undefined, locked ? `A lock still keeps ${counted(locked, 'version')}.` : undefined);
+      // A step takes all held versions of its key, so a key that has got more stays.
+      const counts = new Map(held.map(step => [step.key, step]));
+      const same = held.length ? (await planHeld()).filter(({key, version, bytes}) => version === counts.get(key)?.version && bytes <= (counts.get(key)?.bytes ?? 0)) : [];
+      const {done, left} = await runSteps([...old.filter(({note}) => note !== 'locked'), ...same]).finally(changed);
+      const locked = old.length + held.length - unlocked.length;
+      notice(`Removed ${counted(done.length, 'old version')}.`, undefined, [locked && `A lock still keeps ${counted(locked, 'version')}.`,
+        left.length && `The store still holds ${counted(left.length, 'version')}: for the time of undo after a change by a token with safe_write, or after a jump of the clock.`].filter(Boolean).join(' '));
     },
   });
 }
