@@ -30,8 +30,6 @@ import java.util.Optional;
  */
 public record DueRemovals(
     ClusterKeys keys, PrefixRules.Expiry rule, Instant now, Duration keepDeleted) {
-  private static final ChangeOptions BY_RULE = ChangeOptions.NONE.by("lifecycle rule");
-
   /**
    * A removal.
    *
@@ -85,7 +83,9 @@ public record DueRemovals(
           due.add(
               new Due(
                   new KeyCall.Delete(
-                      key.get().key(), BY_RULE.when(Precondition.matching(value.etag())), false),
+                      key.get().key(),
+                      ChangeOptions.BY_RULE.when(Precondition.matching(value.etag())),
+                      false),
                   value));
         }
       }
@@ -159,7 +159,9 @@ public record DueRemovals(
     private Due removal(VersionEntry entry) {
       return new Due(
           new KeyCall.Delete(
-              Key.of(entry.key()), BY_RULE, Removal.ofOldVersion(VersionId.of(entry.version()))),
+              Key.of(entry.key()),
+              ChangeOptions.BY_RULE,
+              Removal.ofOldVersion(VersionId.of(entry.version()))),
           entry.value());
     }
   }
