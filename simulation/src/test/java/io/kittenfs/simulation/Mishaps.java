@@ -36,8 +36,8 @@ record Mishaps(Operator store, RemovalLedger ledger, Random random) {
     ledger.check("after a disk was " + fault, Causes.NONE);
   }
 
-  /** Sets all clocks ahead or back by days while an action runs, and corrects them. */
-  void jumpClocks(Runnable meanwhile) {
+  /** Sets all clocks ahead or back by days for one action, and corrects them for another. */
+  void jumpClocks(Runnable meanwhile, Runnable afterwards) {
     // The store knows only that a wrong change came after the last right one.
     for (int key = 0; key < KEYS_FOR_ALL_GROUPS; key++) {
       store.send("PUT", "/kv/aside" + key);
@@ -53,6 +53,7 @@ record Mishaps(Operator store, RemovalLedger ledger, Random random) {
     }
     store.test().cluster().note("all clocks are corrected");
     store.setClockError(Duration.ZERO);
+    afterwards.run();
     store.test().await("the report", () -> store.test().problems().contains("clock-jumped"));
     ledger.check("after the clocks were " + (isAhead ? "ahead" : "behind"), Causes.WRITES);
   }

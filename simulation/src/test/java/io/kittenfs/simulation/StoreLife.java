@@ -207,16 +207,17 @@ final class StoreLife {
     Mishaps mishaps = new Mishaps(store, ledger, random);
     switch (random.nextInt(3)) {
       case 0 -> mishaps.breakDisk();
-      case 1 -> {
-        mishaps.jumpClocks(
-            () -> {
-              work();
-              takeSnapshots(Snapshot::ofUnknownTime);
-              work();
-            });
-        work();
-        ledger.check("after more work", Causes.WRITES);
-      }
+      case 1 ->
+          mishaps.jumpClocks(
+              () -> {
+                work();
+                takeSnapshots(Snapshot::ofUnknownTime);
+                work();
+              },
+              () -> {
+                work();
+                any(takeSnapshots(UnaryOperator.identity())).checkAnswer(store);
+              });
       default -> {}
     }
   }
