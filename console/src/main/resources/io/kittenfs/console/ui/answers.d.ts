@@ -26,7 +26,7 @@ interface PublicFolders { read: string[]; list: string[]; patterns?: string[] }
 interface LifecycleRule { id: string; prefix: string; days: number; enabled: boolean; noncurrent_days?: number; abort_uploads_after_days?: number; newer_versions?: number; expired_markers?: boolean }
 interface Quota { bytes?: number; objects?: number }
 interface CorsRule { origins: string[]; methods: string[]; headers?: string[]; exposed?: string[]; max_age_seconds?: number }
-interface BucketUsage { objects: number; bytes: number; held_bytes: number; upload_bytes: number; versions: number; version_bytes: number }
+interface BucketUsage { objects: number; bytes: number; held_bytes: number; upload_bytes: number; overhead_bytes?: number; versions: number; version_bytes: number }
 interface BucketSettings { public_folders?: PublicFolders; lifecycle_rules?: LifecycleRule[]; quota?: Quota; cors?: CorsRule[]; tags?: Record<string, string>; versioning?: 'enabled' | 'suspended'; object_lock?: LockRule; event_rules?: EventRule[] }
 interface Bucket { name: string; created_at?: string; usage?: BucketUsage; counting: boolean; settings?: BucketSettings }
 interface BucketPage { buckets: Bucket[]; next?: string | null }

@@ -9,6 +9,10 @@ import {typed} from './typed.js';
 /** @type {[name: string, bytes: number][]} those of the commands, the largest first */
 const UNITS = [['TiB', 2 ** 40], ['TB', 1e12], ['GiB', 2 ** 30], ['GB', 1e9], ['MiB', 2 ** 20], ['MB', 1e6], ['KiB', 2 ** 10], ['kB', 1e3], ['B', 1]];
 
+// As in the server's Quota.
+const MIN_OVERHEAD = 1_000_000;
+const OVERHEAD_OF_OBJECT = 8_000;
+
 /** @param {string} text */
 function readCount(text) {
   if (/^(none)?$/i.test(text)) return 'none';
@@ -45,7 +49,14 @@ const oneLimit = (limit, used, write) => {
     isNearly ? badge('warn', icon('warn'), used >= limit ? 'Full' : 'Nearly full', `, ${share}`) : h('span.quiet', {}, `(${share})`));
 };
 
+/**
+ * The bytes that count as used. Names and headers have a second allowance, so the fuller one counts.
+ * @type {(quota: Quota, usage: BucketUsage) => number}
+ */
+const usedBytes = ({bytes = 0, objects = 0}, usage) =>
+  Math.max(usage.bytes, (usage.overhead_bytes ?? 0) * bytes / Math.max(MIN_OVERHEAD, bytes, objects * OVERHEAD_OF_OBJECT));
+
 /** @type {(bucket: Bucket) => import('./dom.js').Child} */
 export const quotaOf = ({settings, usage}) => settings && (settings.quota
-  ? h('div', {}, oneLimit(settings.quota.bytes, usage?.bytes, size), oneLimit(settings.quota.objects, usage?.objects, count => counted(count, 'object')))
+  ? h('div', {}, oneLimit(settings.quota.bytes, usage && usedBytes(settings.quota, usage), size), oneLimit(settings.quota.objects, usage?.objects, count => counted(count, 'object')))
   : 'None');

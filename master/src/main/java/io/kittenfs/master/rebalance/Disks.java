@@ -110,9 +110,26 @@ final class Disks {
                         && !rooms.containsKey(fileSystem(it)))
             .mapToDouble(this::used)
             .sum();
-    return rooms.isEmpty()
-        ? 0
-        : (long) (leaving - rooms.values().stream().mapToDouble(Double::doubleValue).sum());
+    double room = rooms.values().stream().mapToDouble(Double::doubleValue).sum();
+    return rooms.isEmpty() ? 0 : (long) (leaving - room + countedTwice(worker));
+  }
+
+  /** How far the capacities of the staying workers exceed the room on their file systems. */
+  private double countedTwice(int leaver) {
+    Map<List<String>, Double> excess = new HashMap<>();
+    for (MemberFacts worker : facts.members().values()) {
+      DiskLoad.FileSystem beneath = worker.load().orElseThrow().beneath();
+      if (beneath != null) {
+        int index = worker.index();
+        List<String> name = List.of(worker.member().address().url().host(), beneath.name());
+        excess.putIfAbsent(name, (double) -Math.max(0, beneath.free() - worker.disk().minFree()));
+        boolean leaves = index == leaver || !hasKnownSize(index);
+        boolean takesMore = facts.slotsOn(index) < SlotTable.SLOTS;
+        excess.merge(
+            name, leaves ? -used(index) : takesMore ? Math.max(0, room(index)) : 0, Double::sum);
+      }
+    }
+    return excess.values().stream().mapToDouble(bytes -> Math.max(0, bytes)).sum();
   }
 
   private List<String> fileSystem(int worker) {
