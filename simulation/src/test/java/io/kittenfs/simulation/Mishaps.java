@@ -16,6 +16,11 @@ record Mishaps(Operator store, RemovalLedger ledger, Random random) {
   /** So many keys reach each group. */
   private static final int KEYS_FOR_ALL_GROUPS = 20;
 
+  /**
+   * Until the median has followed, several workers date changes by the time that they agreed on.
+   */
+  private static final Duration MEDIAN_FOLLOWS = Duration.ofSeconds(3);
+
   /** Lets writes to one disk fail for a few seconds, while it has room. */
   void breakDisk() {
     Scenario test = store.test();
@@ -45,16 +50,21 @@ record Mishaps(Operator store, RemovalLedger ledger, Random random) {
     Duration error = Duration.ofDays(random.nextInt(3, random.nextBoolean() ? 6 : 400));
     boolean isAhead = random.nextBoolean();
     store.test().cluster().note("all clocks jump by " + (isAhead ? error : error.negated()));
-    store.setClockError(isAhead ? error : error.negated());
+    setClocks(isAhead ? error : error.negated());
     meanwhile.run();
-    ledger.clocksShow(store.now().plus(isAhead ? error : Duration.ZERO));
+    ledger.clocksShow(store.now().plus(isAhead ? error.plus(MEDIAN_FOLLOWS) : Duration.ZERO));
     if (!isAhead) {
       assertThat(store.test().problems()).contains("clock-went-back");
     }
     store.test().cluster().note("all clocks are corrected");
-    store.setClockError(Duration.ZERO);
+    setClocks(Duration.ZERO);
     afterwards.run();
     store.test().await("the report", () -> store.test().problems().contains("clock-jumped"));
     ledger.check("after the clocks were " + (isAhead ? "ahead" : "behind"), Causes.WRITES);
+  }
+
+  private void setClocks(Duration error) {
+    store.setClockError(error);
+    store.test().pause(MEDIAN_FOLLOWS);
   }
 }
