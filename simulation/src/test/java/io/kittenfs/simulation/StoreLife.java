@@ -211,6 +211,7 @@ final class StoreLife {
           mishaps.jumpClocks(
               () -> {
                 work();
+                readAll();
                 takeSnapshots(Snapshot::ofUnknownTime);
                 work();
               },
@@ -220,6 +221,12 @@ final class StoreLife {
               });
       default -> {}
     }
+  }
+
+  /** An object that only a wrong clock has ended comes back, unless somebody has read it. */
+  private void readAll() {
+    BUCKETS.forEach(
+        bucket -> NAMES.forEach(name -> store.send("GET", "/kv/" + bucket + "/" + name)));
   }
 
   private static Snapshot underLock(Snapshot snapshot) {
