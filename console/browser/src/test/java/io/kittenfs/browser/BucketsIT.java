@@ -23,7 +23,7 @@ class BucketsIT extends WithAndWithoutSecret {
     assertThat(page.texts(".item")).doesNotContain(".s3");
     page.press("Rename");
     enter("renamed");
-    page.awaitText("Moved 1 folder.");
+    page.awaitText("Created the bucket renamed.");
     page.press("Select renamed");
     page.press("Delete");
     page.awaitText("Delete 1 empty bucket");
