@@ -76,7 +76,7 @@ record OldVersions(ClientCommand command, RemoteKeys keys, Selection selection, 
       locked = left.sizes(step -> step.ifUnchanged() == Note.LOCKED).getCount();
     }
     String held =
-        "held. A version is held for the time of undo if a token with safe_write has deleted or replaced it, and while `kittenfs status` reports a jump of the clock";
+        "held. A version is held for the time of undo if a token with safe_write has deleted or replaced it";
     return new CommandFailure(
         "%,d old versions stay, because they are %s. If a token was stolen, `kittenfs purge-token TOKEN --since TIME` on the machine destroys all that it has stored since then."
             .formatted(
