@@ -94,7 +94,12 @@ public final class ClusterFactsFixture {
 
   /** Adds a worker. */
   public void join() {
-    FakeMember worker = new FakeMember("http://worker-" + workers.size() + ":1");
+    join("http://worker-" + workers.size() + ":1");
+  }
+
+  /** Adds a worker with this address. */
+  public void join(String url) {
+    FakeMember worker = new FakeMember(url);
     worker.register(registry);
     workers.add(worker);
   }

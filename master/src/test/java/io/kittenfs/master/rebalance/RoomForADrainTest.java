@@ -6,6 +6,7 @@ import io.kittenfs.master.membership.ClusterFactsFixture;
 import io.kittenfs.wire.DiskLoad;
 import io.kittenfs.wire.DiskSpace;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -14,7 +15,8 @@ class RoomForADrainTest {
   @ParameterizedTest
   @CsvSource({"a, b, c, -100", "a, b, b, 200", "b, b, b, -100"})
   void sevenHundredBytesLeave(String leaving, String second, String third, long missing) {
-    ClusterFactsFixture cluster = new ClusterFactsFixture(3);
+    ClusterFactsFixture cluster = new ClusterFactsFixture(0);
+    IntStream.rangeClosed(1, 3).forEach(port -> cluster.join("http://machine:" + port));
     cluster.bootstrap(0, 1, 2);
     cluster.disk(0, withCapacity("0", leaving, 700));
     cluster.disk(1, withCapacity("1", second, 0));

@@ -184,7 +184,9 @@ final class GroupStateMachine extends BaseStateMachine {
     if (stopped || first.getIndex() <= 0) {
       return CompletableFuture.completedFuture(null);
     }
-    compare(division.getInfo().getCurrentTerm(), first);
+    if (division != null) {
+      compare(division.getInfo().getCurrentTerm(), first);
+    }
     if (next <= delivered.index()) {
       // Next time Ratis itself responds with this index, and the leader continues after it.
       division.getRaftLog().updateSnapshotIndex(Positions.termIndex(delivered).getIndex());
