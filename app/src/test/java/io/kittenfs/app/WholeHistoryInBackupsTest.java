@@ -119,9 +119,8 @@ class WholeHistoryInBackupsTest {
       owner.run("bucket create box --versions");
       owner.machine.put("box/a", "first");
       owner.machine.put("box/a", "second");
-      String then = Owner.now();
       owner.machine.put("box/new", "new");
-      owner.run("undo --yes --at " + then + " kv:box/");
+      owner.send(owner.token("editor", "safe_write"), "DELETE", "/kv/box/new", "");
       assertThat(owner.history("box/new").at("/1/held").asBoolean()).isTrue();
       owner.run("backup " + file);
     }

@@ -45,7 +45,7 @@ public final class ReplicaDirectories {
   }
 
   /** The directory of a group's copy. */
-  private Path place(int group) {
+  Path place(int group) {
     return places.apply(group);
   }
 

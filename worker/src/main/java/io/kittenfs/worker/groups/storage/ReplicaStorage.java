@@ -83,7 +83,7 @@ public final class ReplicaStorage {
 
   /** The mark of a group's copy, whether that is open or not. */
   public DivergenceMark divergence(int group) {
-    return divergences.computeIfAbsent(group, id -> new DivergenceMark(nodes.stores().place(id)));
+    return divergences.computeIfAbsent(group, id -> new DivergenceMark(directories.place(id)));
   }
 
   /** Whether this worker's peer ID is a member of a group. */
