@@ -55,6 +55,13 @@ record Mishaps(Operator store, RemovalLedger ledger, Random random) {
     ledger.clocksShow(store.now().plus(isAhead ? error.plus(MEDIAN_FOLLOWS) : Duration.ZERO));
     if (!isAhead) {
       assertThat(store.test().problems()).contains("clock-went-back");
+      assertThat(
+              store
+                  .send(
+                      "GET",
+                      "/kv:versions?prefix=papers/&at=" + store.now().minus(error).minusSeconds(60))
+                  .status())
+          .isEqualTo(410);
     }
     store.test().cluster().note("all clocks are corrected");
     setClocks(Duration.ZERO);

@@ -46,7 +46,7 @@ final class Removals {
     if (options.author().equals(ChangeOptions.BY_RULE.author())
         && !commands.submitter().watch().mayEndPeriods()) {
       throw new KittenException(
-          ErrorCode.UNAVAILABLE, "The clock has just jumped, so nothing is removed by it yet.");
+          ErrorCode.UNAVAILABLE, "The clock has jumped, so nothing is removed by it yet.");
     }
     boolean holds = options.holds() && Commands.isHeldBySafeWrite(key);
     Object what =

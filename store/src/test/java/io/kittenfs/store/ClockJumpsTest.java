@@ -193,7 +193,7 @@ class ClockJumpsTest {
     put("plain/a", "xx");
     assertThatThrownBy(() -> at("docs/a", before))
         .isInstanceOfSatisfying(
-            KittenException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.CONFLICT));
+            KittenException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.GONE));
     assertThat(store.housekeeping().clockJump().settledAt()).isNull();
 
     store.close();

@@ -459,11 +459,13 @@ final class ClusterParts implements Closeable {
   /** A store that is closed counts as not verified. */
   private Housekeeping housekeeping(OpenableStore own) {
     Instant old = clock.instant().minus(JUMP_IS_NEWS);
-    return replicas.all().stream()
-        .map(replica -> replica.ask(Store::housekeeping).orElse(Housekeeping.UNKNOWN))
-        .reduce(own.ask(Store::housekeeping).orElse(Housekeeping.UNKNOWN), Housekeeping::plus)
-        .with(givenUp.get())
-        .withoutJumpBefore(cautious.confirmedAt().filter(old::isBefore).orElse(old));
+    Housekeeping all =
+        replicas.all().stream()
+            .map(replica -> replica.ask(Store::housekeeping).orElse(Housekeeping.UNKNOWN))
+            .reduce(own.ask(Store::housekeeping).orElse(Housekeeping.UNKNOWN), Housekeeping::plus)
+            .with(givenUp.get())
+            .withoutJumpBefore(cautious.confirmedAt().filter(old::isBefore).orElse(old));
+    return cautious.farJump().map(jump -> all.withJumpAhead(jump, clock.instant())).orElse(all);
   }
 
   private DiskLoad load(SpaceUse use) {

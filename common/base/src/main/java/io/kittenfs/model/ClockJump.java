@@ -3,12 +3,11 @@ package io.kittenfs.model;
 import java.time.Instant;
 
 /**
- * A clock has gone back behind the newest change in a store. Immutable.
+ * A clock has gone back behind the newest change in a store, or very far ahead. Immutable.
  *
- * @param from the date of that change
- * @param to what the clock said then
- * @param settledAt since when the store dates its changes by the clock again; null while it doubts
- *     the clock
+ * @param from the date of that change, or what the clock would say without the jump ahead
+ * @param to what the clock said after the jump
+ * @param settledAt since when the store follows the clock again; null while it doubts the clock
  */
 public record ClockJump(Instant from, Instant to, Instant settledAt) {
   /** The one of two that needs the operator more. */

@@ -8,8 +8,8 @@ public enum ClockTrust {
   /** It has not gone back, or only to where it was before it jumped ahead. */
   PLAUSIBLE,
 
-  /** Likewise, but it has just jumped ahead, and may soon be corrected. */
-  JUST_JUMPED,
+  /** Likewise, but it has jumped ahead just now or very far, and may still be corrected. */
+  AHEAD,
 
   /** It is plausible, and the operator has confirmed it. */
   CONFIRMED

@@ -1,6 +1,7 @@
 package io.kittenfs.model;
 
 import com.google.common.collect.Comparators;
+import java.time.Duration;
 import java.time.Instant;
 
 /**
@@ -29,6 +30,13 @@ public record Housekeeping(Instant verifiedAt, GivenUp undoGivenUp, ClockJump cl
   /** This with what its worker has given up, which may be null. */
   public Housekeeping with(GivenUp ofWorker) {
     return new Housekeeping(verifiedAt, ofWorker, clockJump);
+  }
+
+  /** This with a jump ahead that waits for the operator. */
+  public Housekeeping withJumpAhead(Duration jump, Instant now) {
+    ClockJump ahead = new ClockJump(now.minus(jump), now, null);
+    return new Housekeeping(
+        verifiedAt, undoGivenUp, clockJump == null ? ahead : clockJump.orWorse(ahead));
   }
 
   /** Leaves out a jump of the clock that was settled before a time. */

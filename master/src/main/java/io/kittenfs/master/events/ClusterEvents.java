@@ -217,7 +217,7 @@ public final class ClusterEvents {
     } else if (nearlyFull.add(index)) {
       warn(
           "disk-nearly-full",
-          "The disk of worker {} is nearly full: {} MiB free. It refuses writes below --min-free:"
+          "The disk of worker {} is nearly full: {} MiB free. It will refuse writes below --min-free:"
               + " delete keys, or add a disk or a worker",
           index,
           free);

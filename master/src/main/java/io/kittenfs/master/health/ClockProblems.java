@@ -6,11 +6,12 @@ import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.model.ClockJump;
 import io.kittenfs.model.Housekeeping;
 import io.kittenfs.wire.DiskSpace;
+import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The problem of clocks that have gone back behind the history of a store. */
+/** The problem of clocks that have jumped. */
 public final class ClockProblems {
   private ClockProblems() {}
 
@@ -30,20 +31,29 @@ public final class ClockProblems {
   }
 
   private static ClusterProblem describe(ClockJump jump) {
+    String remedy =
+        "If the clock is wrong, set it. If it is right, run `kittenfs confirm-time` on each machine, with today's date.";
+    if (jump.to().isAfter(jump.from())) {
+      return new ClusterProblem(
+          "clock-went-ahead",
+          "The clock has jumped ahead by %,d days, or a machine was off for so long. Old versions and deleted objects stay for now."
+              .formatted(Duration.between(jump.from(), jump.to()).toDays()),
+          remedy);
+    }
     String text =
-        "The clock went back from %s to %s."
+        "The clock went back to %s, after a change that was dated %s."
             .formatted(
-                jump.from().truncatedTo(ChronoUnit.SECONDS),
-                jump.to().truncatedTo(ChronoUnit.SECONDS));
+                jump.to().truncatedTo(ChronoUnit.SECONDS),
+                jump.from().truncatedTo(ChronoUnit.SECONDS));
     return jump.settledAt() == null
         ? new ClusterProblem(
             "clock-went-back",
-            text
-                + " Until one of these times proves right, no past time can be read, and no old version or deleted object is removed.",
-            "If the clock is wrong now, set it. If it is right, run `kittenfs confirm-time` on each machine, with today's date.")
+            text + " For now, no past time can be read, and old versions and deleted objects stay.",
+            remedy)
         : new ClusterProblem(
             "clock-jumped",
-            text + " For the objects that were changed while it was wrong, the history has a gap.",
+            text
+                + " The history has a gap for the objects that were changed while the clock was wrong.",
             "Check the time service. This notice ends after a week, or when you run `kittenfs confirm-time` on each machine, with today's date.");
   }
 }

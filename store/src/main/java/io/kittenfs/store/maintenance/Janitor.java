@@ -328,7 +328,7 @@ public final class Janitor implements Leadership, AutoCloseable {
   private void removeWhatNobodySees(long now) {
     endDeadMoves();
     endSilentImports();
-    if (!watch.hasJustJumped()) {
+    if (!watch.mayBeAhead()) {
       clock.millisForDeleting().ifPresent(millis -> expired += sweep().expire(millis));
     }
     sweep().removeChanges();

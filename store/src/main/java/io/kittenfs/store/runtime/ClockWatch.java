@@ -72,7 +72,7 @@ public record ClockWatch(
   /**
    * Refuses a question about a past time while the history has wrong dates.
    *
-   * @throws KittenException UNAVAILABLE if that passes by itself, and otherwise CONFLICT
+   * @throws KittenException UNAVAILABLE if that passes by itself, and otherwise GONE
    */
   public void requireRightDates() {
     Optional<KittenException> doubt = doubt();
@@ -82,14 +82,14 @@ public record ClockWatch(
     }
   }
 
-  /** Whether the clock has jumped ahead so lately that it may still be corrected. */
-  public boolean hasJustJumped() {
-    return clock.trust().get() == ClockTrust.JUST_JUMPED;
+  /** Whether the clock has jumped ahead, and may still be corrected. */
+  public boolean mayBeAhead() {
+    return clock.trust().get() == ClockTrust.AHEAD;
   }
 
   /** Whether periods can be counted from the dates in the store to the time of the clock. */
   public boolean mayEndPeriods() {
-    return view.jumpState().isSettled() && !hasJustJumped();
+    return view.jumpState().isSettled() && !mayBeAhead();
   }
 
   private Optional<KittenException> doubt() {
@@ -99,7 +99,7 @@ public record ClockWatch(
     if (last.isAheadOf(now) && !(mayCommand() && isBelieved(now))) {
       return Optional.of(
           new KittenException(
-              ErrorCode.CONFLICT,
+              ErrorCode.GONE,
               "The clock has gone back behind the last change, so the store cannot tell what was there at a time. kittenfs status shows what to do."));
     }
     return last.isAheadOf(now) || !state.isSettled()

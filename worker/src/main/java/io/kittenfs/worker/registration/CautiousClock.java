@@ -147,10 +147,16 @@ public final class CautiousClock implements Closeable {
     if (next.isEmpty()) {
       return ClockTrust.DOUBTED;
     }
-    if (settlesAt.isPresent() && steady() < settlesAt.getAsLong()) {
-      return ClockTrust.JUST_JUMPED;
+    if ((settlesAt.isPresent() && steady() < settlesAt.getAsLong())
+        || leads.farJump().isPresent()) {
+      return ClockTrust.AHEAD;
     }
     return leads.confirmedAt() == null ? ClockTrust.PLAUSIBLE : ClockTrust.CONFIRMED;
+  }
+
+  /** A jump ahead after which no period ends until the operator confirms the time. */
+  public Optional<Duration> farJump() {
+    return leads().farJump();
   }
 
   /** When the operator has last confirmed the time. */

@@ -3,9 +3,11 @@ package io.kittenfs.worker.registration;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import io.kittenfs.model.ClockSkew;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * How far the wall clock has been ahead of the {@link CautiousClock} lately. That lead grows while
@@ -23,12 +25,23 @@ record ClockLeads(List<Long> millis, Instant confirmedAt) {
   /** A correction may fall short of its jump by this fraction, since restarts add to the lead. */
   private static final int SHORT_BY_ONE_IN = 10;
 
+  /** Few machines are off for so long, but a wrong year is a common mistake. */
+  private static final Duration FAR_JUMP = Duration.ofDays(300);
+
   ClockLeads {
     millis = millis == null || millis.isEmpty() ? List.of(0L) : List.copyOf(millis);
   }
 
   static ClockLeads confirmedAt(Instant time) {
     return new ClockLeads(List.of(0L), time);
+  }
+
+  /** A jump ahead that is too large to be believed without the operator. */
+  Optional<Duration> farJump() {
+    return IntStream.range(1, millis.size())
+        .mapToObj(i -> Duration.ofMillis(millis.get(i) - millis.get(i - 1)))
+        .filter(jump -> jump.compareTo(FAR_JUMP) > 0)
+        .findFirst();
   }
 
   long last() {
