@@ -3,12 +3,14 @@ package io.kittenfs.store;
 import static io.kittenfs.error.KittenException.invalid;
 
 import com.google.common.base.Preconditions;
+import com.google.common.collect.Comparators;
 import com.google.common.math.LongMath;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.SlotFrozenException;
 import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.model.GivenTimes;
+import io.kittenfs.model.GivenVersion;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
@@ -198,25 +200,29 @@ final class StoreWriter {
    * given it. The other ids in that backup lie near it.
    */
   private StoreCommand<Stored> adding(GivenTimes times, PutCommand put) {
-    long id = times.version().orElseThrow().id().value();
-    long now = put.nowMillis();
-    boolean isFuture = id / Metadata.PER_MILLI > now + AddVersionCommand.MAX_MILLIS_AHEAD;
-    if (!times.needFormat7() && !(isFuture && hasFormat7())) {
+    GivenVersion place = times.version().orElseThrow();
+    long id = place.id().value();
+    Instant limit = Instant.ofEpochMilli(put.nowMillis() + AddVersionCommand.MAX_MILLIS_AHEAD);
+    boolean isFuture = Metadata.timeOf(id).isAfter(limit);
+    boolean hasWrongDates =
+        times.storedAt().orElse(Metadata.timeOf(id)).isAfter(limit)
+            || place.ended().filter(limit::isBefore).isPresent();
+    if (!times.needFormat7() && !(hasWrongDates && hasFormat7())) {
       return new AddVersionCommand(times.withoutFormat7(), put);
     }
-    long stored =
+    Instant stored =
         times
             .storedAt()
             .or(() -> times.modified().filter(any -> isFuture))
-            .orElse(Metadata.timeOf(id))
-            .toEpochMilli();
-    if (isFuture && stored <= now && id > view.lastVersion().version()) {
+            .orElse(Metadata.timeOf(id));
+    if (isFuture && !stored.isAfter(limit) && id > view.lastVersion().version()) {
       submitter.watch().expect(LongMath.saturatedAdd(id, NEAR_IDS));
     }
     return new AddVersionCommand.OfFormat7(
         times.withoutFormat7(),
         times.isHeldVersion(),
-        Math.min(stored, now + AddVersionCommand.MAX_MILLIS_AHEAD),
+        Comparators.min(stored, limit).toEpochMilli(),
+        hasWrongDates,
         put);
   }
 

@@ -14,10 +14,18 @@ import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.leveldb.TestEngine;
 import io.kittenfs.model.CheckedTime;
 import io.kittenfs.model.ClockTrust;
+import io.kittenfs.model.GivenTimes;
+import io.kittenfs.model.GivenVersion;
+import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.model.Precondition;
+import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.VersionId;
 import io.kittenfs.model.Versioning;
 import io.kittenfs.model.WriteRules;
 import io.kittenfs.store.blob.BlobPeers;
+import io.kittenfs.store.blob.ValueWriter;
 import io.kittenfs.store.record.Stored;
 import io.kittenfs.store.runtime.StoreClock;
 import io.kittenfs.store.runtime.StoreOptions;
@@ -25,6 +33,7 @@ import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.wire.Releases;
 import io.kittenfs.wire.VersionsOfKey;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -204,6 +213,43 @@ class ClockJumpsTest {
     assertThat(at("docs/a", meanwhile)).isEqualTo(UNKNOWN);
     assertThat(at("docs/a", pass(Duration.ofSeconds(1)))).isEqualTo("xx");
     assertThat(kept("plain/a")).isOne();
+  }
+
+  @Test
+  void versionsThatABackupDatesInTheFutureHaveNoPast() throws IOException {
+    open();
+    Instant wrong = START.plus(JUMP);
+    restore("xx", wrong, Optional.empty());
+    restore("x", START.minus(Duration.ofDays(9)), Optional.of(wrong));
+
+    assertThat(at("docs/y", START.minus(Duration.ofDays(1)))).isEqualTo(UNKNOWN);
+    assertThat(at("docs/y", pass(Duration.ofSeconds(5)))).isEqualTo("xx");
+    assertThat(entries(ListScope.of("docs/y").as(ListScope.Kind.HISTORY)).get(1).endedAt())
+        .isEqualTo(START);
+  }
+
+  private void restore(String value, Instant ofId, Optional<Instant> ended) {
+    GivenVersion place =
+        new GivenVersion(
+            new VersionId(ofId.toEpochMilli() * Metadata.PER_MILLI),
+            GivenVersion.Kind.VERSION,
+            false,
+            ended);
+    try (ValueWriter writer = store.newValue()) {
+      writer.write(value.getBytes(StandardCharsets.UTF_8), 0, value.length());
+      Stored unused =
+          store.put(
+              Key.of("docs/y"),
+              new PutRequest(
+                  writer.finish(),
+                  RepresentationFields.ofType("a/b"),
+                  new Precondition.None(),
+                  Optional.empty(),
+                  Optional.empty(),
+                  new GivenTimes(Optional.of(START.minus(Duration.ofDays(9))), Optional.empty())
+                      .with(place),
+                  false));
+    }
   }
 
   @Test

@@ -223,6 +223,7 @@ public final class RandomCommands {
                         version(), GivenVersion.Kind.VERSION, flag(), optional(this::time))),
                 flag(),
                 anyLong(),
+                flag(),
                 put()));
     add(
         TagVersionCommand.class,

@@ -1,6 +1,7 @@
 package io.kittenfs.store.command;
 
 import com.google.common.base.Preconditions;
+import com.google.common.collect.Comparators;
 import com.google.common.math.LongMath;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.PreconditionFailedException;
@@ -57,9 +58,14 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
    *
    * @param isHeld whether the right safe_write has deleted or replaced this old version
    * @param storedMillis when it got its id, in milliseconds since 1970
+   * @param hasWrongDates whether its backup dates it in the future; then its past is unknown
    */
   public record OfFormat7(
-      GivenTimes times, boolean isHeld, long storedMillis, StoreCommand<Stored> put)
+      GivenTimes times,
+      boolean isHeld,
+      long storedMillis,
+      boolean hasWrongDates,
+      StoreCommand<Stored> put)
       implements StoreCommand<Stored> {
     /** Checks what is read from a log. */
     public OfFormat7 {
@@ -69,7 +75,32 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
 
     @Override
     public Stored apply(StoreTransaction transaction) {
-      return new AddVersionCommand(times, put).apply(transaction, isHeld, storedMillis);
+      AddVersionCommand command = new AddVersionCommand(times, put);
+      if (!hasWrongDates) {
+        return command.apply(transaction, isHeld, storedMillis);
+      }
+      Stored stored =
+          new AddVersionCommand(withoutSpans(), put).apply(transaction, isHeld, storedMillis);
+      transaction.gaps().addBeforeFounding(((PutCommand) put).key());
+      return stored;
+    }
+
+    private GivenTimes withoutSpans() {
+      GivenVersion place = times.version().orElseThrow();
+      GivenOrigin origin = place.origin();
+      Instant now = Instant.ofEpochMilli(((PutCommand) put).nowMillis());
+      return times.with(
+          new GivenVersion(
+              place.id(),
+              place.kind(),
+              place.isNull(),
+              place.ended().map(time -> Comparators.min(time, now)),
+              new GivenOrigin(
+                  origin.storedBy(),
+                  origin.endedBy(),
+                  List.of(Span.NONE),
+                  origin.sameAs(),
+                  origin.undone())));
     }
 
     @Override

@@ -108,6 +108,11 @@ final class GapRecorder {
     }
   }
 
+  /** Notes that a key may have had any value before the cluster began. */
+  void addBeforeFounding(Key key) {
+    view.gapState().ifPresent(state -> add(key, new Span(0, state.founded())));
+  }
+
   /** Gives the gaps right dates. */
   void redate(Redating dates) {
     for (List<Gap> gaps : GapRows.all(txn.residentRows()).toList()) {

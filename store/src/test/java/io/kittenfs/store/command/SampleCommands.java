@@ -326,6 +326,7 @@ final class SampleCommands {
                     Optional.of(Instant.ofEpochMilli(now)))),
             true,
             now,
+            false,
             put));
     return all;
   }
