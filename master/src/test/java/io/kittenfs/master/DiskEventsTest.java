@@ -72,7 +72,7 @@ class DiskEventsTest {
   }
 
   @Test
-  void whatUndoHasGivenUpIsReportedEveryTenMinutesAtMost() {
+  void whatUndoHasGivenUpIsReportedOnceAMinuteAtMost() {
     reportGivenUp(2);
     reportGivenUp(3);
     reportGivenUp(5);
@@ -81,7 +81,7 @@ class DiskEventsTest {
         .asString()
         .contains(" 2 deleted", "(20 bytes)");
     for (int i = 0; i < 2; i++) {
-      clock.move(Duration.ofMinutes(10));
+      clock.move(Duration.ofMinutes(1));
       reportGivenUp(5);
     }
     assertThat(texts("undo-given-up"))

@@ -12,7 +12,7 @@ import java.util.List;
  */
 final class GivenUpReports {
   /** On a disk that stays full, values give way all the time, and would displace other events. */
-  private static final Duration INTERVAL = Duration.ofMinutes(10);
+  private static final Duration INTERVAL = Duration.ofMinutes(1);
 
   // Each is null before the first.
   private GivenUp seen;

@@ -41,6 +41,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
@@ -290,9 +291,16 @@ public final class Janitor implements Leadership, AutoCloseable {
     }
     long upTo = unwantedUpTo.get();
     if (upTo != NEVER) {
+      LongSummaryStatistics sizes = new LongSummaryStatistics();
       try {
-        sweep.giveUp(upTo, givenUp.andThen(size -> forgotten++));
+        sweep.giveUp(upTo, givenUp.andThen(sizes));
       } finally {
+        if (sizes.getCount() > 0) {
+          LOGGER.warn(
+              "Erased {} deleted or replaced objects ({} bytes) to make room",
+              sizes.getCount(),
+              sizes.getSum());
+        }
         unwantedUpTo.compareAndSet(upTo, NEVER);
       }
     }
