@@ -46,7 +46,8 @@ class ProofOfImportsIT {
     for key in whole parts; do
       for pair in '1 3' '2 4'; do
         set -- $pair
-        data=$(basename old$1/box/$key/*/)
+        # That of the newest version, which is the largest.
+        data=$(ls -S old$1/box/$key/*/part.1 | sed -n 1p | cut -d / -f 4)
         mv old$1/box/$key/$data aside
         mv old$2/box/$key/$data old$1/box/$key/
         mv aside old$2/box/$key/$data
