@@ -200,6 +200,9 @@ final class StoreWriter {
    * given it. The other ids in that backup lie near it.
    */
   private StoreCommand<Stored> adding(GivenTimes times, PutCommand put) {
+    if (!hasFormat7()) {
+      return new AddVersionCommand(times.withoutFormat7(), put);
+    }
     GivenVersion place = times.version().orElseThrow();
     long id = place.id().value();
     Instant limit = Instant.ofEpochMilli(put.nowMillis() + AddVersionCommand.MAX_MILLIS_AHEAD);
@@ -207,9 +210,6 @@ final class StoreWriter {
     boolean hasWrongDates =
         times.storedAt().orElse(Metadata.timeOf(id)).isAfter(limit)
             || place.ended().filter(limit::isBefore).isPresent();
-    if (!times.needFormat7() && !(hasWrongDates && hasFormat7())) {
-      return new AddVersionCommand(times.withoutFormat7(), put);
-    }
     Instant stored =
         times
             .storedAt()

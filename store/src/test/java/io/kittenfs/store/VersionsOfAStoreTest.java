@@ -15,7 +15,9 @@ import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.GivenVersion;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
+import io.kittenfs.model.LockRule;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
@@ -136,6 +138,39 @@ class VersionsOfAStoreTest {
   private static void assertRefused(ErrorCode code, Runnable change) {
     assertThatThrownBy(change::run)
         .isInstanceOfSatisfying(KittenException.class, e -> assertThat(e.code()).isEqualTo(code));
+  }
+
+  /** An old version loses its period if somebody removes that after its end. */
+  @Test
+  void aSavedVersionKeepsDaysAfterWithoutAPeriod() {
+    store
+        .slots()
+        .rules()
+        .obey(
+            new WriteRules(
+                2,
+                ImmutableSortedMap.of(),
+                ImmutableSortedMap.of("box", Versioning.ENABLED),
+                ImmutableSortedMap.of("box", LockRule.renewing(3))));
+    ObjectLock lock = ObjectLock.parse("days-after=3");
+    GivenVersion place =
+        new GivenVersion(
+            new VersionId(Metadata.PER_MILLI),
+            GivenVersion.Kind.VERSION,
+            false,
+            Optional.of(START));
+    try (ValueWriter writer = store.newValue()) {
+      PutRequest request =
+          new PutRequest(
+              writer.finish(),
+              lock.addTo(RepresentationFields.ofType("a/b")),
+              new Precondition.None(),
+              Optional.empty(),
+              Optional.empty(),
+              GivenTimes.NONE.with(place),
+              false);
+      assertThat(ObjectLock.of(store.put(KEY, request).metadata())).isEqualTo(lock);
+    }
   }
 
   @Test

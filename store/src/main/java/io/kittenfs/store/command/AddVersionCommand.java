@@ -29,6 +29,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
@@ -75,13 +76,12 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
 
     @Override
     public Stored apply(StoreTransaction transaction) {
-      AddVersionCommand command = new AddVersionCommand(times, put);
-      if (!hasWrongDates) {
-        return command.apply(transaction, isHeld, storedMillis);
-      }
       Stored stored =
-          new AddVersionCommand(withoutSpans(), put).apply(transaction, isHeld, storedMillis);
-      transaction.gaps().addBeforeFounding(((PutCommand) put).key());
+          new AddVersionCommand(hasWrongDates ? withoutSpans() : times, put)
+              .apply(transaction, isHeld, storedMillis, NewLocks::ofAnySaved);
+      if (hasWrongDates) {
+        transaction.gaps().addBeforeFounding(((PutCommand) put).key());
+      }
       return stored;
     }
 
@@ -111,18 +111,22 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
 
   @Override
   public Stored apply(StoreTransaction transaction) {
-    return apply(transaction, false, idMillis());
+    return apply(transaction, false, idMillis(), NewLocks::ofSaved);
   }
 
-  private Stored apply(StoreTransaction transaction, boolean isHeldVersion, long storedMillis) {
+  private Stored apply(
+      StoreTransaction transaction,
+      boolean isHeldVersion,
+      long storedMillis,
+      BiFunction<NewLocks, StoredRecord, StoredRecord> locking) {
     PutCommand value = (PutCommand) put;
     History history = History.of(transaction, value.slot(), value.key(), value.nowMillis());
     value.condition().require(history.present().map(StoredRecord::metadata));
     requirePossible(transaction.view(), value);
     StoredRecord saved =
-        history
-            .newLocks()
-            .ofSaved(saved(value, origin(transaction, value, isHeldVersion), storedMillis));
+        locking.apply(
+            history.newLocks(),
+            saved(value, origin(transaction, value, isHeldVersion), storedMillis));
     boolean hasFormat6 = transaction.view().hasFormat6();
     Optional<HistoryEntry> known = known(history.entries(), saved.metadata());
     if (known.isPresent()) {

@@ -62,6 +62,13 @@ record NewLocks(LockRule rule, LockTimes times, long nowMillis, boolean hasMinim
 
   /** A version from a backup keeps its lock. One that has ended needs no bucket with locks. */
   StoredRecord ofSaved(StoredRecord value) {
+    StoredRecord saved = ofAnySaved(value);
+    requireCompliance(ObjectLock.of(saved.metadata()));
+    return saved;
+  }
+
+  /** The same, also for a version whose period was changed after its days-after had ended. */
+  StoredRecord ofAnySaved(StoredRecord value) {
     ObjectLock lock = ObjectLock.of(value.metadata());
     if (lock.isNone()) {
       return value;
@@ -72,12 +79,17 @@ record NewLocks(LockRule rule, LockTimes times, long nowMillis, boolean hasMinim
         && lock.periodAt(Instant.ofEpochMilli(nowMillis)).isEmpty()) {
       return value.with(ObjectLock.NONE);
     }
-    requirePossible(lock);
+    requireAllowed(lock);
     return value;
   }
 
   /** Refuses a lock that its bucket cannot have, or that lasts too long. */
   void requirePossible(ObjectLock lock) {
+    requireAllowed(lock);
+    requireCompliance(lock);
+  }
+
+  private void requireAllowed(ObjectLock lock) {
     if (!rule.enabled()) {
       throw new Refusal(
           ErrorCode.INVALID_REQUEST,
@@ -87,11 +99,15 @@ record NewLocks(LockRule rule, LockTimes times, long nowMillis, boolean hasMinim
     if (lock.daysAfter() > 0) {
       times.requireWithinLimit(
           Instant.ofEpochMilli(nowMillis).plus(Duration.ofDays(lock.daysAfter())), nowMillis);
-      if (lock.period().filter(it -> it.mode() == ObjectLock.Mode.COMPLIANCE).isEmpty()) {
-        throw new Refusal(
-            ErrorCode.INVALID_REQUEST,
-            "A lock with days-after has a period of compliance. Nothing was changed.");
-      }
+    }
+  }
+
+  private static void requireCompliance(ObjectLock lock) {
+    if (lock.daysAfter() > 0
+        && lock.period().filter(it -> it.mode() == ObjectLock.Mode.COMPLIANCE).isEmpty()) {
+      throw new Refusal(
+          ErrorCode.INVALID_REQUEST,
+          "A lock with days-after has a period of compliance. Nothing was changed.");
     }
   }
 
