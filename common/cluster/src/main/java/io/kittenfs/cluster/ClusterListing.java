@@ -111,7 +111,7 @@ public final class ClusterListing implements KeyListing {
         try {
           pages.put(each.getKey(), await(each.getValue()));
         } catch (KittenException e) {
-          if (e.code() == ErrorCode.INTERNAL) {
+          if (GroupLeaders.isFinal(e)) {
             throw e;
           }
           missing = worse(missing, listFailure(each.getKey(), e));
@@ -261,7 +261,7 @@ public final class ClusterListing implements KeyListing {
       try {
         return Optional.of(await(coming));
       } catch (KittenException e) {
-        if (e.code() == ErrorCode.INTERNAL) {
+        if (GroupLeaders.isFinal(e)) {
           throw e;
         }
         return Optional.empty();

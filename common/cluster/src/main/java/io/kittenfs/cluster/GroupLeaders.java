@@ -76,6 +76,11 @@ final class GroupLeaders {
         : new KittenException(ErrorCode.UNAVAILABLE, text);
   }
 
+  /** Whether neither another member nor another attempt would answer. */
+  static boolean isFinal(KittenException failure) {
+    return failure.code() == ErrorCode.INTERNAL || failure.code() == ErrorCode.GONE;
+  }
+
   private static Throwable cause(Throwable failure) {
     return failure instanceof CompletionException ? failure.getCause() : failure;
   }
@@ -91,7 +96,7 @@ final class GroupLeaders {
     } else if (failure instanceof NodeUnreachableException) {
       slow.add(member.worker());
       members.passSilent(member);
-    } else if (failure instanceof KittenException other && other.code() != ErrorCode.INTERNAL) {
+    } else if (failure instanceof KittenException other && !isFinal(other)) {
       members.pass(member);
     } else {
       return false;
