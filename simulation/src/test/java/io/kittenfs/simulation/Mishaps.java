@@ -2,6 +2,7 @@ package io.kittenfs.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.files.TrialWrite;
 import io.kittenfs.simulation.RemovalLedger.Causes;
 import io.kittenfs.simulation.checks.Reply;
 import java.time.Duration;
@@ -10,8 +11,8 @@ import java.util.Random;
 
 /** Faults of disks and clocks that pass, and that are no cause for removing anything. */
 record Mishaps(Operator store, RemovalLedger ledger, Random random) {
-  private static final List<SimulatedDisk.Fault> WITH_FREE_BYTES =
-      List.of(SimulatedDisk.Fault.READ_ONLY, SimulatedDisk.Fault.NO_INODES);
+  private static final List<String> FILE_ERRORS =
+      List.of("Operation not permitted", TrialWrite.NO_SPACE);
 
   /** So many keys reach each group. */
   private static final int KEYS_FOR_ALL_GROUPS = 20;
@@ -26,19 +27,28 @@ record Mishaps(Operator store, RemovalLedger ledger, Random random) {
     Scenario test = store.test();
     List<Host> workers = test.cluster().workers();
     Host worker = workers.get(random.nextInt(workers.size()));
-    SimulatedDisk.Fault fault = WITH_FREE_BYTES.get(random.nextInt(WITH_FREE_BYTES.size()));
     Duration length = Duration.ofSeconds(random.nextInt(2, 6));
-    test.cluster().breakDisk(worker, fault, length);
+    boolean failsAllWrites = random.nextInt(3) == 0;
+    String error =
+        failsAllWrites ? "read-only" : FILE_ERRORS.get(random.nextInt(FILE_ERRORS.size()));
+    if (failsAllWrites) {
+      test.cluster().breakDisk(worker, SimulatedDisk.Fault.READ_ONLY, length);
+    } else {
+      test.cluster().note("the disk of " + worker + " refuses files: " + error);
+      test.journal().allowErrors(worker + ": ERROR");
+      worker.disk().refuseFiles(error);
+    }
     for (int key = 0; key < 4; key++) {
       Reply unused = test.client().put(test.cluster().master(), "aside" + key, "x");
     }
     test.pause(length);
+    worker.disk().repair();
     test.await(
         "healthy disks",
         () -> test.problems().stream().noneMatch(it -> it.matches("disk-.*|copies-.*|not-ready")));
     test.pause(Duration.ofSeconds(2));
     test.awaitReady();
-    ledger.check("after a disk was " + fault, Causes.NONE);
+    ledger.check("after this error of a disk: " + error, Causes.NONE);
   }
 
   /** Sets all clocks ahead or back by days for one action, and corrects them for another. */

@@ -49,6 +49,9 @@ final class SimulatedDisk implements FileSystems {
 
   private Optional<Fault> fault = Optional.empty();
 
+  /** The error for new files, while the open databases can still write. */
+  private Optional<String> fileError = Optional.empty();
+
   /** The process that has opened it last. */
   private SimulatedProcess user;
 
@@ -139,7 +142,13 @@ final class SimulatedDisk implements FileSystems {
     }
   }
 
+  /** Fails new files with an error until {@link #repair}. The open databases go on. */
+  void refuseFiles(String error) {
+    fileError = Optional.of(error);
+  }
+
   void repair() {
+    fileError = Optional.empty();
     if (has(Fault.UNMOUNTED)) {
       assertThat(data()).as("what was written to the mount point").doesNotExist();
       move(parent.resolve("unmounted"), data());
@@ -177,6 +186,9 @@ final class SimulatedDisk implements FileSystems {
     }
     if (has(Fault.FULL)) {
       throw new TrialWrite.FullException(null);
+    }
+    if (fileError.isPresent()) {
+      throw new IOException(fileError.get());
     }
     requireWritable();
   }
