@@ -34,7 +34,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A folder has one plan, whoever runs it, and a question counts all that the command then takes.
+ * The server and the commands change a folder alike, and a confirmed command removes only the
+ * objects that its question counted.
  */
 class OnePlanIT {
   private static final List<String> COMMANDS =

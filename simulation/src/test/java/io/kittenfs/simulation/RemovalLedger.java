@@ -75,7 +75,7 @@ final class RemovalLedger {
     endedAfter.keySet().retainAll(now.keySet());
     now.forEach(
         (value, entry) -> {
-          // Whoever may remove an entry may also add one that has ended long ago.
+          // A token that may remove entries may also add one with an early end.
           endedAfter.putIfAbsent(value, causes.isAsked().test(entry) ? Instant.EPOCH : lastLook);
           if (entry.latest()) {
             endedAfter.put(value, start);
