@@ -71,6 +71,12 @@ record HeldValueUpload(ClusterKeys keys, Bulkhead bulkhead) {
           new ChangeOptions(Precondition.matching(stored.etag()), Optional.empty(), true),
           false);
     } catch (KittenException e) {
+      if (e.code() == ErrorCode.PRECONDITION_FAILED) {
+        throw new KittenException(
+            ErrorCode.CONFLICT,
+            "Another request has replaced or deleted the value before it could be held. Read the key.",
+            e);
+      }
       throw new KittenException(
           ErrorCode.OUTCOME_UNKNOWN,
           "The value was stored, but may be the key's present one instead of a held one. Read the key.",
