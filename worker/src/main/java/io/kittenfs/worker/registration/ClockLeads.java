@@ -1,10 +1,10 @@
 package io.kittenfs.worker.registration;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import io.kittenfs.model.ClockSkew;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -40,7 +40,7 @@ record ClockLeads(List<Long> millis, Instant confirmedAt) {
   Optional<Duration> farJump() {
     return IntStream.range(1, millis.size())
         .mapToObj(i -> Duration.ofMillis(millis.get(i) - millis.get(i - 1)))
-        .filter(jump -> jump.compareTo(FAR_JUMP) > 0)
+        .filter(ClockLeads::isFar)
         .findFirst();
   }
 
@@ -67,12 +67,17 @@ record ClockLeads(List<Long> millis, Instant confirmedAt) {
     return Optional.empty();
   }
 
+  /** If the leads become too many, the oldest goes, unless it shows a far jump. */
   private ClockLeads keeping(int count, long lead) {
-    return new ClockLeads(
-        ImmutableList.<Long>builder()
-            .addAll(millis.subList(Math.max(0, count + 1 - MAX_LEADS), count))
-            .add(lead)
-            .build(),
-        confirmedAt);
+    List<Long> kept = new ArrayList<>(millis.subList(0, count));
+    kept.add(lead);
+    if (kept.size() > MAX_LEADS) {
+      kept.remove(isFar(Duration.ofMillis(kept.get(1) - kept.get(0))) ? 2 : 0);
+    }
+    return new ClockLeads(kept, confirmedAt);
+  }
+
+  private static boolean isFar(Duration jump) {
+    return jump.compareTo(FAR_JUMP) > 0;
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.base.Splitter;
 import java.time.Duration;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -27,5 +28,17 @@ class ClockLeadsTest {
       leads = leads.orElseThrow().with(Duration.ofHours(Long.parseLong(lead)).toMillis());
     }
     assertThat(leads.isPresent()).isEqualTo(isBelieved);
+  }
+
+  @Test
+  void aFarJumpOutlastsAllRestartsUntilItIsCorrected() {
+    Duration jump = Duration.ofDays(400);
+    ClockLeads leads = ClockLeads.FIRST;
+    for (int restarts = -10; restarts < 30; restarts++) {
+      Duration step = restarts == 0 ? jump : Duration.ofHours(1);
+      leads = leads.with(leads.last() + step.toMillis()).orElseThrow();
+      assertThat(leads.farJump()).isEqualTo(restarts < 0 ? Optional.empty() : Optional.of(jump));
+    }
+    assertThat(leads.with(leads.last() - jump.toMillis()).orElseThrow().farJump()).isEmpty();
   }
 }
