@@ -1,11 +1,9 @@
 package io.kittenfs.store.command;
 
 import com.google.common.base.Preconditions;
-import io.kittenfs.store.record.BlobValue;
 import io.kittenfs.store.record.Stored;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Stores a value with times that its client gives, in milliseconds since 1970.
@@ -29,7 +27,7 @@ public record DatedPutCommand(long modifiedMillis, long expiresMillis, StoreComm
   }
 
   @Override
-  public Stream<BlobValue> blobs() {
-    return put.blobs();
+  public Optional<StoreCommand<?>> wrapped() {
+    return Optional.of(put);
   }
 }

@@ -5,13 +5,11 @@ import io.kittenfs.error.Refusal;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
-import io.kittenfs.store.record.BlobValue;
 import io.kittenfs.store.record.ExpiryTime;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.SlotState;
 import io.kittenfs.store.record.StoredRecord;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The commands with which 1.0.0 and earlier builds deleted, kept and restored values, when a key
@@ -78,8 +76,8 @@ public final class Format4Commands {
     }
 
     @Override
-    public Stream<BlobValue> blobs() {
-      return change.blobs();
+    public Optional<StoreCommand<?>> wrapped() {
+      return Optional.of(change);
     }
   }
 
@@ -94,8 +92,8 @@ public final class Format4Commands {
     }
 
     @Override
-    public Stream<BlobValue> blobs() {
-      return change.blobs();
+    public Optional<StoreCommand<?>> wrapped() {
+      return Optional.of(change);
     }
   }
 

@@ -46,4 +46,9 @@ public record IdempotentChange(
   public int weight() {
     return StoreCommand.super.weight() + RememberedResult.MAX_BYTES;
   }
+
+  @Override
+  public Optional<StoreCommand<?>> wrapped() {
+    return Optional.of(change);
+  }
 }

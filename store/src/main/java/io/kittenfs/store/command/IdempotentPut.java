@@ -2,11 +2,9 @@ package io.kittenfs.store.command;
 
 import com.google.common.base.Preconditions;
 import io.kittenfs.model.Key;
-import io.kittenfs.store.record.BlobValue;
 import io.kittenfs.store.record.Stored;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Stores a value unless the same request has already stored it: then returns the same result again,
@@ -50,8 +48,8 @@ public record IdempotentPut(
   }
 
   @Override
-  public Stream<BlobValue> blobs() {
-    return change.blobs();
+  public Optional<StoreCommand<?>> wrapped() {
+    return Optional.of(change);
   }
 
   @Override

@@ -3,9 +3,8 @@ package io.kittenfs.store.command;
 import io.kittenfs.model.BucketName;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.PartKey;
-import io.kittenfs.store.record.BlobValue;
 import io.kittenfs.store.record.Stored;
-import java.util.stream.Stream;
+import java.util.Optional;
 
 /**
  * Stores the object of an upload, which counts in place of its parts from then on.
@@ -26,7 +25,7 @@ public record JoinCommand(Key part, Key target, StoreCommand<Stored> put)
   }
 
   @Override
-  public Stream<BlobValue> blobs() {
-    return put.blobs();
+  public Optional<StoreCommand<?>> wrapped() {
+    return Optional.of(put);
   }
 }

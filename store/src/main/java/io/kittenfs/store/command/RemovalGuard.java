@@ -5,8 +5,6 @@ import com.google.common.hash.HashCode;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Origin;
 import io.kittenfs.store.command.Format4Commands.DeleteCommand;
-import io.kittenfs.store.command.Format4Commands.HoldingCommand;
-import io.kittenfs.store.command.Format4Commands.KeepingCommand;
 import io.kittenfs.store.command.Format4Commands.UndoCommand;
 import io.kittenfs.store.record.KeyHistory;
 import io.kittenfs.store.record.Layer;
@@ -32,24 +30,21 @@ final class RemovalGuard {
     NO_ROOM
   }
 
-  /** The commands that may remove values. Those that wrap another one carry a client's request. */
+  /** Only an assertion asks this guard, so without assertions it collects nothing. */
+  private static final boolean IS_ON = RemovalGuard.class.desiredAssertionStatus();
+
+  /** The commands that may remove values. */
   private static final ImmutableSetMultimap<Class<?>, Cause> CAUSES =
       ImmutableSetMultimap.<Cause, Class<?>>builder()
           .putAll(
               Cause.ASKED,
               PutCommand.class,
-              DatedPutCommand.class,
               DeleteCommand.class,
               UndoCommand.class,
-              KeepingCommand.class,
-              HoldingCommand.class,
+              RestoreCommand.class,
+              RepairCommand.class,
               RemoveCommand.class,
               PurgeCommand.class,
-              RetiringCommand.class,
-              TimedCommand.class,
-              IdempotentPut.class,
-              IdempotentChange.class,
-              JoinCommand.class,
               ClearCommand.class,
               ImportCommand.Commit.class)
           .putAll(Cause.PERIOD, ExpireCommand.class, ForgetCommand.class, RemoveCommand.class)
@@ -69,7 +64,9 @@ final class RemovalGuard {
   /** Follows the change of a record. */
   void changed(
       int slot, int generation, Optional<StoredRecord> before, Optional<StoredRecord> after) {
-    if (KeyHistory.ALL.contains(Layer.of(generation)) && view.slot(slot).showsAsOwner(generation)) {
+    if (IS_ON
+        && KeyHistory.ALL.contains(Layer.of(generation))
+        && view.slot(slot).showsAsOwner(generation)) {
       before.flatMap(RemovalGuard::bytesOf).ifPresent(removed::add);
       after.flatMap(RemovalGuard::bytesOf).ifPresent(written::add);
     }
@@ -88,6 +85,12 @@ final class RemovalGuard {
 
   /** Whether the command has removed no value, or has a cause to. */
   boolean allows(StoreCommand<?> command) {
-    return (!dropsSlot && written.containsAll(removed)) || CAUSES.containsKey(command.getClass());
+    return (!dropsSlot && written.containsAll(removed)) || hasCause(command);
+  }
+
+  /** A command that wraps another one has the cause of that one. */
+  private static boolean hasCause(StoreCommand<?> command) {
+    return CAUSES.containsKey(command.getClass())
+        || command.wrapped().filter(RemovalGuard::hasCause).isPresent();
   }
 }

@@ -1,9 +1,7 @@
 package io.kittenfs.store.command;
 
-import io.kittenfs.store.record.BlobValue;
 import io.kittenfs.store.record.Layer;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Does what another command does, and puts the value that it displaces into the history of its key.
@@ -23,8 +21,8 @@ public record RetiringCommand<R>(Layer keptIn, String author, StoreCommand<R> ch
   }
 
   @Override
-  public Stream<BlobValue> blobs() {
-    return change.blobs();
+  public Optional<StoreCommand<?>> wrapped() {
+    return Optional.of(change);
   }
 
   /** The command itself, whether it keeps, holds or drops a value. */

@@ -2,10 +2,9 @@ package io.kittenfs.store.command;
 
 import com.google.common.base.Preconditions;
 import io.kittenfs.model.Origin;
-import io.kittenfs.store.record.BlobValue;
 import io.kittenfs.store.record.Stored;
 import io.kittenfs.store.record.StoredRecord;
-import java.util.stream.Stream;
+import java.util.Optional;
 
 /**
  * Stores a value of a backup as an ordinary write does, but names the token that had stored it. The
@@ -45,7 +44,7 @@ public record SavedObjectCommand(String storedBy, StoreCommand<Stored> put)
   }
 
   @Override
-  public Stream<BlobValue> blobs() {
-    return put.blobs();
+  public Optional<StoreCommand<?>> wrapped() {
+    return Optional.of(put);
   }
 }

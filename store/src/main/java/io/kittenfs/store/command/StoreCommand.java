@@ -6,6 +6,7 @@ import io.kittenfs.store.command.Format4Commands.HoldingCommand;
 import io.kittenfs.store.command.Format4Commands.KeepingCommand;
 import io.kittenfs.store.command.Format4Commands.UndoCommand;
 import io.kittenfs.store.record.BlobValue;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A change of a store. Applying it is a pure function of the transaction and the command. */
@@ -87,9 +88,14 @@ public sealed interface StoreCommand<R> extends Command<R>
     return false;
   }
 
+  /** The command that this one applies, if it only adds to another one. */
+  default Optional<StoreCommand<?>> wrapped() {
+    return Optional.empty();
+  }
+
   /** The large values in this command. */
   default Stream<BlobValue> blobs() {
-    return Stream.empty();
+    return wrapped().stream().flatMap(StoreCommand::blobs);
   }
 
   @Override

@@ -1,7 +1,6 @@
 package io.kittenfs.store.command;
 
-import io.kittenfs.store.record.BlobValue;
-import java.util.stream.Stream;
+import java.util.Optional;
 
 /**
  * Does what another command does, and judges locks by these times. The components are those of
@@ -22,7 +21,7 @@ public record TimedCommand<R>(
   }
 
   @Override
-  public Stream<BlobValue> blobs() {
-    return change.blobs();
+  public Optional<StoreCommand<?>> wrapped() {
+    return Optional.of(change);
   }
 }
