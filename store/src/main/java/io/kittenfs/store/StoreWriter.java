@@ -3,14 +3,10 @@ package io.kittenfs.store;
 import static io.kittenfs.error.KittenException.invalid;
 
 import com.google.common.base.Preconditions;
-import com.google.common.collect.Comparators;
-import com.google.common.math.LongMath;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.SlotFrozenException;
 import io.kittenfs.files.SpaceGuard;
-import io.kittenfs.model.GivenTimes;
-import io.kittenfs.model.GivenVersion;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
@@ -19,15 +15,11 @@ import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.store.blob.StagedValues;
-import io.kittenfs.store.command.AddVersionCommand;
 import io.kittenfs.store.command.ClearCommand;
-import io.kittenfs.store.command.DatedPutCommand;
 import io.kittenfs.store.command.IdempotentPut;
 import io.kittenfs.store.command.JoinCommand;
 import io.kittenfs.store.command.LockCommand;
 import io.kittenfs.store.command.PutCommand;
-import io.kittenfs.store.command.RepairCommand;
-import io.kittenfs.store.command.SavedObjectCommand;
 import io.kittenfs.store.command.StoreCommand;
 import io.kittenfs.store.command.TagCommand;
 import io.kittenfs.store.command.TagVersionCommand;
@@ -41,7 +33,6 @@ import io.kittenfs.store.runtime.Submitter;
 import io.kittenfs.wire.Releases;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -50,7 +41,6 @@ import java.util.stream.IntStream;
 
 /** Writes, touches and tags keys by submitting commands. Thread-safe. */
 final class StoreWriter {
-  private static final long NEAR_IDS = Duration.ofHours(1).toMillis() * Metadata.PER_MILLI;
   private static final Duration TTL_MIN = Duration.ofMillis(1);
   private static final Duration MAX_TTL = Duration.ofDays(36_525);
 
@@ -61,10 +51,12 @@ final class StoreWriter {
   private final Submitter submitter;
   private final SpaceGuard space;
   private final Commands commands;
+  private final SavedValues saved;
   private final Supplier<Optional<Duration>> keepDeleted;
 
   StoreWriter(Commands commands, StagedValues values, SpaceGuard space) {
     this.commands = commands;
+    this.saved = new SavedValues(commands);
     this.space = space;
     this.slots = commands.options().slots();
     this.keepDeleted = commands.options().keepDeleted();
@@ -155,9 +147,7 @@ final class StoreWriter {
 
   private void checkWritable(Key key, PutRequest request) {
     submitter.requireWritable();
-    if (request.times().needFormat7() && !hasFormat7()) {
-      throw Releases.notUpgraded();
-    }
+    saved.requireFormat(request.times());
     request.ttl().ifPresent(StoreWriter::checkTtl);
     view.writable(key.hash().slot(slots));
   }
@@ -166,10 +156,8 @@ final class StoreWriter {
     KeyHash hash = key.hash();
     int slot = hash.slot(slots);
     StoreCommand<Stored> plain =
-        dated(
-            request.times().version().isEmpty() || view.hasFormat6()
-                ? request.times()
-                : request.times().withoutOrigin(),
+        saved.command(
+            request.times(),
             new PutCommand(
                 slot,
                 key,
@@ -189,66 +177,6 @@ final class StoreWriter {
     return request.joins().isPresent() && view.counted().hasBegun()
         ? new JoinCommand(request.joins().get(), key, remembered)
         : remembered;
-  }
-
-  private boolean hasFormat7() {
-    return commands.options().commonFormat().getAsInt() >= RepairCommand.FORMAT;
-  }
-
-  /**
-   * An id from the future is taken if its value is older, since a clock that was ahead has then
-   * given it. The other ids in that backup lie near it.
-   */
-  private StoreCommand<Stored> adding(GivenTimes times, PutCommand put) {
-    if (!hasFormat7()) {
-      return new AddVersionCommand(times.withoutFormat7(), put);
-    }
-    GivenVersion place = times.version().orElseThrow();
-    long id = place.id().value();
-    Instant limit = Instant.ofEpochMilli(put.nowMillis() + AddVersionCommand.MAX_MILLIS_AHEAD);
-    boolean isFuture = Metadata.timeOf(id).isAfter(limit);
-    boolean hasWrongDates =
-        times.storedAt().orElse(Metadata.timeOf(id)).isAfter(limit)
-            || place.ended().filter(limit::isBefore).isPresent();
-    Instant stored =
-        times
-            .storedAt()
-            .or(() -> times.modified().filter(any -> isFuture))
-            .orElse(Metadata.timeOf(id));
-    if (isFuture && !stored.isAfter(limit) && id > view.lastVersion().version()) {
-      submitter.watch().expect(LongMath.saturatedAdd(id, NEAR_IDS));
-    }
-    return new AddVersionCommand.OfFormat7(
-        times.withoutFormat7(),
-        times.isHeldVersion(),
-        Comparators.min(stored, limit).toEpochMilli(),
-        hasWrongDates,
-        put);
-  }
-
-  private StoreCommand<Stored> dated(GivenTimes times, PutCommand put) {
-    if (times.isEmpty()) {
-      return put;
-    }
-    Optional<Long> expires = times.expires().map(Instant::toEpochMilli);
-    if (expires.isPresent() && expires.get() <= put.nowMillis()) {
-      throw new KittenException(
-          ErrorCode.GONE, "This value has expired already. Nothing was stored.");
-    }
-    if (times.isRepair()) {
-      return new RepairCommand(times.version().orElseThrow().id().value(), put);
-    }
-    if (times.version().isPresent() && !times.isObject()) {
-      return adding(times, put);
-    }
-    DatedPutCommand dated =
-        new DatedPutCommand(
-            times.modified().map(Instant::toEpochMilli).orElse(put.nowMillis()),
-            expires.orElse(0L),
-            put);
-    return times.isObject()
-        ? new SavedObjectCommand(times.version().orElseThrow().origin().storedBy(), dated)
-        : dated;
   }
 
   private static void checkTtl(Duration ttl) {

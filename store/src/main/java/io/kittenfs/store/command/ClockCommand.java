@@ -18,9 +18,6 @@ import java.util.Optional;
  * Times are in milliseconds since 1970.
  */
 public final class ClockCommand {
-  /** The first format of data directories that has these commands. */
-  public static final int FORMAT = 7;
-
   private ClockCommand() {}
 
   /** Compares the leader's clock with the history. */

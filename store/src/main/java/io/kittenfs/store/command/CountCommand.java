@@ -40,9 +40,6 @@ public final class CountCommand {
 
   /** Counts again, once, so that the records from before format 6 add their overhead. */
   public record AddOverhead() implements StoreCommand<Void> {
-    /** The first format of data directories that has this command. */
-    public static final int FORMAT = 7;
-
     @Override
     public Void apply(StoreTransaction transaction) {
       if (transaction.view().mayLackOverhead()) {

@@ -14,9 +14,6 @@ import java.util.Optional;
  * The commands that turn format 6 on, and keep the gaps of a store true when data comes or goes.
  */
 public final class GapsCommand {
-  /** The first format of data directories that has {@link Recovered}. */
-  public static final int FORMAT_OF_RECOVERIES = 7;
-
   private GapsCommand() {}
 
   /**

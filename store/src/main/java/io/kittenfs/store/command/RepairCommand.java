@@ -29,9 +29,6 @@ import java.util.stream.Stream;
  * @param put a {@link PutCommand}, of whose fields only the MD5 and the checksum are used
  */
 public record RepairCommand(long id, StoreCommand<Stored> put) implements StoreCommand<Stored> {
-  /** The first format of data directories that has this command. */
-  public static final int FORMAT = 7;
-
   /** Checks what is read from a log. */
   public RepairCommand {
     Preconditions.checkArgument(put instanceof PutCommand, "only a put has bytes");

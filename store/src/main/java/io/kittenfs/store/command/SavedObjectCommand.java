@@ -15,9 +15,6 @@ import java.util.Optional;
  */
 public record SavedObjectCommand(String storedBy, StoreCommand<Stored> put)
     implements StoreCommand<Stored> {
-  /** The first format of data directories that has it, and {@link AddVersionCommand.OfFormat7}. */
-  public static final int FORMAT = 7;
-
   /** Checks what is read from a log. */
   public SavedObjectCommand {
     Preconditions.checkArgument(put instanceof DatedPutCommand, "not a saved object");

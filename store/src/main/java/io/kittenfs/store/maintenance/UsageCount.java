@@ -18,6 +18,7 @@ import io.kittenfs.store.record.GenerationState;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.store.record.StoreView;
+import io.kittenfs.wire.Releases;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
@@ -54,9 +55,7 @@ public final class UsageCount {
     if (!view.counted().hasBegun() && !space.isFull()) {
       log.submitAndWait(new CountCommand.Begin(false));
     }
-    if (commonFormat.getAsInt() >= CountCommand.AddOverhead.FORMAT
-        && view.mayLackOverhead()
-        && !space.isFull()) {
+    if (commonFormat.getAsInt() >= Releases.FORMAT && view.mayLackOverhead() && !space.isFull()) {
       log.submitAndWait(new CountCommand.AddOverhead());
     }
   }

@@ -11,6 +11,7 @@ import io.kittenfs.store.record.GapState;
 import io.kittenfs.store.record.JumpState;
 import io.kittenfs.store.record.LastVersion;
 import io.kittenfs.store.record.StoreView;
+import io.kittenfs.wire.Releases;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -42,7 +43,7 @@ public record ClockWatch(
   }
 
   private boolean mayCommand() {
-    return options.commonFormat().getAsInt() >= ClockCommand.FORMAT
+    return options.commonFormat().getAsInt() >= Releases.FORMAT
         && clock.objection().get().isEmpty();
   }
 

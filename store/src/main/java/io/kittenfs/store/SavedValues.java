@@ -1,0 +1,103 @@
+package io.kittenfs.store;
+
+
+import com.google.common.collect.Comparators;
+import com.google.common.math.LongMath;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.model.GivenTimes;
+import io.kittenfs.model.GivenVersion;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.store.command.AddVersionCommand;
+import io.kittenfs.store.command.DatedPutCommand;
+import io.kittenfs.store.command.PutCommand;
+import io.kittenfs.store.command.RepairCommand;
+import io.kittenfs.store.command.SavedObjectCommand;
+import io.kittenfs.store.command.StoreCommand;
+import io.kittenfs.store.record.Stored;
+import io.kittenfs.wire.Releases;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Chooses the command for a value that brings its own times, as those of a restore or an import do.
+ * Thread-safe.
+ */
+record SavedValues(Commands commands) {
+  private static final long NEAR_IDS = Duration.ofHours(1).toMillis() * Metadata.PER_MILLI;
+
+  /** Refuses times that a worker of the previous release could not store. */
+  void requireFormat(GivenTimes times) {
+    if (times.needFormat7() && !hasFormat7()) {
+      throw Releases.notUpgraded();
+    }
+  }
+
+  private boolean hasFormat7() {
+    return commands.options().commonFormat().getAsInt() >= Releases.FORMAT;
+  }
+
+  /** The put itself if there are no such times. */
+  StoreCommand<Stored> command(GivenTimes times, PutCommand put) {
+    return dated(
+        times.version().isEmpty() || commands.view().hasFormat6() ? times : times.withoutOrigin(),
+        put);
+  }
+
+  private StoreCommand<Stored> dated(GivenTimes times, PutCommand put) {
+    if (times.isEmpty()) {
+      return put;
+    }
+    Optional<Long> expires = times.expires().map(Instant::toEpochMilli);
+    if (expires.isPresent() && expires.get() <= put.nowMillis()) {
+      throw new KittenException(
+          ErrorCode.GONE, "This value has expired already. Nothing was stored.");
+    }
+    if (times.isRepair()) {
+      return new RepairCommand(times.version().orElseThrow().id().value(), put);
+    }
+    if (times.version().isPresent() && !times.isObject()) {
+      return adding(times, put);
+    }
+    DatedPutCommand dated =
+        new DatedPutCommand(
+            times.modified().map(Instant::toEpochMilli).orElse(put.nowMillis()),
+            expires.orElse(0L),
+            put);
+    return times.isObject()
+        ? new SavedObjectCommand(times.version().orElseThrow().origin().storedBy(), dated)
+        : dated;
+  }
+
+  /**
+   * An id from the future is taken if its value is older, since a clock that was ahead has then
+   * given it. The other ids in that backup lie near it.
+   */
+  private StoreCommand<Stored> adding(GivenTimes times, PutCommand put) {
+    if (!hasFormat7()) {
+      return new AddVersionCommand(times.withoutFormat7(), put);
+    }
+    GivenVersion place = times.version().orElseThrow();
+    long id = place.id().value();
+    Instant limit = Instant.ofEpochMilli(put.nowMillis() + AddVersionCommand.MAX_MILLIS_AHEAD);
+    boolean isFuture = Metadata.timeOf(id).isAfter(limit);
+    boolean hasWrongDates =
+        times.storedAt().orElse(Metadata.timeOf(id)).isAfter(limit)
+            || place.ended().filter(limit::isBefore).isPresent();
+    Instant stored =
+        times
+            .storedAt()
+            .or(() -> times.modified().filter(any -> isFuture))
+            .orElse(Metadata.timeOf(id));
+    if (isFuture && !stored.isAfter(limit) && id > commands.view().lastVersion().version()) {
+      commands.submitter().watch().expect(LongMath.saturatedAdd(id, NEAR_IDS));
+    }
+    return new AddVersionCommand.OfFormat7(
+        times.withoutFormat7(),
+        times.isHeldVersion(),
+        Comparators.min(stored, limit).toEpochMilli(),
+        hasWrongDates,
+        put);
+  }
+}
