@@ -11,7 +11,6 @@ import io.kittenfs.cluster.RoutedKeys;
 import io.kittenfs.cluster.ServingCheck;
 import io.kittenfs.cluster.UnreachableWorkers;
 import io.kittenfs.error.ErrorCode;
-import io.kittenfs.error.KittenException;
 import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.ProgressReports;
@@ -19,12 +18,9 @@ import io.kittenfs.http.server.Routes;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.RuleChanges;
 import io.kittenfs.kv.KeyProtocols;
-import io.kittenfs.model.GivenUp;
 import io.kittenfs.model.Group;
-import io.kittenfs.model.Housekeeping;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeAddress;
-import io.kittenfs.model.SpaceUse;
 import io.kittenfs.s3.S3Routes;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.keys.StoreAccess;
@@ -33,18 +29,13 @@ import io.kittenfs.tasks.TaskQueue;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.transport.CancellableCalls;
 import io.kittenfs.transport.NodeClient;
-import io.kittenfs.wire.CacheStats;
 import io.kittenfs.wire.ClusterView;
-import io.kittenfs.wire.DiskLoad;
-import io.kittenfs.wire.DiskSpace;
 import io.kittenfs.wire.HeartbeatReply;
 import io.kittenfs.wire.SlotReport;
 import io.kittenfs.wire.Traffic;
-import io.kittenfs.wire.UsageStats;
 import io.kittenfs.worker.cache.CacheSweep;
 import io.kittenfs.worker.cache.FileCache;
 import io.kittenfs.worker.groups.Replica;
-import io.kittenfs.worker.groups.ReplicaState;
 import io.kittenfs.worker.groups.Replicas;
 import io.kittenfs.worker.groups.lifecycle.ReplicaManager;
 import io.kittenfs.worker.groups.lifecycle.ReplicaSpace;
@@ -58,7 +49,6 @@ import io.kittenfs.worker.links.PeerWatch;
 import io.kittenfs.worker.moves.MovePace;
 import io.kittenfs.worker.moves.MoveRoutes;
 import io.kittenfs.worker.moves.SlotMover;
-import io.kittenfs.worker.registration.CautiousClock;
 import io.kittenfs.worker.registration.MasterChoice;
 import io.kittenfs.worker.registration.WorkerClock;
 import io.kittenfs.worker.registration.WorkerIdentity;
@@ -69,13 +59,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -88,15 +75,10 @@ final class ClusterParts implements Closeable {
   /** A member may copy a whole file on its machine after a short request. */
   private static final Duration LOCAL_COPY_TIMEOUT = Duration.ofHours(1);
 
-  /** For so long a jump of the clock is reported, unless the operator confirms the time. */
-  private static final Duration JUMP_IS_NEWS = Duration.ofDays(7);
-
   private final WorkerIdentity identity;
   private final InstantSource clock;
   private final Optional<MasterChoice> masters;
   private final MapCache maps;
-  private final CautiousClock cautious;
-  private final boolean isEncrypted;
   private final Replicas replicas;
   private final ReplicaManager manager;
   private final Scrubs scrubs;
@@ -116,6 +98,7 @@ final class ClusterParts implements Closeable {
   private final SlotEvents events = new SlotEvents();
   private final WorkerDisk disk;
   private final FullGroups fullGroups;
+  private final StoredData stored;
 
   private final RuleChanges rules;
   private final S3Settings s3;
@@ -124,9 +107,6 @@ final class ClusterParts implements Closeable {
   private final NodeTls tls;
   private final Scheduler scheduler;
   private final SenderPlaces senders = new SenderPlaces();
-
-  /** Null while no value of undo has given way. */
-  private final AtomicReference<GivenUp> givenUp = new AtomicReference<>();
 
   /** The requests for keys that this worker has answered; null before it has routes. */
   private volatile Supplier<Traffic> traffic = () -> null;
@@ -173,8 +153,6 @@ final class ClusterParts implements Closeable {
 
     this.startsWithoutMaster = settings.startWithoutMaster();
     this.fullGroups = new FullGroups(scheduler::nanoTime);
-    this.cautious = stores.cautious();
-    this.isEncrypted = settings.http().s3().encryptedDisk();
     this.maps = new MapCache(identity::view, stores.commonFormat());
     this.replicas = new Replicas(identity, maps::group);
 
@@ -236,12 +214,6 @@ final class ClusterParts implements Closeable {
                 ClusterClient.TIMEOUT),
             jitter);
     this.guard = stores.space();
-    guard.onGivenUp(
-        size ->
-            givenUp.accumulateAndGet(
-                GivenUp.of(size, clock.instant()),
-                (earlier, one) -> earlier == null ? one : earlier.plus(one)));
-
     this.cache =
         new FileCache(
             stores.data().resolve("cache"),
@@ -250,6 +222,7 @@ final class ClusterParts implements Closeable {
             guard,
             scheduler,
             random);
+    this.stored = new StoredData(identity, replicas, manager, cache, disk, stores);
     this.cacheSweep = new TaskQueue(scheduler, "cache-sweep");
     this.keys = new KeysOfWorker(replicas, identity, new LongAdder(), peers, cache, latency);
     this.tellMaster = tellMaster;
@@ -372,50 +345,9 @@ final class ClusterParts implements Closeable {
     return keys;
   }
 
-  /** Whether a store without other copies refuses writes, because its disk failed. */
-  boolean hasFailed(OpenableStore own) {
-    return own.hasFailed()
-        || replicas.solo().filter(solo -> solo.state() == ReplicaState.STOPPED).isPresent();
-  }
-
-  /**
-   * How much this worker holds.
-   *
-   * @throws KittenException UNAVAILABLE while its store of node-local keys is closed
-   */
-  UsageStats figures(OpenableStore own) {
-    UsageStats figures = own.ask(NodeLocalEntries::figures).orElseThrow(OpenableStore::closed);
-    for (Replica replica : replicas.all()) {
-      UsageStats before = figures;
-      figures =
-          replica
-              .ask(store -> NodeLocalEntries.withCluster(before, store, replica.leads()))
-              .orElse(before);
-    }
-    return figures;
-  }
-
-  CacheStats cacheStats() {
-    return cache.stats();
-  }
-
-  /** What takes the space on the disk. */
-  SpaceUse spaceUse(OpenableStore own) {
-    SpaceUse use = own.ask(Store::spaceUse).orElse(SpaceUse.NONE);
-    for (Replica replica : replicas.all()) {
-      use = use.plus(replica.ask(Store::spaceUse).orElse(SpaceUse.NONE));
-    }
-    for (Replica replica : replicas.replicated()) {
-      use = use.plus(SpaceUse.ofLogs(manager.logBytes(replica.group().id())));
-    }
-    return use;
-  }
-
-  /** How many values on the disk are damaged and have no other copy. */
-  long corrupt(OpenableStore own) {
-    return own.ask(Store::damagedValues).orElse(0L)
-        + replicas.solo().flatMap(solo -> solo.ask(Store::damagedValues)).orElse(0L)
-        + replicas.all().stream().mapToLong(copy -> copy.ask(Store::lostValues).orElse(0L)).sum();
+  /** The figures of all that this worker stores. */
+  StoredData stored() {
+    return stored;
   }
 
   WorkerReport report(OpenableStore own) {
@@ -429,56 +361,11 @@ final class ClusterParts implements Closeable {
         manager.vote().orElse(null),
         manager.reports(mover::destinations),
         NodeVersion.text(),
-        diskSpace(own),
+        stored.diskSpace(own, isFull, latency.hasStalled(), s3.encryptedDisk(), local.diskFaults()),
         traffic.get(),
         tls.endingSoon(clock.instant()).orElse(null),
         zone.orElse(null),
         peers.reach().orElse(null));
-  }
-
-  private DiskSpace diskSpace(OpenableStore own) {
-    SpaceUse use = spaceUse(own);
-    return new DiskSpace(
-        disk.free(),
-        disk.size(),
-        disk.checkNearlyFull(guard.keptBytes() + guard.deadBytes(), guard.backlogBytes()),
-        corrupt(own),
-        isFull,
-        hasFailed(own) || disk.hasFailed(),
-        use,
-        disk.minFree(),
-        latency.hasStalled(),
-        cache.stats(),
-        isEncrypted,
-        cautious.behind(clock.instant()).truncatedTo(ChronoUnit.MINUTES).toMillis(),
-        load(use),
-        local.diskFaults(),
-        housekeeping(own));
-  }
-
-  /** A store that is closed counts as not verified. */
-  private Housekeeping housekeeping(OpenableStore own) {
-    Instant old = clock.instant().minus(JUMP_IS_NEWS);
-    Housekeeping all =
-        replicas.all().stream()
-            .map(replica -> replica.ask(Store::housekeeping).orElse(Housekeeping.UNKNOWN))
-            .reduce(own.ask(Store::housekeeping).orElse(Housekeeping.UNKNOWN), Housekeeping::plus)
-            .with(givenUp.get())
-            .withoutJumpBefore(cautious.confirmedAt().filter(old::isBefore).orElse(old));
-    return cautious.farJump().map(jump -> all.withJumpAhead(jump, clock.instant())).orElse(all);
-  }
-
-  private DiskLoad load(SpaceUse use) {
-    Map<Integer, Long> slots = new HashMap<>();
-    int count = 0;
-    for (Replica replica : replicas.all()) {
-      replica.run(
-          store ->
-              store.bytesBySlot().forEach((slot, bytes) -> slots.merge(slot, bytes, Long::sum)));
-      count += identity.view().slots().count(replica.group().id());
-    }
-    return disk.load(
-        slots, count, guard.room(), guard.keptBytes() + use.reclaiming() + cache.stats().bytes());
   }
 
   void replied(HeartbeatReply reply) {

@@ -51,9 +51,9 @@ record WorkerFacts(
         Duration.between(startedAt, stores.clock().instant()).toSeconds(),
         disk.free(),
         disk.size(),
-        cluster.spaceUse(own),
-        cluster.cacheStats(),
-        cluster.corrupt(own),
+        cluster.stored().spaceUse(own),
+        cluster.stored().cacheStats(),
+        cluster.stored().corrupt(own),
         own.uses(),
         own.ask(store -> WorkerStats.NodeLocal.of(store.stats()))
             .orElse(WorkerStats.NodeLocal.CLOSED),

@@ -124,7 +124,7 @@ final class WorkerRoutes {
     if (!own.isOpen()) {
       return "This worker's store is closed. Open it with POST /worker/INDEX on this worker.";
     }
-    if (cluster.hasFailed(own) || facts.disk().hasFailed()) {
+    if (cluster.stored().hasFailed(own) || facts.disk().hasFailed()) {
       return "This worker's disk failed, so it refuses writes. See its log for the cause, repair"
           + " the disk, then restart the worker.";
     }

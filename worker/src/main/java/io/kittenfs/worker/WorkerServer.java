@@ -224,12 +224,15 @@ public final class WorkerServer implements Closeable {
     cluster.manager().open();
     parts.register(
         disk.count(
-            () -> WorkerDisk.sum(cluster.spaceUse(own)) + cluster.cacheStats().bytes(), scheduler));
+            () ->
+                WorkerDisk.sum(cluster.stored().spaceUse(own))
+                    + cluster.stored().cacheStats().bytes(),
+            scheduler));
     parts.register(machine.local().add(cluster.keys()));
     RegistrationHooks hooks =
         new RegistrationHooks(
             url::findAgain,
-            () -> cluster.figures(own),
+            () -> cluster.stored().figures(own),
             () -> cluster.report(own),
             cluster::replied,
             mustStop);
@@ -333,9 +336,9 @@ public final class WorkerServer implements Closeable {
     return cluster.identity();
   }
 
-  /** As {@link ClusterParts#hasFailed}. */
+  /** As {@link StoredData#hasFailed}. */
   boolean hasFailed() {
-    return cluster.hasFailed(own);
+    return cluster.stored().hasFailed(own);
   }
 
   /** Its stores of cluster keys. */

@@ -1,0 +1,167 @@
+package io.kittenfs.worker;
+
+import io.kittenfs.error.KittenException;
+import io.kittenfs.files.SpaceGuard;
+import io.kittenfs.model.GivenUp;
+import io.kittenfs.model.Housekeeping;
+import io.kittenfs.model.SpaceUse;
+import io.kittenfs.store.Store;
+import io.kittenfs.wire.CacheStats;
+import io.kittenfs.wire.DiskFault;
+import io.kittenfs.wire.DiskLoad;
+import io.kittenfs.wire.DiskSpace;
+import io.kittenfs.wire.UsageStats;
+import io.kittenfs.worker.cache.FileCache;
+import io.kittenfs.worker.groups.Replica;
+import io.kittenfs.worker.groups.ReplicaState;
+import io.kittenfs.worker.groups.Replicas;
+import io.kittenfs.worker.groups.lifecycle.ReplicaManager;
+import io.kittenfs.worker.groups.storage.OpenableStore;
+import io.kittenfs.worker.groups.storage.StoreOpener;
+import io.kittenfs.worker.registration.CautiousClock;
+import io.kittenfs.worker.registration.WorkerIdentity;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** Sums up what all stores of a worker hold, and how they use its disk. Thread-safe. */
+final class StoredData {
+  /** For so long a jump of the clock is reported, unless the operator confirms the time. */
+  private static final Duration JUMP_IS_NEWS = Duration.ofDays(7);
+
+  private final WorkerIdentity identity;
+  private final Replicas replicas;
+  private final ReplicaManager manager;
+  private final FileCache cache;
+  private final WorkerDisk disk;
+  private final SpaceGuard guard;
+  private final CautiousClock cautious;
+  private final InstantSource clock;
+
+  /** Null while no value of undo has given way. */
+  private final AtomicReference<GivenUp> givenUp = new AtomicReference<>();
+
+  StoredData(
+      WorkerIdentity identity,
+      Replicas replicas,
+      ReplicaManager manager,
+      FileCache cache,
+      WorkerDisk disk,
+      StoreOpener stores) {
+    this.identity = identity;
+    this.replicas = replicas;
+    this.manager = manager;
+    this.cache = cache;
+    this.disk = disk;
+    this.guard = stores.space();
+    this.cautious = stores.cautious();
+    this.clock = stores.clock();
+    guard.onGivenUp(
+        size ->
+            givenUp.accumulateAndGet(
+                GivenUp.of(size, clock.instant()),
+                (earlier, one) -> earlier == null ? one : earlier.plus(one)));
+  }
+
+  /** Whether a store without other copies refuses writes, because its disk failed. */
+  boolean hasFailed(OpenableStore own) {
+    return own.hasFailed()
+        || replicas.solo().filter(solo -> solo.state() == ReplicaState.STOPPED).isPresent();
+  }
+
+  /**
+   * How much this worker holds.
+   *
+   * @throws KittenException UNAVAILABLE while its store of node-local keys is closed
+   */
+  UsageStats figures(OpenableStore own) {
+    UsageStats figures = own.ask(NodeLocalEntries::figures).orElseThrow(OpenableStore::closed);
+    for (Replica replica : replicas.all()) {
+      UsageStats before = figures;
+      figures =
+          replica
+              .ask(store -> NodeLocalEntries.withCluster(before, store, replica.leads()))
+              .orElse(before);
+    }
+    return figures;
+  }
+
+  CacheStats cacheStats() {
+    return cache.stats();
+  }
+
+  /** What takes the space on the disk. */
+  SpaceUse spaceUse(OpenableStore own) {
+    SpaceUse use = own.ask(Store::spaceUse).orElse(SpaceUse.NONE);
+    for (Replica replica : replicas.all()) {
+      use = use.plus(replica.ask(Store::spaceUse).orElse(SpaceUse.NONE));
+    }
+    for (Replica replica : replicas.replicated()) {
+      use = use.plus(SpaceUse.ofLogs(manager.logBytes(replica.group().id())));
+    }
+    return use;
+  }
+
+  /** How many values on the disk are damaged and have no other copy. */
+  long corrupt(OpenableStore own) {
+    return own.ask(Store::damagedValues).orElse(0L)
+        + replicas.solo().flatMap(solo -> solo.ask(Store::damagedValues)).orElse(0L)
+        + replicas.all().stream().mapToLong(copy -> copy.ask(Store::lostValues).orElse(0L)).sum();
+  }
+
+  /** The part of a heartbeat that describes the disk. */
+  DiskSpace diskSpace(
+      OpenableStore own,
+      boolean isFull,
+      boolean hasStalled,
+      boolean isEncrypted,
+      List<DiskFault> faults) {
+    SpaceUse use = spaceUse(own);
+    return new DiskSpace(
+        disk.free(),
+        disk.size(),
+        disk.checkNearlyFull(guard.keptBytes() + guard.deadBytes(), guard.backlogBytes()),
+        corrupt(own),
+        isFull,
+        hasFailed(own) || disk.hasFailed(),
+        use,
+        disk.minFree(),
+        hasStalled,
+        cache.stats(),
+        isEncrypted,
+        cautious.behind(clock.instant()).truncatedTo(ChronoUnit.MINUTES).toMillis(),
+        load(use),
+        faults,
+        housekeeping(own));
+  }
+
+  /** A store that is closed counts as not verified. */
+  private Housekeeping housekeeping(OpenableStore own) {
+    Instant old = clock.instant().minus(JUMP_IS_NEWS);
+    Housekeeping all =
+        replicas.all().stream()
+            .map(replica -> replica.ask(Store::housekeeping).orElse(Housekeeping.UNKNOWN))
+            .reduce(own.ask(Store::housekeeping).orElse(Housekeeping.UNKNOWN), Housekeeping::plus)
+            .with(givenUp.get())
+            .withoutJumpBefore(cautious.confirmedAt().filter(old::isBefore).orElse(old));
+    return cautious.farJump().map(jump -> all.withJumpAhead(jump, clock.instant())).orElse(all);
+  }
+
+  private DiskLoad load(SpaceUse use) {
+    Map<Integer, Long> slots = new HashMap<>();
+    int count = 0;
+    for (Replica replica : replicas.all()) {
+      replica.run(
+          store ->
+              store.bytesBySlot().forEach((slot, bytes) -> slots.merge(slot, bytes, Long::sum)));
+      count += identity.view().slots().count(replica.group().id());
+    }
+    return disk.load(
+        slots, count, guard.room(), guard.keptBytes() + use.reclaiming() + cache.stats().bytes());
+  }
+}
