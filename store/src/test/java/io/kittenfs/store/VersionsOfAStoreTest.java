@@ -174,6 +174,22 @@ class VersionsOfAStoreTest {
   }
 
   @Test
+  void tagsOfAnOldVersionChangeAfterTheNullVersionHasExpired() {
+    Metadata old = put(KEY, 1, false);
+    store
+        .slots()
+        .rules()
+        .obey(
+            new WriteRules(
+                2, ImmutableSortedMap.of(), ImmutableSortedMap.of("box", Versioning.SUSPENDED)));
+    put(KEY, 2, Optional.of(Duration.ofMillis(1)), GivenTimes.NONE, false);
+    tick();
+
+    assertThat(store.tag(KEY, Optional.of(new VersionId(old.id())), "a=b")).isPresent();
+    assertThat(sizes(KEY)).containsExactly(-1L, 1L);
+  }
+
+  @Test
   void aVersionThatExpiresStaysBelowAMarker() {
     put(KEY, 1, Optional.of(Duration.ofSeconds(5)), GivenTimes.NONE, false);
     now.set(START.plusSeconds(60));

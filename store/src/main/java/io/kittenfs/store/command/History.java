@@ -87,6 +87,7 @@ final class History {
       new History(transaction.with(Retention.NONE), slot, key, row, time)
           .delete(transaction.nextVersion(time.millis()));
       history.row = Optional.empty();
+      transaction.removals().periodEnded();
     }
     return history;
   }

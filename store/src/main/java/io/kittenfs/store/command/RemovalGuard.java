@@ -78,6 +78,11 @@ final class RemovalGuard {
         .map(Metadata::digest);
   }
 
+  /** Notes that the removals so far were those of a value that had expired. */
+  void periodEnded() {
+    removed.clear();
+  }
+
   /** Notes that all values of an owned slot go. */
   void dropSlot() {
     dropsSlot = true;
