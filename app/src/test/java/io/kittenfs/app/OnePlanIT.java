@@ -228,6 +228,23 @@ class OnePlanIT {
   }
 
   @Test
+  void aDryRunLeavesOutTheMarkerAboveALockedVersion() {
+    owner.run("bucket create above --lock 30d");
+    owner.machine.put("above/a", "locked");
+    owner.run("rm kv:above/a");
+
+    assertThat(
+            owner
+                .send(
+                    owner.token("cleaner", "admin"),
+                    "DELETE",
+                    "/kv:versions?prefix=above/&dry_run=true",
+                    "")
+                .text())
+        .contains("\"keys\":1,");
+  }
+
+  @Test
   void aFourthObjectOutlivesTheQuestionAboutThree() {
     List.of("a", "b", "c").forEach(name -> owner.machine.put("three/" + name, "1"));
 

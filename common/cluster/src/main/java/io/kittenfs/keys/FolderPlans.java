@@ -87,7 +87,7 @@ public record FolderPlans(FolderLists lists) {
             Iterators.filter(
                 lists.history(ListScope.Kind.VERSIONS),
                 entry -> !entry.latest() || entry.value() == null));
-    // The newest marker of a key can go only after the versions below it.
+    // The newest marker of a key can go only after the versions below it, so a lock keeps it.
     Deque<VersionEntry> marker = new ArrayDeque<>();
     return iterate(
         () -> {
@@ -97,8 +97,13 @@ public record FolderPlans(FolderLists lists) {
           boolean goesOn =
               entries.hasNext()
                   && (marker.isEmpty() || marker.element().key().equals(entries.peek().key()));
-          return Optional.ofNullable(goesOn ? entries.next() : marker.poll())
-              .map(old -> removalOfOld(old, now));
+          Optional<FolderStep> step =
+              Optional.ofNullable(goesOn ? entries.next() : marker.poll())
+                  .map(old -> removalOfOld(old, now));
+          if (step.filter(it -> it.ifUnchanged() == Note.LOCKED).isPresent()) {
+            marker.clear();
+          }
+          return step;
         });
   }
 
