@@ -18,6 +18,7 @@ import io.kittenfs.simulation.checks.S3Sample;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -103,11 +104,14 @@ class NeighboursIT {
         Target target = store.store(bucket + "/a", VALUE);
         // The headers of a completed upload and its part stay as garbage until a compaction.
         int copies = request.equals(Operation.COMPLETE_MULTIPART_UPLOAD.name()) ? 3 : 1;
-        long start = store.bytesOnDisk();
+        long bound = store.bytesOnDisk() + copies * 3L * QUOTA + LOG_OF_DATABASE;
         long before;
         do {
-          before = store.bytesOnDisk();
-          assertThat(before - start).as(request).isLessThan(copies * 3L * QUOTA + LOG_OF_DATABASE);
+          // A compaction keeps its old tables until it has written the new ones.
+          before =
+              await(request)
+                  .pollDelay(Duration.ZERO)
+                  .until(store::bytesOnDisk, bytes -> bytes < bound);
           for (int i = 0; i < 5; i++) {
             byte[] noise = new byte[1_400];
             store.random().nextBytes(noise);
