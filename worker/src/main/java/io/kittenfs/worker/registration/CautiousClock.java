@@ -82,14 +82,20 @@ public final class CautiousClock implements Closeable {
     this.wall = wall;
     this.scheduler = scheduler;
     this.job = new TaskQueue(scheduler, "cautious-clock").job(PAUSE, this::run);
-    // A damaged file ends no lock, and status asks for a confirmation.
-    SyncedFile.read(data.resolve(SAVED))
-        .ifPresent(content -> set(parse(content).orElse(Instant.EPOCH).toEpochMilli()));
     this.leads =
         SyncedFile.read(data.resolve(LEADS))
             .map(CautiousClock::parseLeads)
             .orElse(ClockLeads.FIRST);
     this.savedLeads = leads;
+    SyncedFile.read(data.resolve(SAVED)).ifPresent(content -> resume(parse(content)));
+  }
+
+  /** A damaged file ends no lock until the time is confirmed, but is no jump of the wall clock. */
+  private synchronized void resume(Optional<Instant> time) {
+    set(time.orElse(Instant.EPOCH).toEpochMilli());
+    if (time.isEmpty()) {
+      leads = leads.movedTo(wall.getAsLong());
+    }
   }
 
   private static ClockLeads parseLeads(byte[] content) {

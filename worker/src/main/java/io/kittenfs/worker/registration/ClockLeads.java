@@ -48,6 +48,11 @@ record ClockLeads(List<Long> millis, Instant confirmedAt) {
     return Iterables.getLast(millis);
   }
 
+  /** The same jumps, counted so that they end with this lead. */
+  ClockLeads movedTo(long lead) {
+    return new ClockLeads(millis.stream().map(it -> it + lead - last()).toList(), confirmedAt);
+  }
+
   /** These leads and a further one; empty if the clock has gone back to an unknown time. */
   Optional<ClockLeads> with(long lead) {
     long last = last();
