@@ -173,9 +173,9 @@ public final class MasterNode implements Closeable {
     store.close();
   }
 
-  /** Refuses with CONFLICT while a worker runs a release that does not read format 6. */
-  public void requireFormat6() {
-    if (commonFormat() < Releases.PREVIOUS_FORMAT) {
+  /** Refuses with CONFLICT while a worker runs a release that does not read format 7. */
+  public void requireFormat7() {
+    if (commonFormat() < Releases.FORMAT) {
       throw Releases.notUpgraded();
     }
   }

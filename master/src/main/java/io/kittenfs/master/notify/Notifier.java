@@ -144,7 +144,6 @@ public final class Notifier implements Closeable, HintPolls.Listener {
           Set<Map.Entry<String, String>> after =
               bucketsByTarget(command.applyTo(now).state().view().prefixRules()).entries();
           for (Map.Entry<String, String> added : Sets.difference(after, before)) {
-            node.requireFormat6();
             if (!senders.containsKey(added.getKey())) {
               throw KittenException.invalid(
                   "There is no webhook %1$s. Start the store with --webhook %1$s=URL. Nothing was changed."

@@ -89,9 +89,6 @@ public final class RuleRoutes implements RuleChanges {
   }
 
   private void decide(SettingsChange change) {
-    if (change.needsFormat6()) {
-      node.requireFormat6();
-    }
     Duration maxRetention = settings.http().s3().maxRetention();
     if (change.newLock().filter(lock -> lock.length().compareTo(maxRetention) > 0).isPresent()) {
       throw KittenException.invalid(LockRule.tooLong(maxRetention));
@@ -122,7 +119,6 @@ public final class RuleRoutes implements RuleChanges {
   }
 
   private void decideAbout(AccountChange change) {
-    node.requireFormat6();
     nodes.change(node, new ChangeAccounts(change, node.now()));
   }
 }

@@ -155,7 +155,6 @@ public record SettingsRoutes(
   private SavedTokens usableTokens(SavedSettings saved, List<Failure> failures) throws IOException {
     SavedTokens none = new SavedTokens(null, node.now(), List.of());
     if (saved.users() != null && master.http().secret().isPresent()) {
-      node.requireFormat6();
       return usable(
           new SavedTokens(null, node.now(), saved.users().tokens(), saved.users().policies()),
           failures);
@@ -182,7 +181,7 @@ public record SettingsRoutes(
     for (AccessToken token : tokens.all()) {
       try {
         if (!token.wasDeleted() && !token.isExpired(node.now()) && !known.contains(token.id())) {
-          TokenRoutes.requireUsable(token, master, node);
+          TokenRoutes.requireUsable(token, master);
         }
         usable.add(token);
       } catch (KittenException e) {

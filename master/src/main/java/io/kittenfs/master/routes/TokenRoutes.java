@@ -115,7 +115,7 @@ public final class TokenRoutes {
               + " to reach it. Separate nodes need --cluster-secret-file.");
     }
     NewTokens.Made made = newTokens.read(exchange, node.now());
-    requireUsable(made.known(), settings, node);
+    requireUsable(made.known(), settings);
     AccessToken known = made.known();
     String parent = known.account().parent();
     if (parent != null && resolver().withId(parent).isEmpty()) {
@@ -142,7 +142,6 @@ public final class TokenRoutes {
   }
 
   private void change(AccessToken... tokens) {
-    node.requireFormat6();
     workers.change(node, new ChangeAccounts(AccountChange.of(tokens), node.now()));
   }
 
@@ -238,7 +237,7 @@ public final class TokenRoutes {
   }
 
   /** Refuses a token that would not work as it should in this cluster. */
-  static void requireUsable(AccessToken token, MasterSettings settings, MasterNode node) {
+  static void requireUsable(AccessToken token, MasterSettings settings) {
     if (settings
         .http()
         .s3()
@@ -247,9 +246,6 @@ public final class TokenRoutes {
         .isPresent()) {
       throw new KittenException(
           ErrorCode.CONFLICT, "The root user has this access key. Choose another one.");
-    }
-    if (!token.account().equals(Account.NONE)) {
-      node.requireFormat6();
     }
     if ((!token.mayDestroy() || token.account().is(Account.Flag.HOLDS))
         && settings.keepDeleted().isZero()) {
