@@ -32,6 +32,8 @@ import java.util.stream.Stream;
  *     Not written when there is none, which is the format of nodes that do not know tokens
  * @param masters null, and not written, in a cluster that always had a single master
  * @param rules null, and not written, in a cluster that never had any
+ * @param format the format that the cluster has reached, because all its workers read it. It never
+ *     falls. Null, and not written, while it is unknown
  */
 public record ClusterView(
     UUID cluster,
@@ -43,7 +45,8 @@ public record ClusterView(
     @JsonInclude(JsonInclude.Include.NON_NULL) Integer replicas,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<AccessToken> tokens,
     @JsonInclude(JsonInclude.Include.NON_NULL) Masters masters,
-    @JsonInclude(JsonInclude.Include.NON_NULL) PrefixRules rules) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) PrefixRules rules,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Integer format) {
   /** The view of a node that knows nothing. */
   public static final ClusterView EMPTY = new ClusterView(null, 0, 0, List.of());
 
@@ -87,6 +90,23 @@ public record ClusterView(
     return groups.stream().sorted(Comparator.comparing(Group::id)).toList();
   }
 
+  /** A view of a cluster whose format is unknown. */
+  public ClusterView(
+      UUID cluster,
+      long version,
+      int nextIndex,
+      List<Member> members,
+      SlotTable slots,
+      List<Group> groups,
+      Integer replicas,
+      List<AccessToken> tokens,
+      Masters masters,
+      PrefixRules rules) {
+    this(
+        cluster, version, nextIndex, members, slots, groups, replicas, tokens, masters, rules,
+        null);
+  }
+
   /** A view of a cluster without tokens. */
   public ClusterView(
       UUID cluster,
@@ -127,7 +147,8 @@ public record ClusterView(
         changes.replicas,
         changes.tokens.isEmpty() ? tokens : changes.tokens,
         changes.masters,
-        changes.rules == null ? rules : changes.rules);
+        changes.rules == null ? rules : changes.rules,
+        changes.format);
   }
 
   /** One element for each id, by rising id; later ones replace earlier ones. */

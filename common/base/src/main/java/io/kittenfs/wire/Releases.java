@@ -3,7 +3,10 @@ package io.kittenfs.wire;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.Refusal;
+import io.kittenfs.model.Member;
+import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The releases that can run in one cluster: this one and the previous one. Stored data opens from
@@ -48,6 +51,20 @@ public final class Releases {
   public static Refusal notUpgraded() {
     return new Refusal(
         ErrorCode.CONFLICT,
-        "This needs the same release on all machines. Upgrade those that kittenfs status names. Nothing was changed.");
+        "This needs the same release on all machines, and not all have reported it. Upgrade those that kittenfs status names, and start those that are down. Nothing was changed.");
+  }
+
+  /** The same refusal by a master, which knows the workers that have not reported that format. */
+  public static Refusal notUpgraded(List<Member> workers) {
+    return new Refusal(
+        ErrorCode.CONFLICT,
+        ("This needs a release after %s on all machines, and the master has not seen one on %s."
+                + " Upgrade and start each, or remove one that is gone for good with `kittenfs"
+                + " cluster rm INDEX`. Nothing was changed.")
+            .formatted(
+                PREVIOUS,
+                workers.stream()
+                    .map(worker -> "worker " + worker.index() + " at " + worker.url())
+                    .collect(Collectors.joining(", "))));
   }
 }

@@ -12,7 +12,6 @@ import io.kittenfs.wire.GroupReport;
 import io.kittenfs.wire.Heartbeat;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -32,7 +31,6 @@ public final class MemberDirectory {
   private final Supplier<UUID> newUuid;
   private final AtomicInteger repliesSinceClocks = new AtomicInteger(Member.MAX_INDEX);
   private volatile Clocks recentClocks;
-  private volatile int commonFormat;
   private volatile String session;
 
   /**
@@ -148,20 +146,10 @@ public final class MemberDirectory {
    */
   public Clocks recentClocks() {
     if (repliesSinceClocks.getAndIncrement() * 16 >= registry.snapshot().workers().size()) {
-      List<MemberFacts> members = members().toList();
-      recentClocks = Clocks.of(members);
-      commonFormat = members.stream().mapToInt(MemberFacts::format).min().orElse(0);
+      recentClocks = Clocks.of(members().toList());
       repliesSinceClocks.set(1);
     }
     return recentClocks;
-  }
-
-  /**
-   * The newest format that all workers read; empty while unknown. As old as the {@link
-   * #recentClocks}.
-   */
-  public Optional<Integer> commonFormat() {
-    return Optional.of(commonFormat).filter(format -> format > 0);
   }
 
   /** The workers that are down, by index, each with the time of its last heartbeat. */

@@ -238,11 +238,6 @@ public record MemberFacts(
         && reported(Heartbeat::reach).map(list).filter(it -> it.contains(worker)).isPresent();
   }
 
-  /** The newest format that it reads; 0 before its first heartbeat to this master. */
-  public int format() {
-    return last == null ? 0 : reported(Heartbeat::format).orElse(1);
-  }
-
   /** When its certificate ends, if that is soon; else empty. */
   public Optional<Instant> certificateEndsAt() {
     return reported(Heartbeat::certificateEndsAt);

@@ -107,16 +107,9 @@ final class HeartbeatHandler {
     return withoutIndex(registry.snapshot().view(), session);
   }
 
-  private void requireSupportedRelease(Heartbeat heartbeat) {
-    int format = Objects.requireNonNullElse(heartbeat.format(), 1);
-    if (format < Releases.PREVIOUS_FORMAT) {
+  private static void requireSupportedRelease(Heartbeat heartbeat) {
+    if (Objects.requireNonNullElse(heartbeat.format(), 1) < Releases.PREVIOUS_FORMAT) {
       throw Releases.tooOld("The worker at " + heartbeat.url());
-    }
-    if (format < Math.min(Releases.FORMAT, directory.commonFormat().orElse(0))) {
-      throw new KittenException(
-          ErrorCode.CONFLICT,
-          "The worker at %s reads only format %d, but this cluster writes a newer one. Upgrade it. Nothing was changed."
-              .formatted(heartbeat.url(), format));
     }
   }
 
@@ -185,7 +178,7 @@ final class HeartbeatHandler {
         isActing ? groupOrders(now, index, whole, clocks) : List.of(),
         clock(clocks),
         keepDeleted.toMillis(),
-        directory.commonFormat().orElse(null),
+        now.view().format(),
         fullGroups(now, whole),
         !isActing,
         Releases.FORMAT);

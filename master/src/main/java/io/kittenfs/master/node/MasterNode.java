@@ -8,6 +8,7 @@ import io.kittenfs.master.registry.Registry;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.master.standby.Election;
 import io.kittenfs.model.AccessToken;
+import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.PublicPrefixes;
@@ -18,6 +19,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -173,15 +175,24 @@ public final class MasterNode implements Closeable {
     store.close();
   }
 
-  /** Refuses with CONFLICT while a worker runs a release that does not read format 7. */
+  /**
+   * Refuses until the cluster has reached format 7: with CONFLICT and the workers that it waits
+   * for, or with UNAVAILABLE if it waits for none.
+   */
   public void requireFormat7() {
+    RegistrySnapshot now = use(store -> store.registry().snapshot());
     if (commonFormat() < Releases.FORMAT) {
-      throw Releases.notUpgraded();
+      List<Member> behind = now.workersBefore(Releases.FORMAT);
+      throw behind.isEmpty()
+          ? new KittenException(
+              ErrorCode.UNAVAILABLE,
+              "This master waits for a worker to report. Start one, and try again. Nothing was changed.")
+          : Releases.notUpgraded(behind);
     }
   }
 
-  /** The newest format that all workers read; 0 while it is unknown. */
+  /** The format that the cluster has reached; 0 while it is unknown. */
   public int commonFormat() {
-    return find(store -> store.directory().commonFormat().orElse(0)).orElse(0);
+    return Objects.requireNonNullElse(view().format(), 0);
   }
 }

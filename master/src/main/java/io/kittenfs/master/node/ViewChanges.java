@@ -128,6 +128,7 @@ public final class ViewChanges {
         view.replicas(),
         withTokens ? view.tokens() : List.of(),
         view.masters(),
-        withTokens ? view.rules() : null);
+        withTokens ? view.rules() : null,
+        view.format());
   }
 }

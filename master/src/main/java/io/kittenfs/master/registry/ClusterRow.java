@@ -22,6 +22,7 @@ import java.util.UUID;
  * @param nextGroup higher than the id of every replicated group that ever existed; omitted before
  *     the first. Kept when the registry is cleared
  * @param replicas the configured number of copies of each value; omitted when it is one
+ * @param format as {@link io.kittenfs.wire.ClusterView#format}. Kept when the registry is cleared
  */
 record ClusterRow(
     UUID cluster,
@@ -30,12 +31,13 @@ record ClusterRow(
     int nextIndex,
     @JsonSetter(nulls = Nulls.AS_EMPTY) long highestEpoch,
     @JsonInclude(JsonInclude.Include.NON_NULL) Integer nextGroup,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Integer replicas) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Integer replicas,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Integer format) {
   static final ClusterRow EMPTY = new ClusterRow(null, false, 0, 0, 0);
 
   /** A cluster with one copy of each value that never had a replicated group. */
   ClusterRow(UUID cluster, boolean settled, long version, int nextIndex, long highestEpoch) {
-    this(cluster, settled, version, nextIndex, highestEpoch, null, null);
+    this(cluster, settled, version, nextIndex, highestEpoch, null, null, null);
   }
 
   /**
@@ -66,36 +68,55 @@ record ClusterRow(
   }
 
   ClusterRow withVersion(long next) {
-    return new ClusterRow(cluster, settled, next, nextIndex, highestEpoch, nextGroup, replicas);
+    return new ClusterRow(
+        cluster, settled, next, nextIndex, highestEpoch, nextGroup, replicas, format);
   }
 
   ClusterRow withNextIndex(int next) {
-    return new ClusterRow(cluster, settled, version, next, highestEpoch, nextGroup, replicas);
+    return new ClusterRow(
+        cluster, settled, version, next, highestEpoch, nextGroup, replicas, format);
   }
 
   ClusterRow withHighestEpoch(long highest) {
-    return new ClusterRow(cluster, settled, version, nextIndex, highest, nextGroup, replicas);
+    return new ClusterRow(
+        cluster, settled, version, nextIndex, highest, nextGroup, replicas, format);
   }
 
   /** The row after a replicated group with this id was added. */
   ClusterRow withGroup(int id) {
     int next = Math.max(firstFreeGroup(), Math.min(id, Group.MAX_ID) + 1);
-    return new ClusterRow(cluster, settled, version, nextIndex, highestEpoch, next, replicas);
+    return new ClusterRow(
+        cluster, settled, version, nextIndex, highestEpoch, next, replicas, format);
   }
 
   ClusterRow withCopies(int copies) {
     Integer other = copies == 1 ? null : copies;
-    return new ClusterRow(cluster, settled, version, nextIndex, highestEpoch, nextGroup, other);
+    return new ClusterRow(
+        cluster, settled, version, nextIndex, highestEpoch, nextGroup, other, format);
+  }
+
+  /** The format that the cluster has reached; 0 while it is unknown. */
+  int reachedFormat() {
+    return format == null ? 0 : format;
+  }
+
+  /** The row with at least this format; null stands for an unknown one. */
+  ClusterRow reaching(Integer other) {
+    return other == null || other <= reachedFormat()
+        ? this
+        : new ClusterRow(
+            cluster, settled, version, nextIndex, highestEpoch, nextGroup, replicas, other);
   }
 
   /** The row after a worker of this cluster has registered. */
   ClusterRow settledAs(UUID name) {
-    return new ClusterRow(name, true, version, nextIndex, highestEpoch, nextGroup, replicas);
+    return new ClusterRow(
+        name, true, version, nextIndex, highestEpoch, nextGroup, replicas, format);
   }
 
   /** The row after workers, groups and slots were forgotten. */
   ClusterRow cleared() {
     return new ClusterRow(
-        cluster, false, after(version), nextIndex, highestEpoch, nextGroup, replicas);
+        cluster, false, after(version), nextIndex, highestEpoch, nextGroup, replicas, format);
   }
 }

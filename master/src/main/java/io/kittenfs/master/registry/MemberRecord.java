@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.Nulls;
 import io.kittenfs.model.Member;
 import io.kittenfs.wire.Heartbeat;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -27,6 +28,8 @@ import java.util.UUID;
  * @param replaced whether a new worker has taken its address since it last registered; omitted if
  *     not
  * @param encrypted as {@link Member#encrypted}
+ * @param format the newest format that the worker has reported to read; 0, and omitted, if that is
+ *     unknown
  */
 public record MemberRecord(
     int index,
@@ -42,11 +45,12 @@ public record MemberRecord(
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
         boolean replaced,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        boolean encrypted) {
+        boolean encrypted,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY) int format) {
 
   static MemberRecord reserved(int index, String url) {
     return new MemberRecord(
-        index, url, null, null, 0, null, false, false, null, null, false, false);
+        index, url, null, null, 0, null, false, false, null, null, false, false, 0);
   }
 
   static MemberRecord told(Member member) {
@@ -62,7 +66,8 @@ public record MemberRecord(
         member.vote(),
         null,
         false,
-        member.encrypted());
+        member.encrypted(),
+        0);
   }
 
   /**
@@ -83,7 +88,8 @@ public record MemberRecord(
         voteOf(index, by, before),
         by.zone(),
         false,
-        by.disk() == null ? before != null && before.encrypted : by.disk().encrypted());
+        by.disk() == null ? before != null && before.encrypted : by.disk().encrypted(),
+        Objects.requireNonNullElse(by.format(), 0));
   }
 
   /**
@@ -111,7 +117,8 @@ public record MemberRecord(
         vote,
         zone,
         replaced,
-        encrypted);
+        encrypted,
+        format);
   }
 
   /** The same record after a new worker has taken its address. */
@@ -128,7 +135,8 @@ public record MemberRecord(
         vote,
         zone,
         true,
-        encrypted);
+        encrypted,
+        format);
   }
 
   /** The record corrected by a newer view. */
@@ -145,12 +153,25 @@ public record MemberRecord(
         member.vote() == null && member.uuid().equals(uuid) ? vote : member.vote(),
         zone,
         replaced,
-        member.encrypted());
+        member.encrypted(),
+        member.uuid().equals(uuid) ? format : 0);
   }
 
   MemberRecord tombstone() {
     return new MemberRecord(
-        index, url, uuid, process, incarnation, createdAt, true, false, null, null, false, false);
+        index,
+        url,
+        uuid,
+        process,
+        incarnation,
+        createdAt,
+        true,
+        false,
+        null,
+        null,
+        false,
+        false,
+        0);
   }
 
   boolean isReservation() {

@@ -1,11 +1,15 @@
 package io.kittenfs.master.registry;
 
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.Refusal;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.wire.DiskFault;
 import io.kittenfs.wire.GroupReport;
 import io.kittenfs.wire.Heartbeat;
 import io.kittenfs.wire.RejectionReason;
+import io.kittenfs.wire.Releases;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 
@@ -46,9 +50,11 @@ public record Register(
     RegistrySnapshot told = ViewAdoption.adopt(now, heartbeat.view());
     // The worker's view may have shown only now that it was removed.
     checkNotRemoved(told);
+    checkFormat(told.cluster());
     int index = indexFor(told);
     RegistrySnapshot after =
-        takeClaims(takeReports(take(joins ? markReplaced(told) : told, index), index), index);
+        raiseFormat(
+            takeClaims(takeReports(take(joins ? markReplaced(told) : told, index), index), index));
     // The record of a worker has more than its view, such as its process.
     if (!after.members().equals(now.members())
         || !after.view().equals(now.view())
@@ -59,6 +65,26 @@ public record Register(
     }
     return (joins ? after.with(after.rebalance().reactivated()) : after)
         .answer(new RegisterOutcome.Registered(index));
+  }
+
+  /** The cluster reaches a format once each of its workers has reported it, to whichever master. */
+  private static RegistrySnapshot raiseFormat(RegistrySnapshot now) {
+    RegistrySnapshot after = now;
+    for (int format : List.of(Releases.PREVIOUS_FORMAT, Releases.FORMAT)) {
+      if (format > now.cluster().reachedFormat() && now.workersBefore(format).isEmpty()) {
+        after = now.with(now.cluster().reaching(format));
+      }
+    }
+    return after;
+  }
+
+  private void checkFormat(ClusterRow cluster) {
+    if (heartbeat.format() != null && heartbeat.format() < cluster.reachedFormat()) {
+      throw new Refusal(
+          ErrorCode.CONFLICT,
+          "The worker at %s reads only format %d, but this cluster writes a newer one. Upgrade it. Nothing was changed."
+              .formatted(heartbeat.url(), heartbeat.format()));
+    }
   }
 
   /** Marks the members of replicated groups whose address or place this new worker has. */

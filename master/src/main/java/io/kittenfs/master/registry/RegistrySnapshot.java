@@ -85,7 +85,8 @@ public final class RegistrySnapshot {
             cluster.replicas(),
             tokens.tokens(),
             masters.masters(),
-            rules.equals(PrefixRules.NONE) ? null : rules);
+            rules.equals(PrefixRules.NONE) ? null : rules,
+            cluster.format());
     return new Derived(
         view,
         Maps.uniqueIndex(
@@ -329,6 +330,11 @@ public final class RegistrySnapshot {
    */
   public boolean everyWorkerReported() {
     return workers().stream().noneMatch(known -> members.get(known.index()).process() == null);
+  }
+
+  /** The workers that are not known to read this format, by rising index. */
+  public List<Member> workersBefore(int format) {
+    return workers().stream().filter(it -> members.get(it.index()).format() < format).toList();
   }
 
   /**

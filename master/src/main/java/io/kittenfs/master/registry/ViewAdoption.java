@@ -21,7 +21,10 @@ final class ViewAdoption {
     boolean newer = view.version() > cluster.version();
     int nextIndex = Math.max(cluster.nextIndex(), view.nextIndex());
     RegistrySnapshot after =
-        adopt(now.with(cluster.withNextIndex(nextIndex)), view.members(), newer);
+        adopt(
+            now.with(cluster.withNextIndex(nextIndex).reaching(view.format())),
+            view.members(),
+            newer);
     for (Group group : view.groups()) {
       after = adopt(after, group, newer);
     }

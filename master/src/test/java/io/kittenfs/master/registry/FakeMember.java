@@ -22,6 +22,7 @@ public final class FakeMember {
   long incarnation = 1;
   String process = UUID.randomUUID().toString();
   ClusterView view = ClusterView.EMPTY;
+  Integer format;
   boolean running = true;
   List<SlotRange> claims;
 
@@ -90,7 +91,7 @@ public final class FakeMember {
         null,
         null,
         null,
-        null,
+        format,
         null,
         null);
   }

@@ -104,7 +104,8 @@ class RowsBeforeGroupsTest {
             null,
             null,
             false,
-            false),
+            false,
+            0),
         MemberRecord.class);
   }
 
@@ -129,7 +130,7 @@ class RowsBeforeGroupsTest {
     isWrittenAs(
         "{'cluster':null,'settled':false,'version':7,'next_index':2,'highest_epoch':17,"
             + "'next_group':65539,'replicas':3}",
-        new ClusterRow(null, false, 7, 2, 17, 65_539, 3),
+        new ClusterRow(null, false, 7, 2, 17, 65_539, 3, null),
         ClusterRow.class);
     isWrittenAs(
         "{'index':1,'url':'http://b:1','uuid':'00000000-0000-0000-0000-000000000002',"
@@ -148,7 +149,8 @@ class RowsBeforeGroupsTest {
             new Member.Vote(new PeerId(1, "0000000a"), 5001, 4),
             null,
             false,
-            false),
+            false,
+            0),
         MemberRecord.class);
     isWrittenAs(
         "{'group':{'id':65536,'kind':'replicated','members':[1],"

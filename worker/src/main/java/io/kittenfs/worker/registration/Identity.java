@@ -1,12 +1,14 @@
 package io.kittenfs.worker.registration;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.google.common.collect.Comparators;
 import io.kittenfs.model.Member;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.HeartbeatReply;
 import io.kittenfs.wire.Releases;
 import io.kittenfs.wire.Starts;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.Objects;
 import java.util.UUID;
 
@@ -26,7 +28,7 @@ import java.util.UUID;
  *     did
  * @param starts the starts since a master last accepted one; null, and omitted, if there are none
  * @param keepDeletedMs as in the last {@link HeartbeatReply} that had it; null, and omitted, before
- * @param commonFormat likewise
+ * @param commonFormat the highest that a reply has had; null, and omitted, before
  */
 record Identity(
     int formatVersion,
@@ -75,9 +77,11 @@ record Identity(
 
   /** This identity after a master has accepted its last start with this reply. */
   Identity accepted(HeartbeatReply reply) {
-    // A master that has just started omits both until all workers have reported.
+    // A master omits what it does not know yet.
     Long keep = reply.keepDeletedMs() == null ? keepDeletedMs : reply.keepDeletedMs();
-    Integer common = reply.commonFormat() == null ? commonFormat : reply.commonFormat();
+    Integer common =
+        Comparators.max(
+            commonFormat, reply.commonFormat(), Comparator.nullsFirst(Comparator.naturalOrder()));
     return new Identity(
         formatVersion, uuid, incarnation, index, engine, createdAt, view, vote, null, keep, common);
   }
