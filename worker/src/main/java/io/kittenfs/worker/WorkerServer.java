@@ -24,6 +24,7 @@ import io.kittenfs.worker.groups.Replicas;
 import io.kittenfs.worker.groups.storage.LogMetrics;
 import io.kittenfs.worker.groups.storage.OpenableStore;
 import io.kittenfs.worker.groups.storage.StoreOpener;
+import io.kittenfs.worker.registration.AccessAfterStart;
 import io.kittenfs.worker.registration.CautiousClock;
 import io.kittenfs.worker.registration.Registration;
 import io.kittenfs.worker.registration.RegistrationHooks;
@@ -256,6 +257,8 @@ public final class WorkerServer implements Closeable {
                             masters -> TokenUses.send(client.http(), masters.current(), report)),
                 clock,
                 scheduler));
+    AccessAfterStart access =
+        new AccessAfterStart(identity, settings.masters().isEmpty(), scheduler::nanoTime);
     Port.Service http =
         parts.register(
             port.serve(
@@ -264,8 +267,8 @@ public final class WorkerServer implements Closeable {
                 new AccessControl(
                     settings.http().secret(),
                     settings.http().s3().root(),
-                    identity::tokens,
-                    identity::rules,
+                    access::tokens,
+                    access::rules,
                     uses::add,
                     clock),
                 routes -> {

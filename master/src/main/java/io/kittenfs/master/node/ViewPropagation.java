@@ -1,6 +1,7 @@
 package io.kittenfs.master.node;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.MasterTimes;
@@ -41,7 +42,7 @@ public final class ViewPropagation {
   @CanIgnoreReturnValue
   public <R> R change(MasterNode node, RegistryCommand<R> command) {
     record Changed<T>(T answer, ClusterFacts facts) {}
-    awaitGrace(node);
+    awaitNewestState(node);
     MasterPeers standbys = node.use(MasterStore::election).peers();
     Changed<R> changed =
         node.use(store -> new Changed<>(store.registry().change(command), store.facts()));
@@ -72,18 +73,17 @@ public final class ViewPropagation {
     }
   }
 
-  /**
-   * An emptied master may be about to copy the registry of another one, and would lose the change.
-   */
-  private void awaitGrace(MasterNode node) {
+  /** A change on top of an outdated registry would outrank the newer rules that workers have. */
+  private void awaitNewestState(MasterNode node) {
     long end = scheduler.nanoTime() + MasterTimes.DEFAULT.grace().toNanos();
-    while (scheduler.nanoTime() - end < 0
-        && node.use(
-            store ->
-                store.registry().snapshot().isEmpty()
-                    && store.registrar().settledFor().isEmpty())) {
+    while (scheduler.nanoTime() - end < 0 && node.use(MasterStore::mayLearnMore)) {
       scheduler.sleepUninterruptibly(POLL_INTERVAL);
     }
+    node.use(MasterStore::whyOutdated)
+        .ifPresent(
+            why -> {
+              throw new KittenException(ErrorCode.UNAVAILABLE, why + " Nothing was changed.");
+            });
   }
 
   /** Whether a worker answers in time, and with an older view. */

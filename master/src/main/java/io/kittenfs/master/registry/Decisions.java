@@ -90,7 +90,15 @@ final class Decisions {
   }
 
   private static RegistrySnapshot raised(RegistrySnapshot now, long by) {
-    long version = now.cluster().version();
-    return now.decidedAs(LongMath.saturatedAdd(version - version % STEP, by));
+    return now.decidedAs(raised(now.cluster().version(), by));
+  }
+
+  private static long raised(long version, long by) {
+    return LongMath.saturatedAdd(version - version % STEP, by);
+  }
+
+  /** The version of the view after a decision. */
+  static long versionAfter(long version) {
+    return raised(version, STEP);
   }
 }

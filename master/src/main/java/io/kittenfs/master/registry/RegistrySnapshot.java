@@ -177,8 +177,7 @@ public final class RegistrySnapshot {
     if (row.equals(tokens)) {
       return this;
     }
-    boolean isInView = cluster.settled() && !row.tokens().equals(tokens.tokens());
-    ClusterRow after = isInView ? cluster.changed() : cluster;
+    ClusterRow after = row.tokens().equals(tokens.tokens()) ? cluster : afterChangeOfAccess();
     return new RegistrySnapshot(after, members, groups, slots, rebalance, row, masters, rules);
   }
 
@@ -187,8 +186,21 @@ public final class RegistrySnapshot {
     if (row.version() <= rules.version()) {
       return this;
     }
-    ClusterRow after = cluster.settled() ? cluster.changed() : cluster;
+    ClusterRow after = afterChangeOfAccess();
     return new RegistrySnapshot(after, members, groups, slots, rebalance, tokens, masters, row);
+  }
+
+  /**
+   * A view that lacks a change of tokens or rules must never be the newer one. Several masters get
+   * that from {@link Decisions}; a single one raises the version in the same way here.
+   */
+  private ClusterRow afterChangeOfAccess() {
+    if (!cluster.settled()) {
+      return cluster;
+    }
+    return masters().isPresent()
+        ? cluster.changed()
+        : cluster.withVersion(Decisions.versionAfter(cluster.version()));
   }
 
   PrefixRules rules() {
@@ -329,7 +341,15 @@ public final class RegistrySnapshot {
    * others.
    */
   public boolean everyWorkerReported() {
-    return workers().stream().noneMatch(known -> members.get(known.index()).process() == null);
+    return unreportedWorkers().isEmpty();
+  }
+
+  /** The indices of the workers that are known only from the views of others. */
+  public List<Integer> unreportedWorkers() {
+    return workers().stream()
+        .map(Member::index)
+        .filter(it -> members.get(it).process() == null)
+        .toList();
   }
 
   /** The workers that are not known to read this format, by rising index. */

@@ -43,10 +43,7 @@ record TokenRow(
    */
   private static final Duration KEPT = Duration.ofDays(30);
 
-  /**
-   * How long a tombstone is kept, at least. A worker that was away for longer could bring the token
-   * back.
-   */
+  /** How long a tombstone is kept, at least. Restoring a backup needs it. */
   static final Duration TOMBSTONE = Duration.ofDays(60);
 
   TokenRow {
@@ -82,7 +79,8 @@ record TokenRow(
    */
   TokenRow with(AccessToken token) {
     Map<String, AccessToken> all = byId();
-    all.values().removeIf(old -> old.isExpired(token.createdAt().minus(KEPT)));
+    Instant horizon = horizonOf(token);
+    all.values().removeIf(old -> old.isExpired(horizon) && !old.createdAt().isAfter(horizon));
     if (all.size() >= MAX_ROWS) {
       throw new Refusal(
           ErrorCode.CONFLICT,
@@ -108,6 +106,11 @@ record TokenRow(
     }
     all.put(token.id(), token);
     return of(all);
+  }
+
+  /** Adding a token forgets none that was created after this time. Nothing else forgets one. */
+  private static Instant horizonOf(AccessToken added) {
+    return added.createdAt().minus(KEPT);
   }
 
   private static long living(Collection<AccessToken> tokens, Instant now) {
@@ -169,6 +172,21 @@ record TokenRow(
                   ? theirs
                   : ours);
     }
+    return of(all);
+  }
+
+  /**
+   * Returns the row without the tokens that a later row lacks and may have forgotten. The others
+   * that it lacks are too young for that, so it has never heard of them.
+   */
+  TokenRow withoutForgottenBy(TokenRow later) {
+    if (tokens.isEmpty() || later.tokens.isEmpty()) {
+      return this;
+    }
+    Instant horizon = horizonOf(later.tokens.get(later.tokens.size() - 1));
+    Map<String, AccessToken> known = later.byId();
+    Map<String, AccessToken> all = byId();
+    all.values().removeIf(it -> !known.containsKey(it.id()) && !it.createdAt().isAfter(horizon));
     return of(all);
   }
 

@@ -6,6 +6,7 @@ import io.kittenfs.wire.ClusterView;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 
 /**
  * Merges a worker's view of the cluster into the registry: adds unknown members and groups, and
@@ -34,8 +35,26 @@ final class ViewAdoption {
     if (newer && view.masters() != null) {
       after = after.with(view.masters());
     }
-    // Whichever view is newer: that of an older node has no tokens.
-    return after.with(after.tokens().told(view.tokens())).with(view.prefixRules());
+    return after.with(tokensAfter(now, view, newer)).with(view.prefixRules());
+  }
+
+  /**
+   * The newer side says which tokens exist, so no absence brings one back. The older side adds only
+   * its deletions, its later revisions, and tokens that the newer one cannot have forgotten. It has
+   * those if a master has made changes before it learned the newest state. Policies and public
+   * folders need no such rule, because the later {@link io.kittenfs.model.PrefixRules} win whole.
+   */
+  private static TokenRow tokensAfter(RegistrySnapshot now, ClusterView view, boolean newer) {
+    TokenRow ours = now.tokens();
+    UUID cluster = now.cluster().cluster();
+    if (view.tokens().isEmpty() || (cluster != null && !cluster.equals(view.cluster()))) {
+      // A cleared registry may join another cluster, whose versions say nothing about its own.
+      return ours.told(view.tokens());
+    }
+    TokenRow theirs = new TokenRow(view.tokens(), Map.of());
+    return newer
+        ? ours.withoutForgottenBy(theirs).told(theirs.tokens())
+        : ours.told(theirs.withoutForgottenBy(ours).tokens());
   }
 
   private static RegistrySnapshot adopt(RegistrySnapshot now, List<Member> theirs, boolean newer) {

@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.hash.Hashing;
 import io.kittenfs.error.Refusal;
+import io.kittenfs.fixture.Effort;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.AccessToken.Right;
 import io.kittenfs.wire.ClusterView;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -73,6 +76,63 @@ class TokensOfARegistryTest {
     assertThat(names()).containsExactlyInAnyOrder("token-1", "token-2");
     other.register(master);
     assertThat(names()).containsExactly("token-2");
+  }
+
+  /**
+   * Tokens come and go for years, while workers keep views of any age. Whichever of them report
+   * first to a master that has lost its disk, it ends with the tokens of the newest view.
+   */
+  @Test
+  void noViewBringsADeletedTokenBack() {
+    Random random = new Random(Effort.seed());
+    worker.register(master);
+    List<ClusterView> views = new ArrayList<>();
+    List<AccessToken> valid = new ArrayList<>();
+    Instant today = NOW;
+    for (int step = 0; step < Effort.times(150); step++) {
+      today = today.plus(Duration.ofDays(random.nextInt(40)));
+      // The clock is sometimes wrong by a year.
+      Instant clock =
+          today.plus(Duration.ofDays(random.nextInt(12) == 0 ? random.nextInt(-400, 400) : 0));
+      if (random.nextInt(8) >= valid.size()) {
+        valid.add(token(step, clock, Optional.empty()));
+        master.apply(new CreateToken(valid.get(valid.size() - 1)));
+      } else {
+        master.apply(new DeleteToken(valid.remove(random.nextInt(valid.size())).id(), clock));
+      }
+      views.add(master.view());
+      if (random.nextInt(4) == 0) {
+        master.loseDisk();
+      }
+      ClusterView old = views.get(random.nextInt(views.size()));
+      for (ClusterView view : List.of(old, old, views.get(views.size() - 1), old)) {
+        worker.view = view;
+        worker.restart();
+        worker.register(master);
+      }
+      assertThat(names())
+          .as("step %d of seed %d", step, Effort.seed())
+          .containsExactlyInAnyOrderElementsOf(valid.stream().map(AccessToken::name).toList());
+    }
+  }
+
+  @Test
+  void aTokenFromAnOutdatedMasterStaysBesideTheNewerOnes() {
+    worker.register(master);
+    master.apply(new CreateToken(token(1)));
+    ClusterView old = master.view();
+    master.apply(new DeleteToken(token(1).id(), NOW));
+    master.apply(new CreateToken(token(2, NOW.plus(Duration.ofDays(92)), Optional.empty())));
+    ClusterView newest = master.view();
+
+    master.loseDisk();
+    worker.view = old;
+    worker.register(master);
+    master.apply(new CreateToken(token(3, NOW.plus(Duration.ofDays(200)), Optional.empty())));
+    worker.view = newest;
+    worker.register(master);
+
+    assertThat(names()).containsExactly("token-2", "token-3");
   }
 
   @Test

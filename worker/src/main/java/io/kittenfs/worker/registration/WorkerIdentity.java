@@ -56,6 +56,8 @@ public final class WorkerIdentity {
   // sent.
   private volatile Heartbeat.AcknowledgedView heard;
 
+  private volatile boolean hasLearned;
+
   private WorkerIdentity(IdentityFile file, Identity identity, String process) {
     this.file = file;
     this.identity = identity;
@@ -226,6 +228,11 @@ public final class WorkerIdentity {
     return received.prefixRules();
   }
 
+  /** Whether this process has received a view from a master. */
+  boolean hasLearned() {
+    return hasLearned;
+  }
+
   /** The identity by which other nodes recognise this worker at its address. */
   public NodeIdentity self() {
     return NodeIdentity.ofWorker(uuid(), cluster());
@@ -329,6 +336,7 @@ public final class WorkerIdentity {
     ClusterView view = reply.viewAfter(known.view());
     // Before saving, which may fail: a deleted token must stop working at once.
     received = view;
+    hasLearned = true;
     Identity learned = (known.view().equals(view) ? known : known.withView(view)).accepted(reply);
     if (!learned.equals(identity)) {
       save(learned);

@@ -1,0 +1,61 @@
+package io.kittenfs.worker.registration;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.model.AccessToken;
+import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.PublicPrefixes;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/**
+ * The tokens and public folders by which a worker admits requests. Those on its disk may have been
+ * revoked while it was away, so it uses them only if no master answers soon after its start. Safe
+ * for use by many threads.
+ */
+public final class AccessAfterStart {
+  /** The stores wait as long for the clock of a master. */
+  private static final Duration MAX_WAIT = Duration.ofSeconds(4);
+
+  private final WorkerIdentity identity;
+  private final LongSupplier nanoTime;
+  private final long end;
+
+  /**
+   * Begins to wait for a master.
+   *
+   * @param isAlone whether the worker has no master to wait for
+   */
+  public AccessAfterStart(WorkerIdentity identity, boolean isAlone, LongSupplier nanoTime) {
+    this.identity = identity;
+    this.nanoTime = nanoTime;
+    this.end = nanoTime.getAsLong() + (isAlone ? 0 : MAX_WAIT.toNanos());
+  }
+
+  /** The tokens. Refuses with UNAVAILABLE while it waits, which makes clients try again. */
+  public List<AccessToken> tokens() {
+    if (waits() && !identity.tokens().isEmpty()) {
+      throw notYet();
+    }
+    return identity.tokens();
+  }
+
+  /** The rules for prefixes. Refuses in the same way if they have a public folder. */
+  public PrefixRules rules() {
+    if (waits() && !identity.rules().open().equals(PublicPrefixes.NONE)) {
+      throw notYet();
+    }
+    return identity.rules();
+  }
+
+  private boolean waits() {
+    return !identity.hasLearned() && nanoTime.getAsLong() - end < 0;
+  }
+
+  private static KittenException notYet() {
+    return new KittenException(
+        ErrorCode.UNAVAILABLE,
+        "This worker has just started, and asks its master for the latest tokens and settings. Try again.");
+  }
+}
