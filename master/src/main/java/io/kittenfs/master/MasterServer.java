@@ -222,7 +222,7 @@ public final class MasterServer implements Closeable {
     ClusterClient keys =
         new ClusterClient(
             client,
-            new MapCache(node::view, node::commonFormat),
+            new MapCache(node::view),
             List::of,
             local,
             new UnreachableWorkers(clock, node::downSince, ClusterClient.TIMEOUT),

@@ -74,7 +74,7 @@ class AbsentReceiverTest {
                   .client()
                   .post(
                       cluster.master(),
-                      RemoteRules.PATH_OF_FORMAT_6,
+                      RemoteRules.PATH,
                       WireJson.text(SettingsChange.of("inbox").events(List.of())))
                   .status())
           .isEqualTo(204);

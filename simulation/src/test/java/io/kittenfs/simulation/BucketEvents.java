@@ -37,9 +37,7 @@ record BucketEvents(SimulatedCluster cluster, List<String> buckets) {
                           SimulatedReceiver.RULE.getBytes(StandardCharsets.UTF_8))));
       test.await(
           "the rule of " + bucket,
-          () ->
-              cluster.client().post(cluster.master(), RemoteRules.PATH_OF_FORMAT_6, change).status()
-                  == 204);
+          () -> cluster.client().post(cluster.master(), RemoteRules.PATH, change).status() == 204);
     }
   }
 

@@ -153,7 +153,7 @@ final class ClusterParts implements Closeable {
 
     this.startsWithoutMaster = settings.startWithoutMaster();
     this.fullGroups = new FullGroups(scheduler::nanoTime);
-    this.maps = new MapCache(identity::view, stores.commonFormat());
+    this.maps = new MapCache(identity::view);
     this.replicas = new Replicas(identity, maps::group);
 
     Jitter jitter = new Jitter(stores.random());

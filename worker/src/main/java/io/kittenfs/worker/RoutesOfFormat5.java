@@ -12,7 +12,10 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** The routes to which nodes send single changes while a cluster may have a worker of 1.1.0. */
+/**
+ * The routes to which a node of 1.2.0 sends single changes while it does not know the format of its
+ * cluster. Its standby masters never know it. This release sends nothing here.
+ */
 record RoutesOfFormat5(KeysOfWorker keys, AccessControl control) {
   void addTo(Routes routes, UnaryOperator<KeyRoute> answering) {
     routes

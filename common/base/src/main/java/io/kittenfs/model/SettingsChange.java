@@ -200,11 +200,6 @@ public final class SettingsChange {
     return Optional.ofNullable(lock);
   }
 
-  /** Whether the previous release would drop a part of it. */
-  public boolean needsFormat6() {
-    return block != null || events != null || (open != null && open.allowWrites());
-  }
-
   /** Whether it is about the {@link WriteRules}. */
   public boolean concernsWrites() {
     return concernsQuota() || versioning != null || lock != null;

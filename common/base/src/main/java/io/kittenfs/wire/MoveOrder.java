@@ -11,7 +11,7 @@ import java.util.Objects;
  *
  * @param slot the slot
  * @param to the id of the group that will own it
- * @param url the URL of the worker that leads that group; 1.1.0 requires it. Not parsed, because a
+ * @param url the URL of the worker that leads that group; 1.2.0 requires it. Not parsed, because a
  *     reply has hundreds of orders
  * @param from the id of the replicated group that owns the slot; null, and not written, for the
  *     solo group of the worker that receives the order

@@ -8,7 +8,6 @@ import io.kittenfs.model.SlotRange;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.model.StoreGaps;
 import io.kittenfs.transport.NodeHttp;
-import io.kittenfs.transport.NodeRefusedException;
 import io.kittenfs.transport.RequestTarget;
 import io.kittenfs.wire.GapsPage;
 import io.kittenfs.wire.KvProtocol;
@@ -106,21 +105,12 @@ record AllGroups(NodeHttp http, KnownCluster known, RetryPolicy retries) {
       return CompletableFuture.completedFuture(worker.gaps(group, prefix));
     }
 
-    /** A worker of 1.1.0 lacks the route, and then nothing is known of any slot. */
     @Override
     public CompletableFuture<GapsPage> remotely(
         NodeAddress worker, OptionalInt group, Duration deadline) {
       RequestTarget target = RequestTarget.of(KvProtocol.GAPS).with("prefix", prefix);
       group.ifPresent(id -> target.with(KvProtocol.GROUP, id));
-      return http.ask(http.request(worker, "GET", target), deadline, GapsPage.class)
-          .exceptionallyCompose(
-              failure ->
-                  failure instanceof NodeRefusedException refusal
-                          && refusal.code() == ErrorCode.NOT_FOUND
-                      ? CompletableFuture.completedFuture(
-                          new GapsPage(
-                              StoreGaps.UNKNOWN, List.of(new SlotRange(0, SlotTable.SLOTS - 1, 1))))
-                      : CompletableFuture.failedFuture(failure));
+      return http.ask(http.request(worker, "GET", target), deadline, GapsPage.class);
     }
   }
 }

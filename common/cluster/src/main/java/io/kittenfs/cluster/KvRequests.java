@@ -133,12 +133,12 @@ final class KvRequests {
     return id.map(it -> Map.of(KvProtocol.VERSION, it.text())).orElse(Map.of());
   }
 
-  static KvRequest request(
+  private static KvRequest request(
       String method, Key key, Map<String, String> parameters, Map<String, String> headers) {
     return KvRequest.of(method, key, parameters, List.copyOf(headers.entrySet()));
   }
 
-  static Map<String, String> parameters(ChangeOptions options) {
+  private static Map<String, String> parameters(ChangeOptions options) {
     return options.holds() ? Map.of(KvProtocol.HOLD, "true") : Map.of();
   }
 
@@ -150,7 +150,7 @@ final class KvRequests {
   }
 
   /** In seconds if possible: the number has nine digits at most. */
-  static String text(Duration ttl) {
+  private static String text(Duration ttl) {
     return ttl.toMillisPart() == 0 ? Long.toString(ttl.toSeconds()) : ttl.toMillis() + "ms";
   }
 
@@ -168,7 +168,7 @@ final class KvRequests {
     return headers;
   }
 
-  static Map<String, String> headers(ChangeOptions options) {
+  private static Map<String, String> headers(ChangeOptions options) {
     Map<String, String> headers = new LinkedHashMap<>();
     if (options.condition() instanceof Precondition.Absent) {
       headers.put("If-None-Match", "*");

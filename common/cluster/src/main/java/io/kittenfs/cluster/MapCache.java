@@ -7,7 +7,6 @@ import io.kittenfs.model.SlotTable;
 import io.kittenfs.wire.ClusterMap;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.ProblemDocument;
-import io.kittenfs.wire.Releases;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +14,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -64,7 +62,6 @@ public final class MapCache {
   private final AtomicReference<Known> known =
       new AtomicReference<>(new Known(-1, Map.of(), SlotTable.EMPTY, Map.of()));
   private final Supplier<ClusterView> source;
-  private final IntSupplier commonFormat;
   private volatile ClusterView learned = ClusterView.EMPTY;
 
   /** Knows only what it learns. */
@@ -79,19 +76,7 @@ public final class MapCache {
    *     is news
    */
   public MapCache(Supplier<ClusterView> source) {
-    this(source, () -> 0);
-  }
-
-  /**
-   * @param commonFormat the newest format that all workers read; 0 while it is unknown
-   */
-  public MapCache(Supplier<ClusterView> source, IntSupplier commonFormat) {
     this.source = source;
-    this.commonFormat = commonFormat;
-  }
-
-  boolean hasFormat6() {
-    return commonFormat.getAsInt() >= Releases.PREVIOUS_FORMAT;
   }
 
   /** As {@link io.kittenfs.keys.ClusterKeys#areDisksEncrypted}. */

@@ -5,7 +5,6 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.error.UnsatisfiableRangeException;
-import io.kittenfs.keys.KeyOutcome;
 import io.kittenfs.keys.NotModifiedException;
 import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.keys.ReadSource;
@@ -14,8 +13,6 @@ import io.kittenfs.keys.ValueHeaders;
 import io.kittenfs.keys.ValueTags;
 import io.kittenfs.keys.WriteReceipt;
 import io.kittenfs.keys.WriteResult;
-import io.kittenfs.model.VersionId;
-import io.kittenfs.model.VersionTag;
 import io.kittenfs.transport.NodeStream;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.ProblemDocument;
@@ -114,20 +111,6 @@ record OwnerResponse(int status, HttpFields fields, byte[] body) implements Writ
   /** The result of a change of a key that may be missing. */
   Optional<WriteResult> changed() {
     return hasChanged() ? Optional.of(written()) : Optional.empty();
-  }
-
-  /** The result of a deletion. */
-  Optional<KeyOutcome.Removed> removed() {
-    return hasChanged()
-        ? Optional.of(new KeyOutcome.Removed(ValueHeaders.version(fields)))
-        : Optional.empty();
-  }
-
-  /** The result of a change of tags. */
-  Optional<VersionTag> tagged() {
-    return hasChanged()
-        ? ValueHeaders.version(fields).or(() -> Optional.of(new VersionTag(VersionId.NULL, false)))
-        : Optional.empty();
   }
 
   /** Throws unless a put has succeeded. */

@@ -1,6 +1,5 @@
 package io.kittenfs.cluster;
 
-import com.google.common.collect.ImmutableList;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.keys.RuleChanges;
@@ -8,10 +7,8 @@ import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.model.SettingsChange;
 import io.kittenfs.transport.NodeHttp;
-import io.kittenfs.transport.NodeRefusedException;
 import io.kittenfs.transport.NodeUnreachableException;
 import io.kittenfs.transport.RequestTarget;
-import io.kittenfs.wire.Releases;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -23,15 +20,11 @@ public final class RemoteRules implements RuleChanges {
   /** The route on masters. */
   public static final String PATH = "/local/rules/buckets";
 
-  /** The route for a change that a master of 1.1.0 would make only in part. */
+  /** The same route under the name to which nodes of 1.2.0 send some changes. */
   public static final String PATH_OF_FORMAT_6 = "/local/rules/6";
 
   /** The route for an {@link AccountChange}. */
   public static final String ACCOUNTS = "/local/accounts";
-
-  /** Further routes to which nodes of 1.1.0 send some kinds of changes. */
-  public static final ImmutableList<String> PATHS_OF_PREVIOUS_RELEASE =
-      ImmutableList.of("/local/rules", "/local/rules/patterns");
 
   /** Enough for a takeover, and for all nodes to learn of the change. */
   private static final Duration DEADLINE = Duration.ofSeconds(30);
@@ -59,7 +52,7 @@ public final class RemoteRules implements RuleChanges {
 
   @Override
   public void apply(SettingsChange change) {
-    send(change.needsFormat6() ? PATH_OF_FORMAT_6 : PATH, change);
+    send(PATH, change);
   }
 
   /** Sends a change of either kind to its route. */
@@ -77,8 +70,6 @@ public final class RemoteRules implements RuleChanges {
               ErrorCode.OUTCOME_UNKNOWN,
               "The master stopped answering. The change may or may not have been made.",
               e);
-    } catch (NodeRefusedException e) {
-      throw e.code() == ErrorCode.NOT_FOUND ? Releases.notUpgraded() : e;
     }
   }
 

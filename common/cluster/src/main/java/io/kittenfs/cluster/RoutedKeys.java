@@ -189,15 +189,10 @@ public final class RoutedKeys implements ClusterKeys {
   /** Empty for a missing key. */
   private <T extends KeyOutcome> Optional<T> run(KeyCall call, Class<T> expected) {
     KeyOutcome outcome =
-        client.maps().hasFormat6()
-            ? call(
-                call::runOn,
-                KvRequests.runAll(List.of(call)),
-                response -> KeyCallsJson.readOutcomes(response, 1).get(0))
-            : write(
-                call::runOn,
-                CallsOfFormat5.request(call),
-                response -> CallsOfFormat5.outcome(call, response));
+        call(
+            call::runOn,
+            KvRequests.runAll(List.of(call)),
+            response -> KeyCallsJson.readOutcomes(response, 1).get(0));
     return outcome.orThrow() instanceof KeyOutcome.Missing
         ? Optional.empty()
         : Optional.of(expected.cast(outcome));

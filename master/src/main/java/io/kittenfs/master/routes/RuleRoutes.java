@@ -65,7 +65,6 @@ public final class RuleRoutes implements RuleChanges {
                   exchange, AccountChange.class, MAX_BODY_BYTES, "Only nodes use this route."));
           exchange.status(204);
         });
-    RemoteRules.PATHS_OF_PREVIOUS_RELEASE.forEach(path -> forwarded.post(path, this::answer));
   }
 
   private void answer(Exchange exchange) throws IOException {

@@ -16,14 +16,13 @@ import java.util.Optional;
  * of rows and their digest, so that an incomplete or changed stream is detected.
  *
  * <pre>
- * "KITSNAP2"; 1.1.0 sends "KITSNAP1" while a store has no indexes
+ * "KITSNAP2"
  * then per row, by rising key: length of the key(4) key length of the value(4) value
  * then: -1(4) rows(8) SHA-256 of all lengths, keys and values(32)
  * </pre>
  */
 public final class SnapshotFormat {
   private static final long MAGIC = 0x4b4954534e415032L;
-  private static final long MAGIC_WITHOUT_INDEXES = MAGIC - 1;
   private static final int END = -1;
 
   /** Far above the size of any row: a user's key has at most 1 KiB, a value in a record 64 KiB. */
@@ -100,7 +99,7 @@ public final class SnapshotFormat {
     public Reader(InputStream stream) throws IOException {
       in = new DataInputStream(stream);
       long magic = in.readLong();
-      if (magic != MAGIC && magic != MAGIC_WITHOUT_INDEXES) {
+      if (magic != MAGIC) {
         throw TransferFormat.otherFormat();
       }
     }

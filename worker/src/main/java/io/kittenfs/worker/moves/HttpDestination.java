@@ -97,16 +97,9 @@ public final class HttpDestination implements Destination {
 
   @Override
   public void merge(StoreGaps gaps) {
-    try {
-      for (StoreGaps part : gaps.parts(GAPS_PER_REQUEST)) {
-        byte[] unused =
-            call(http.command(address, target("gaps", Map.of())).body(http.body(part)), STEP);
-      }
-    } catch (NodeRefusedException e) {
-      // A worker of 1.1.0 lacks the route, and knows as little as a source beside it.
-      if (e.code() != ErrorCode.NOT_FOUND || !gaps.equals(StoreGaps.UNKNOWN)) {
-        throw e;
-      }
+    for (StoreGaps part : gaps.parts(GAPS_PER_REQUEST)) {
+      byte[] unused =
+          call(http.command(address, target("gaps", Map.of())).body(http.body(part)), STEP);
     }
   }
 
