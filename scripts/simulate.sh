@@ -1,10 +1,11 @@
 #!/usr/bin/env bash
 # Runs clusters in a simulation: the real master, workers and stores in virtual time, with 1,000 requests and random
 # faults for each seed. Checks every response, and ends at the first seed with an error.
-# usage: simulate.sh [--seeds COUNT] [--seed FIRST] [--patch FILE] [--fresh] [--promises]
+# usage: simulate.sh [--seeds COUNT] [--seed FIRST] [--patch FILE] [--fresh] [--promises | --accounts]
 # Runs 100 seeds from 1 on by default. A seed repeats its run exactly, as long as the sources are the same.
 # Seeds that have passed with these sources are left out, so an interrupted run goes on; --fresh runs them again.
 # --promises runs days of a store with thieves, recoveries and a restore instead.
+# --accounts runs a year in which accounts change while machines are away.
 # --patch tests the sources with a patch, such as those in simulation/src/test/planted. Exits with 3 if it found an error.
 set -euo pipefail
 self=$(readlink -f "${BASH_SOURCE[0]}")
@@ -18,12 +19,12 @@ seeds=100
 seed=1
 patch=""
 is_fresh=false
-promises=false
+run=random
 while [ $# -gt 0 ]; do
   case $1 in
     --seeds | --seed | --patch) [ $# -ge 2 ] || usage_error "$1 needs a value" ;;
     --fresh) is_fresh=true && shift && continue ;;
-    --promises) promises=true && shift && continue ;;
+    --promises | --accounts) run=${1#--} && shift && continue ;;
     *) usage_error "there is no $1" ;;
   esac
   case $1 in
@@ -49,7 +50,7 @@ java=$(find_java)
 passed=()
 if ! "$is_fresh" && [ -z "$patch" ] && git -C "$ROOT" ls-files --error-unmatch pom.xml >/dev/null 2>&1; then
   mkdir -p "$PASSES"
-  passed=("$(pass_file "$promises" "$(hash_of_files "${PRODUCT[@]}" '*/src/test/*' ':!*Test.java' ':!*IT.java' ':!e2e')")")
+  passed=("$(pass_file "$run" "$(hash_of_files "${PRODUCT[@]}" '*/src/test/*' ':!*Test.java' ':!*IT.java' ':!e2e')")")
 fi
 mkdir -p "$ROOT/target"
 build_tests_if_needed "$java" "$ROOT/target/build.log"
@@ -70,5 +71,5 @@ fi
 cd "$ROOT/simulation"
 # A large young generation outlasts most of what a seed allocates; less inlining saves compile time.
 "$java" -ea:io.kittenfs... -XX:+UseParallelGC -Xmn700m -Xmx1500m -XX:FreqInlineSize=120 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=9 \
-  -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Dkittenfs.promises="$promises" \
+  -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Dkittenfs.run="$run" \
   -cp "$classpath" io.kittenfs.simulation.ManyRuns "$scratch" "$seed" "$seeds" ${passed[@]+"${passed[@]}"}

@@ -25,8 +25,8 @@ public final class ManyRuns {
 
   private final Path directory;
 
-  /** Whether each seed is a {@link PromiseRun} instead of a {@link RandomRun}. */
-  private final boolean checksPromises = Boolean.getBoolean("kittenfs.promises");
+  /** What each seed plays: random, promises or accounts. */
+  private final String kind = System.getProperty("kittenfs.run", "random");
 
   private final AtomicLong next;
   private final long end;
@@ -65,7 +65,7 @@ public final class ManyRuns {
         "No error in %,d seeds, %d s%s%n",
         runs.completed.sum(),
         time.elapsed().toSeconds(),
-        runs.checksPromises
+        !runs.kind.equals("random")
             ? ""
             : String.format(
                 Locale.ROOT,
@@ -116,12 +116,14 @@ public final class ManyRuns {
         continue;
       }
       try {
-        if (checksPromises) {
-          new PromiseRun(seed).run(directory);
-        } else {
-          RandomRun run = new RandomRun(seed).run(directory);
-          answered.add(run.carriedOut());
-          faults.addAll(run.faults());
+        switch (kind) {
+          case "promises" -> new PromiseRun(seed).run(directory);
+          case "accounts" -> AccountsRun.run(seed, directory);
+          default -> {
+            RandomRun run = new RandomRun(seed).run(directory);
+            answered.add(run.carriedOut());
+            faults.addAll(run.faults());
+          }
         }
         completed.increment();
         passed.add(seed);
