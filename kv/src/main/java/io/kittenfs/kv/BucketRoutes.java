@@ -60,6 +60,7 @@ record BucketRoutes(
         .command(ONE, limited(this::create), BYTES, OBJECTS, VERSIONING, DAYS, LOCK, LIKE)
         .delete(ONE, limited(this::delete));
     routes
+        .openTo(Access.ADMINS_AND_THEIR_SESSIONS)
         .get(ONE + "/due", limited(this::countDue))
         .set(
             ONE + "/quota",

@@ -80,8 +80,10 @@ public final class KvRoutes {
     new VersionRoutes(keys, routes.control(), limits, clock).addTo(routes);
     Sites sites = new Sites(keys, pages, routes.control(), limits.forwarding());
     PrefixOperations prefixes = new PrefixOperations(keys, limits.lists(), clock, routes.control());
-    routes.command(KvProtocol.PROTECT, prefixes::protect, "prefix", "exact", "dry_run");
-    Routes perKey = routes.openTo(Access.PER_KEY);
+    routes
+        .openTo(Access.ADMINS_AND_THEIR_SESSIONS)
+        .command(KvProtocol.PROTECT, prefixes::protect, "prefix", "exact", "dry_run");
+
     routes
         .openTo(Access.PER_KEY_OR_SIGNED)
         .getValue(
@@ -105,12 +107,15 @@ public final class KvRoutes {
             KvProtocol.HOLD,
             PrefixOperations.SINCE);
     routes.openTo(Access.PER_LIST).getList("/kv", exchange -> list(exchange, routes.control()));
-    perKey
+    routes
+        .openTo(Access.PER_PRESENT_KEY)
         .patchKey("/kv", this::touch, "ttl")
         .lockKey(
             "/kv",
             (exchange, key) -> locks.lock(exchange, key, routes.control()),
-            (exchange, key) -> locks.unlock(exchange, key, routes.control()))
+            (exchange, key) -> locks.unlock(exchange, key, routes.control()));
+    routes
+        .openTo(Access.PER_FOLDER_DELETION)
         .deleteList(
             "/kv",
             prefixes::delete,
@@ -120,7 +125,9 @@ public final class KvRoutes {
             PrefixOperations.STEPS,
             KvProtocol.FOREVER,
             KvProtocol.HELD,
-            PrefixOperations.SINCE)
+            PrefixOperations.SINCE);
+    routes
+        .openTo(Access.PER_HISTORY)
         .deleteKey(
             KvProtocol.VERSIONS, prefixes::removeOldVersionsOf, "dry_run", KvProtocol.VERSION)
         .deleteList(
@@ -140,13 +147,14 @@ public final class KvRoutes {
             PrefixOperations.STEPS,
             PrefixOperations.SINCE,
             PrefixOperations.REPLACED,
-            VersionRoutes.AT)
-        .getKey("/explain", this::explain);
+            VersionRoutes.AT);
+    routes.openTo(Access.PER_KEY).getKey("/explain", this::explain);
     routes
         .openTo(Access.KNOWN)
         .post("/kv:batch", batch::answer)
         .post("/kv:sign", new KvSign(routes.control())::answer);
     routes
+        .openTo(Access.ADMINS_AND_THEIR_SESSIONS)
         .getKey("/kv:held", this::getHeld)
         .putKey(
             "/kv:held",

@@ -5,6 +5,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
+import io.kittenfs.http.access.Access;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.RuleChanges;
@@ -32,6 +33,7 @@ public final class PublicRoutes {
   public static void addTo(Routes routes, RuleChanges rules, Bulkhead forwarding) {
     PublicRoutes own = new PublicRoutes(routes.control(), rules, forwarding);
     routes
+        .openTo(Access.ADMINS_AND_THEIR_SESSIONS)
         .get(PATH, exchange -> Json.write(exchange, 200, routes.control().rules().open()))
         .set(PATH, own::open, "prefix", "list")
         .delete(PATH, own::close, "prefix");

@@ -47,16 +47,18 @@ record VersionRoutes(
    */
   void addTo(Routes routes) {
     routes
-        .openTo(Access.PER_KEY)
+        .openTo(Access.PER_HISTORY)
         .getList(KvProtocol.VERSIONS, this::listFolder)
         .getKey(KvProtocol.VERSIONS, this::get);
-    routes.putKey(
-        KvProtocol.VERSIONS,
-        this::put,
-        Stream.concat(
-                GivenVersion.PARAMETERS.stream(),
-                Stream.of(KvProtocol.MODIFIED_AT, KvProtocol.EXPIRES_AT))
-            .toArray(String[]::new));
+    routes
+        .openTo(Access.ADMINS_AND_THEIR_SESSIONS)
+        .putKey(
+            KvProtocol.VERSIONS,
+            this::put,
+            Stream.concat(
+                    GivenVersion.PARAMETERS.stream(),
+                    Stream.of(KvProtocol.MODIFIED_AT, KvProtocol.EXPIRES_AT))
+                .toArray(String[]::new));
   }
 
   /** A reader sees what undo keeps only if it is an admin: a deleted value is meant to be gone. */

@@ -300,9 +300,9 @@ public final class MasterServer implements Closeable {
                   new RebalanceRoutes(node, client, ofRebalances).addTo(forwarded);
                   new TokenRoutes(node, new NewTokens(machine.random()), propagation, settings)
                       .addTo(forwarded);
-                  useRoutes.addTo(forwarded);
+                  useRoutes.addTo(forwarded.openTo(Access.NODES));
                   new EventRoutes(history, ofEvents).addTo(forwarded);
-                  rules.addTo(forwarded);
+                  rules.addTo(forwarded.openTo(Access.NODES));
                   new SettingsRoutes(
                           node,
                           settings,

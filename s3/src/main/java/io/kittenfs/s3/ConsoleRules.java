@@ -2,6 +2,7 @@ package io.kittenfs.s3;
 
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Problem;
+import io.kittenfs.http.access.Access;
 import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.Route;
 import io.kittenfs.http.server.Routes;
@@ -21,6 +22,7 @@ record ConsoleRules(
 
   void addTo(Routes routes) {
     routes
+        .openTo(Access.ADMINS_AND_THEIR_SESSIONS)
         .get(PATH + "lifecycle", routeOf(Operation.GET_BUCKET_LIFECYCLE))
         .put(PATH + "lifecycle", routeOf(Operation.PUT_BUCKET_LIFECYCLE))
         .delete(PATH + "lifecycle", routeOf(Operation.DELETE_BUCKET_LIFECYCLE))

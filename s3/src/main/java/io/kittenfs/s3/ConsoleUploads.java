@@ -36,7 +36,7 @@ record ConsoleUploads(
 
   void addTo(Routes routes) {
     routes
-        .openTo(Access.PER_KEY)
+        .openTo(Access.PER_UPLOAD)
         .postKey(PATH, (exchange, key) -> answer(exchange, key, Operation.CREATE_MULTIPART_UPLOAD))
         .putKey(PATH, routes.withDocument(this::put), UPLOAD, PART)
         .deleteKey(

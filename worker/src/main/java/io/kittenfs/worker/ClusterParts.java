@@ -14,6 +14,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.ProgressReports;
+import io.kittenfs.http.access.Access;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.RuleChanges;
@@ -401,21 +402,22 @@ final class ClusterParts implements Closeable {
   void addTo(Routes routes, StoreAccess own) {
     traffic = routes.traffic();
     new KeyProtocols(client, rules, s3, () -> data, clock, random).addTo(routes, S3Routes::addTo);
+    Routes ofNodes = routes.openTo(Access.NODES);
     new PeerRoutes(
             keys,
             identity,
             maps,
             local,
             exchange -> new ProgressReports(exchange, scheduler, this::isPassingOn, SYNC_TIMEOUT))
-        .addTo(routes);
+        .addTo(ofNodes);
     new GroupBlobRoutes(group -> replicas.ofReplicated(group, ErrorCode.NOT_FOUND), local)
-        .addTo(routes.reportingProgress(scheduler, () -> false, LOCAL_COPY_TIMEOUT));
-    new GroupScrubRoutes(replicas, manager, scrubs).addTo(routes);
-    new GroupRegistryRoutes(replicas, scheduler::nanoTime).addTo(routes);
+        .addTo(ofNodes.reportingProgress(scheduler, () -> false, LOCAL_COPY_TIMEOUT));
+    new GroupScrubRoutes(replicas, manager, scrubs).addTo(ofNodes);
+    new GroupRegistryRoutes(replicas, scheduler::nanoTime).addTo(ofNodes);
     new MoveRoutes(replicas::ofGroup, tellMaster)
-        .addTo(routes.reportingProgress(scheduler, this::isPassingOn, SYNC_TIMEOUT));
-    peers.addTo(routes);
-    routes.command("/local/heartbeat", this::heartbeat);
+        .addTo(ofNodes.reportingProgress(scheduler, this::isPassingOn, SYNC_TIMEOUT));
+    peers.addTo(ofNodes);
+    ofNodes.command("/local/heartbeat", this::heartbeat);
     routes.command("/adopt", new Adoption(own, new RoutedKeys(client), clock)::adopt);
   }
 

@@ -57,15 +57,17 @@ final class WorkerRoutes {
         new CloneRoutes(own, new PeerDirectory(identity, client, facts::master), client);
     ValueHandler values = new ValueHandler(new StoreKeys(own, bodies));
     routes
+        .openTo(Access.NODES)
         .delete("/clear", this::clear)
-        .command("/worker/{index}", this::open)
         .changingGet("/close", this::close)
+        .post("/heartbeat", this::refuseHeartbeat);
+    routes
+        .command("/worker/{index}", this::open)
         .changingGet("/clone/{index}", clones::cloneFrom, "replace")
         .get("/export", clones::export)
         .get("/entries", exchange -> own.with(store -> entries(exchange, store)))
         .delete("/entries/{hash}", this::deleteHash)
-        .get("/gets", this::gets)
-        .post("/heartbeat", this::refuseHeartbeat);
+        .get("/gets", this::gets);
     routes
         .openTo(Access.PER_KEY)
         .putKey(

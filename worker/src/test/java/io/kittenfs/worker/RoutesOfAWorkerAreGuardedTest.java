@@ -210,6 +210,9 @@ class RoutesOfAWorkerAreGuardedTest {
                   "DELETE /kv:buckets/{name}",
                   "POST /kv:buckets/{name}",
                   "PUT /kv/{key}",
+                  "DELETE /ui/uploads/{key}",
+                  "POST /ui/uploads/{key}",
+                  "PUT /ui/uploads/{key}",
                   BATCH,
                   SIGN
                 },

@@ -32,7 +32,7 @@ record FeedClient(
 
   @Override
   public void requireAccess() {
-    control.require(exchange, Access.PER_KEY, prefix);
+    control.require(exchange, Access.PER_FEED, prefix);
   }
 
   @Override

@@ -51,7 +51,7 @@ public final class WatchRoutes {
   /** Adds the feed. It shows the names of deleted keys, so no folder opens it to the public. */
   public void addTo(Routes routes) {
     routes
-        .openTo(Access.PER_KEY)
+        .openTo(Access.PER_FEED)
         .getLater(
             KvProtocol.CHANGES,
             this::subscribe,

@@ -94,7 +94,7 @@ public final class AdminRoutes {
 
   public void addTo(Routes routes) {
     routes.command("/", this::open);
-    routes.changingGet("/close", this::close);
+    routes.openTo(Access.NODES).changingGet("/close", this::close);
     routes
         .openTo(Access.EVERYBODY)
         .getHealth(exchange -> Json.write(exchange, 200, new Health("master", "ok")));
@@ -103,9 +103,10 @@ public final class AdminRoutes {
         .getOrPage("/", this::status, () -> "." + Console.PATH)
         .getMetrics("/metrics", this::clusterFigures);
     Routes forwarded = routes.wrappedBy(proxy::toActing);
+    forwarded.post(ImportState.COMPARED, this::markImportCompared);
     forwarded
+        .openTo(Access.NODES)
         .delete("/clear", this::clear)
-        .post(ImportState.COMPARED, this::markImportCompared)
         .get(FIGURES, exchange -> node.answer(exchange, this::figures));
     forwarded.openTo(Access.EVERYBODY).getReady(this::ready);
     forwarded

@@ -45,9 +45,11 @@ public final class GroupRoutes {
         .openTo(Access.READERS)
         .get(
             "/groups", exchange -> node.answer(exchange, store -> GroupSummary.all(store.facts())));
-    routes.command("/groups/{group}/lead", this::lead, "worker");
-    routes.command("/groups/{group}/scrub", this::scrub);
-    routes.command("/groups/{group}/recover", this::recover, "worker", "accept_loss");
+    routes
+        .openTo(Access.ADMINS_AND_THEIR_SESSIONS)
+        .command("/groups/{group}/lead", this::lead, "worker")
+        .command("/groups/{group}/scrub", this::scrub)
+        .command("/groups/{group}/recover", this::recover, "worker", "accept_loss");
   }
 
   /** The leader compares the copies and reports the result in its heartbeats. */

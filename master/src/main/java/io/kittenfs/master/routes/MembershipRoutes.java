@@ -7,6 +7,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
+import io.kittenfs.http.access.Access;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.kv.NamedIds;
 import io.kittenfs.master.events.ClusterEvents;
@@ -32,10 +33,12 @@ public final class MembershipRoutes {
   }
 
   public void addTo(Routes routes) {
-    routes.command("/workers/{index}/drain", exchange -> drain(exchange, true));
-    routes.delete("/workers/{index}/drain", exchange -> drain(exchange, false));
-    routes.delete("/workers/{index}", this::remove, "discard");
-    routes.command("/workers/{index}/adopt", this::adopt);
+    routes
+        .openTo(Access.ADMINS_AND_THEIR_SESSIONS)
+        .command("/workers/{index}/drain", exchange -> drain(exchange, true))
+        .delete("/workers/{index}/drain", exchange -> drain(exchange, false))
+        .delete("/workers/{index}", this::remove, "discard")
+        .command("/workers/{index}/adopt", this::adopt);
   }
 
   private void drain(Exchange exchange, boolean draining) throws IOException {

@@ -35,8 +35,10 @@ public final class RebalanceRoutes {
 
   public void addTo(Routes routes) {
     routes.openTo(Access.READERS).get("/rebalance", this::show);
-    routes.command("/rebalance", this::start, "dry_run", "accept_loss");
-    routes.delete("/rebalance", exchange -> change(exchange, Rebalancer::stop));
+    routes
+        .openTo(Access.ADMINS_AND_THEIR_SESSIONS)
+        .command("/rebalance", this::start, "dry_run", "accept_loss")
+        .delete("/rebalance", exchange -> change(exchange, Rebalancer::stop));
     routes.set("/replicas", this::replicate, "n");
   }
 

@@ -6,6 +6,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.JsonBodies;
+import io.kittenfs.http.access.Access;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.master.node.MasterNode;
@@ -54,9 +55,8 @@ public record SettingsRoutes(
   private static final int MAX_BODY_BYTES = 12 << 20;
 
   public void addTo(Routes routes) {
-    routes
-        .get("/settings:backup", this::save)
-        .post("/settings:restore", this::restore, "force", "dry_run");
+    routes.openTo(Access.ADMINS_AND_THEIR_SESSIONS).get("/settings:backup", this::save);
+    routes.post("/settings:restore", this::restore, "force", "dry_run");
   }
 
   private RegistrySnapshot snapshot() {

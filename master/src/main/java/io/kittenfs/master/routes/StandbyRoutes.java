@@ -4,6 +4,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.JsonBodies;
+import io.kittenfs.http.access.Access;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.master.events.StatsHistory;
 import io.kittenfs.master.node.MasterNode;
@@ -30,7 +31,8 @@ public final class StandbyRoutes {
    * @param forwarded for the routes that a standby forwards
    */
   public void addTo(Routes own, Routes forwarded) {
-    own.post(MasterPeers.REPORTS, this::exchangeReports)
+    own.openTo(Access.NODES)
+        .post(MasterPeers.REPORTS, this::exchangeReports)
         .get(MasterPeers.REGISTRY, this::sendRegistry)
         .get(
             "/local/acting",

@@ -63,7 +63,7 @@ public final class WorkerListRoutes {
    * @param atOnce for the routes that workers need while no master acts
    */
   public void addTo(Routes routes, Routes atOnce) {
-    atOnce.post("/heartbeat", this::heartbeat);
+    atOnce.openTo(Access.NODES).post("/heartbeat", this::heartbeat);
     atOnce
         .openTo(Access.READERS)
         .get(

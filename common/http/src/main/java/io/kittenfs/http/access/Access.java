@@ -1,6 +1,9 @@
 package io.kittenfs.http.access;
 
-/** The rights that a route needs if the cluster has a secret. */
+/**
+ * Who may use a route if the cluster has a secret. Each route declares one of these, and its path
+ * plays no part in the decision. {@link KeyActions} says which actions a request for keys needs.
+ */
 public enum Access {
   /** None: the route is open without credentials. */
   EVERYBODY,
@@ -18,7 +21,10 @@ public enum Access {
    * public key.
    */
   PER_KEY_OR_SIGNED,
-
+  /** As {@link #PER_KEY}, but not for the past of a bucket. */
+  PER_PRESENT_KEY,
+  /** As {@link #PER_PRESENT_KEY} for former values, which {@link HistoryAccess} guards too. */
+  PER_HISTORY,
   /** As {@link #PER_KEY} for a list; none for a prefix that anybody may list. */
   PER_LIST,
   /**
@@ -26,6 +32,38 @@ public enum Access {
    * list and read them.
    */
   PER_FOLDER,
-  /** All rights. */
-  ADMINS
+  /** The right to list and read all keys with the prefix, for following their changes. */
+  PER_FEED,
+  /** The right to delete all keys with the prefix. */
+  PER_FOLDER_DELETION,
+  /** The right to put the key, for each step of an upload in parts. */
+  PER_UPLOAD,
+  /** All rights, but no session: the route may give credentials that would outlast one. */
+  ADMINS,
+  /** All rights, also in a session. */
+  ADMINS_AND_THEIR_SESSIONS,
+  /**
+   * As {@link #ADMINS}, for a route with which a sender could pose as a node, or make the master
+   * forget where data is. While any bucket has object lock, its changes without a key need the
+   * secret.
+   */
+  NODES;
+
+  /** Whether only admins may use the route. */
+  public boolean needsAdmin() {
+    return this == ADMINS || this == ADMINS_AND_THEIR_SESSIONS || this == NODES;
+  }
+
+  /** Whether the route refuses the past of a bucket, whose feed and versions would be empty. */
+  boolean refusesPast() {
+    return this == PER_PRESENT_KEY
+        || this == PER_HISTORY
+        || this == PER_FEED
+        || this == PER_FOLDER_DELETION;
+  }
+
+  /** Whether the route can hold what it deletes or replaces, as the right safe_write demands. */
+  boolean canHold() {
+    return this == PER_KEY_OR_SIGNED || this == PER_FOLDER_DELETION || this == PER_UPLOAD;
+  }
 }

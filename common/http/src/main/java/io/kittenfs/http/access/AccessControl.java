@@ -17,7 +17,6 @@ import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.PastBucket;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.Session;
-import io.kittenfs.wire.KvProtocol;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -26,8 +25,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,14 +37,6 @@ public final class AccessControl {
   private static final Set<String> READING = Set.of("GET", "HEAD");
   private static final String DRY_RUN = "dry_run";
   private static final int MAX_TARGET_LENGTH = 200;
-
-  /**
-   * The routes for admins that a session may use. The others create or reveal credentials, or are
-   * for nodes.
-   */
-  private static final Pattern FOR_SESSIONS =
-      Pattern.compile(
-          "\\w+ /(kv:\\w+|workers/\\d+|groups|rebalance|ui/rules)(/\\w[\\w.-]*){0,3}|GET /(settings:backup|tokens)|DELETE /tokens/\\w+");
 
   /** Null without a secret. */
   private final Callers callers;
@@ -118,8 +107,7 @@ public final class AccessControl {
   @CanIgnoreReturnValue
   public Exchange require(Exchange exchange, Access access, String start) {
     Exchange admitted = admit(exchange, access, start);
-    // The feed and the versions of the past would be empty.
-    if (access == Access.PER_KEY && exchange.rawPath().startsWith("/kv")) {
+    if (access.refusesPast()) {
       history.refusePast(start);
     }
     return admitted;
@@ -155,15 +143,11 @@ public final class AccessControl {
       return ofAnybody.get();
     }
     require(exchange, caller, access, start);
-    if (!rules().deletions().isEmpty() && usesHistory(exchange)) {
+    if (!rules().deletions().isEmpty()
+        && (access == Access.PER_HISTORY || exchange.query().get("deleted").isPresent())) {
       requireOwnHistory(exchange, start);
     }
     return restricted(exchange, access, caller);
-  }
-
-  private static boolean usesHistory(Exchange exchange) {
-    return Stream.of(KvProtocol.VERSIONS, "/kv:undo").anyMatch(exchange.rawPath()::startsWith)
-        || exchange.query().get("deleted").isPresent();
   }
 
   /** Keeps the next owner of a deleted bucket from the objects that undo still has of it. */
@@ -182,7 +166,7 @@ public final class AccessControl {
     }
     return access == Access.KNOWN
         ? new SafeWriteExchange(exchange)
-        : SafeWriteExchange.ofChange(exchange);
+        : SafeWriteExchange.ofChange(exchange, access);
   }
 
   /**
@@ -211,7 +195,13 @@ public final class AccessControl {
     switch (access) {
       case KNOWN -> {}
       case READERS -> caller.require(Right.READ);
-      case PER_KEY, PER_KEY_OR_SIGNED, PER_LIST, PER_FOLDER -> {
+      case ADMINS, ADMINS_AND_THEIR_SESSIONS, NODES -> {
+        caller.require(Right.ADMIN);
+        if (access != Access.ADMINS_AND_THEIR_SESSIONS) {
+          caller.token().ifPresent(AccessToken::requireNoSession);
+        }
+      }
+      default -> {
         require(caller, KeyActions.of(exchange, access, start), start);
         if (exchange.query().get(DRY_RUN).isPresent()) {
           // A dry run reveals which keys there are.
@@ -220,18 +210,6 @@ public final class AccessControl {
         for (String source : exchange.headers(KeyPath.COPY_FROM)) {
           require(caller, KeyActions.GET, KeyPath.ofCopy(source).text());
         }
-      }
-      default -> {
-        caller.require(Right.ADMIN);
-        caller
-            .token()
-            .filter(
-                token ->
-                    token.session() != null
-                        && !FOR_SESSIONS
-                            .matcher(exchange.method() + " " + exchange.rawPath())
-                            .matches())
-            .ifPresent(AccessToken::requireNoSession);
       }
     }
   }

@@ -57,7 +57,7 @@ public record KeyActions(List<Action> all, boolean isForKey) {
   }
 
   static KeyActions of(Exchange exchange, Access access, String start) {
-    String path = exchange.rawPath();
+
     KeyActions plain = of(exchange.method());
     boolean isOfValue = access == Access.PER_KEY_OR_SIGNED;
     if (plain.equals(GET)) {
@@ -69,9 +69,7 @@ public record KeyActions(List<Action> all, boolean isForKey) {
       // The key of a folder may be answered with its page.
       return isOfValue && !start.endsWith("/")
           ? GET
-          : isOfValue || access == Access.PER_FOLDER || path.equals(KvProtocol.CHANGES)
-              ? FOLDER
-              : READ;
+          : isOfValue || access == Access.PER_FOLDER || access == Access.PER_FEED ? FOLDER : READ;
     }
     if (exchange.header(RepresentationFields.LOCK).isPresent()) {
       return new KeyActions(
@@ -81,11 +79,11 @@ public record KeyActions(List<Action> all, boolean isForKey) {
         && DESTRUCTIVE.stream().anyMatch(name -> exchange.query().get(name).isPresent())) {
       return WRITE;
     }
-    if (path.equals(KvProtocol.CONSOLE_UPLOADS)) {
-      return PUT;
-    }
-    return isOfValue
-        ? plain
-        : path.equals("/kv") && plain.equals(DELETE) ? forAll(Action.DELETE_OBJECT) : WRITE;
+    return switch (access) {
+      case PER_KEY_OR_SIGNED -> plain;
+      case PER_UPLOAD -> PUT;
+      case PER_FOLDER_DELETION -> forAll(Action.DELETE_OBJECT);
+      default -> WRITE;
+    };
   }
 }

@@ -6,7 +6,6 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.http.ForwardingExchange;
 import io.kittenfs.wire.KvProtocol;
 import java.util.List;
-import java.util.Set;
 
 /** A request of a token with the right safe_write. */
 final class SafeWriteExchange extends ForwardingExchange {
@@ -21,13 +20,9 @@ final class SafeWriteExchange extends ForwardingExchange {
   /**
    * Refuses a change of keys with FORBIDDEN, unless its route holds what it deletes or replaces.
    */
-  static Exchange ofChange(Exchange exchange) {
-    String path = exchange.rawPath();
-    boolean holds =
-        path.equals(KvProtocol.CONSOLE_UPLOADS)
-            || ((path.equals("/kv") || path.startsWith("/kv/"))
-                && Set.of("PUT", "DELETE").contains(exchange.method()));
-    if (!holds || REFUSED.stream().anyMatch(name -> exchange.query().get(name).isPresent())) {
+  static Exchange ofChange(Exchange exchange, Access access) {
+    if (!access.canHold()
+        || REFUSED.stream().anyMatch(name -> exchange.query().get(name).isPresent())) {
       throw new KittenException(
           ErrorCode.FORBIDDEN,
           "The right safe_write allows only PUT and DELETE at /kv, without "

@@ -19,6 +19,9 @@
  *       control of one node is control of the cluster.
  * </ul>
  *
+ * <p>Each route declares who may use it, as an {@link io.kittenfs.http.access.Access}. A route that
+ * declares nothing is for admins, and refuses sessions. No right depends on the text of a path.
+ *
  * <p>JWTs could not be revoked without a list. Access lists on keys would have to be read with each
  * request.
  */

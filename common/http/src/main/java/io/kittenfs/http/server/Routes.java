@@ -29,7 +29,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -269,12 +268,12 @@ public final class Routes {
 
   /** Adds a POST that reads the body. */
   public Routes post(String path, Route route, String... parameters) {
-    return addChange(HandlerType.POST, path, budgeted(path, checked(route, parameters)));
+    return addChange(HandlerType.POST, path, budgeted(checked(route, parameters)));
   }
 
   /** Adds a PUT that reads the body. */
   public Routes put(String path, Route route, String... parameters) {
-    return addChange(HandlerType.PUT, path, budgeted(path, checked(route, parameters)));
+    return addChange(HandlerType.PUT, path, budgeted(checked(route, parameters)));
   }
 
   /** Adds a PUT without a body. */
@@ -390,8 +389,8 @@ public final class Routes {
   }
 
   /** Nodes must reach each other whatever clients send. */
-  private Route budgeted(String path, Route route) {
-    return isOfNodes(path) ? route : exchange -> keys.documents().run(exchange, route);
+  private Route budgeted(Route route) {
+    return access == Access.NODES ? route : exchange -> keys.documents().run(exchange, route);
   }
 
   /** Adds DELETE of the keys below a path, or in {@code ?key=}. */
@@ -409,7 +408,7 @@ public final class Routes {
     List.of("GET", "HEAD", "PUT").forEach(method -> keys.addNonBlocking(method, AWS, nonBlocking));
     for (String method : List.of("GET", "HEAD", "PUT", "POST", "DELETE", "OPTIONS")) {
       add(method, AWS, withDocument((exchange, key) -> route.handle(exchange)));
-      addList(method, AWS, budgeted(AWS, route));
+      addList(method, AWS, budgeted(route));
     }
     return this;
   }
@@ -527,7 +526,7 @@ public final class Routes {
    * The same for a route that changes something. Its requests are logged if only admins may use it.
    */
   private Routes addChange(HandlerType method, String path, Route route) {
-    if (access != Access.ADMINS) {
+    if (!access.needsAdmin()) {
       return add(method, path, route);
     }
     metrics.requests().add(path);
@@ -536,21 +535,16 @@ public final class Routes {
         path,
         (exchange, status) -> {
           Optional<String> admin = control.admin(exchange);
-          answer(exchange, besideLocks(path, route));
+          answer(exchange, besideLocks(route));
           admin.ifPresent(name -> control.log(exchange, name, status.getAsInt()));
         });
     return this;
   }
 
-  /** With these routes, a sender could pose as a node, or make the master forget where data is. */
-  private static boolean isOfNodes(String path) {
-    return path.startsWith("/local/") || Set.of("/heartbeat", "/clear", "/close").contains(path);
-  }
-
   /** Wraps a route for admins that changes something. */
-  private Route besideLocks(String path, Route route) {
+  private Route besideLocks(Route route) {
     return exchange -> {
-      if (isOfNodes(path) || GIVING_UP.stream().anyMatch(exchange.query()::flag)) {
+      if (access == Access.NODES || GIVING_UP.stream().anyMatch(exchange.query()::flag)) {
         control.requireSecretBesideLocks(exchange);
       }
       route.handle(exchange);
