@@ -319,6 +319,9 @@ public record AccessToken(
 
   /** Whether policies say what it may do. They also say whether it may look at a bucket. */
   public boolean followsPolicies() {
-    return rights.isEmpty() && account.grants().isEmpty();
+    return (rights.isEmpty() && account.grants().isEmpty())
+        || (session != null
+            && account.equals(Account.NONE)
+            && !grants.equals(Grants.of(rights, prefixes)));
   }
 }

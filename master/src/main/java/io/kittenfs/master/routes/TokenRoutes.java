@@ -50,9 +50,9 @@ public final class TokenRoutes {
   }
 
   public void addTo(Routes routes) {
-    routes.get("/tokens", this::list);
+    routes.openTo(Access.ADMINS_AND_THEIR_SESSIONS).get("/tokens", this::list);
     routes.post("/tokens", this::create, "endpoint", "ca_file");
-    routes.delete("/tokens/{id}", this::delete);
+    routes.openTo(Access.ADMINS_AND_THEIR_SESSIONS).delete("/tokens/{id}", this::delete);
     routes.command("/tokens/{id}/rotate", this::rotate, "overlap");
     routes
         .openTo(Access.KNOWN)
