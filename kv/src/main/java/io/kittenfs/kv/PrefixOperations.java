@@ -174,7 +174,7 @@ final class PrefixOperations {
     if (exchange.query().flag(STEPS)) {
       String prefix = exchange.query().get("prefix").orElse("");
       control.requireForKey(exchange, KeyActions.READ, prefix);
-      control.requireOwnHistory(exchange, prefix);
+      control.requireOwnNames(exchange, prefix);
     }
   }
 

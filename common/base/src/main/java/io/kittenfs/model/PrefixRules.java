@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.Nulls;
+import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Maps;
@@ -20,6 +21,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -47,8 +49,26 @@ public record PrefixRules(
   /** The janitors of the stores need some time, too. */
   private static final Duration REMOVAL_TIME = Duration.ofHours(1);
 
-  /** When a bucket was deleted, and when the last of its objects is gone. */
-  public record Deletion(Instant time, Instant keptUntil) {}
+  /** The most former owners that all deletions name together. They take about 100 kB. */
+  private static final int MAX_FORMER_OWNERS = 5_000;
+
+  /**
+   * When a bucket was deleted, and when the last of its objects is gone.
+   *
+   * @param owners who may use its history until then, beside admins. Version 1.2.0 recorded none
+   */
+  public record Deletion(Instant time, Instant keptUntil, FormerOwners owners) {
+    /** Takes null for no owners. */
+    public Deletion {
+      owners = Objects.requireNonNullElse(owners, FormerOwners.NONE);
+    }
+
+    /** The record of two buckets of one name. Undo cannot tell their objects apart. */
+    Deletion and(Deletion later) {
+      return new Deletion(
+          later.time, Comparators.max(keptUntil, later.keptUntil), owners.within(later.owners));
+    }
+  }
 
   /** Copies the map. */
   public PrefixRules {
@@ -277,12 +297,22 @@ public record PrefixRules(
     return buckets.values().stream().anyMatch(it -> it.lock().enabled());
   }
 
+  /** The rules after a change in a store without tokens. */
+  public PrefixRules with(SettingsChange change, Instant now, Duration keepDeleted) {
+    return with(change, now, keepDeleted, Stream::empty);
+  }
+
   /**
    * The rules after a change; these if it changes nothing.
    *
    * @param keepDeleted for how long undo keeps objects
+   * @param tokens as {@link FormerOwners#of} takes them
    */
-  public PrefixRules with(SettingsChange change, Instant now, Duration keepDeleted) {
+  public PrefixRules with(
+      SettingsChange change,
+      Instant now,
+      Duration keepDeleted,
+      Supplier<Stream<AccessToken>> tokens) {
     String scope = change.scope();
     String bucket = change.needsBucket() ? BucketName.require(top(scope)) : top(scope);
     NavigableMap<String, BucketSettings> next = new TreeMap<>(buckets);
@@ -294,7 +324,15 @@ public record PrefixRules(
     Map<String, Deletion> recent =
         new TreeMap<>(Maps.filterValues(deletions, it -> it.keptUntil().isAfter(now)));
     if (change.leavesHistory()) {
-      recent.put(bucket, new Deletion(now, now.plus(keepDeleted).plus(REMOVAL_TIME)));
+      FormerOwners owners = FormerOwners.of(bucket, tokens.get());
+      int others = recent.values().stream().mapToInt(it -> it.owners().digests().size()).sum();
+      boolean hasRoom =
+          recent.containsKey(bucket) || others + owners.digests().size() <= MAX_FORMER_OWNERS;
+      recent.merge(
+          bucket,
+          new Deletion(
+              now, now.plus(keepDeleted).plus(REMOVAL_TIME), hasRoom ? owners : FormerOwners.NONE),
+          Deletion::and);
     }
     return with(next, recent, now);
   }

@@ -1,11 +1,13 @@
 package io.kittenfs.e2e.minio;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ObjectArrays;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
 import io.kittenfs.model.Digests;
+import io.kittenfs.model.PercentEncoding;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
@@ -23,6 +25,19 @@ import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
 
 /** Sends requests byte for byte, with a pair of keys. */
 record SigningClient(RawClient client, String accessKey, String secretKey, InstantSource clock) {
+  /** The temporary keys of a session, and its token. */
+  record Session(SigningClient keys, String token) {
+    /** The header line that each signed request needs. */
+    String header() {
+      return "x-amz-security-token: " + token;
+    }
+
+    /** The client for {@link SigningClient#basic}. */
+    SigningClient forBasic() {
+      return new SigningClient(keys.client, token, keys.secretKey);
+    }
+  }
+
   SigningClient(RawClient client, String accessKey, String secretKey) {
     this(client, accessKey, secretKey, InstantSource.system());
   }
@@ -42,6 +57,35 @@ record SigningClient(RawClient client, String accessKey, String secretKey, Insta
     return client.sendText(method, target, body, signed(method, target, body, headers));
   }
 
+  /** Begins a session, with a policy unless that is empty. */
+  Session assumeRole(String policy) {
+    String body =
+        "Action=AssumeRole&Version=2011-06-15"
+            + (policy.isEmpty() ? "" : "&Policy=" + PercentEncoding.encode(policy));
+    String answer =
+        client
+            .sendText(
+                "POST",
+                "/",
+                body,
+                signed(
+                    "sts",
+                    "POST",
+                    "/",
+                    body.getBytes(UTF_8),
+                    "Content-Type: application/x-www-form-urlencoded"))
+            .text();
+    assertThat(answer).as(policy).contains("<SessionToken>");
+    return new Session(
+        new SigningClient(
+            client, element(answer, "AccessKeyId"), element(answer, "SecretAccessKey")),
+        element(answer, "SessionToken"));
+  }
+
+  private static String element(String xml, String name) {
+    return xml.replaceAll("(?s).*<%1$s>(.*?)</%1$s>.*".formatted(name), "$1");
+  }
+
   /** All header lines of such a request. */
   String[] signed(String method, String target, String body, String... headers) {
     return signed(method, target, body.getBytes(UTF_8), headers);
@@ -49,6 +93,11 @@ record SigningClient(RawClient client, String accessKey, String secretKey, Insta
 
   /** The same for a body that is no text. */
   String[] signed(String method, String target, byte[] body, String... headers) {
+    return signed("s3", method, target, body, headers);
+  }
+
+  private String[] signed(
+      String service, String method, String target, byte[] body, String... headers) {
     SdkHttpRequest.Builder request =
         SdkHttpRequest.builder().method(SdkHttpMethod.fromValue(method));
     List<String> sent = new ArrayList<>();
@@ -71,7 +120,7 @@ record SigningClient(RawClient client, String accessKey, String secretKey, Insta
                 it.identity(AwsBasicCredentials.create(accessKey, secretKey))
                     .request(request.build())
                     .payload(ContentStreamProvider.fromByteArray(body))
-                    .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, "s3")
+                    .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, service)
                     .putProperty(AwsV4HttpSigner.SIGNING_CLOCK, clock.withZone(ZoneOffset.UTC))
                     .putProperty(AwsV4HttpSigner.REGION_NAME, "us-east-1")
                     .putProperty(AwsV4HttpSigner.DOUBLE_URL_ENCODE, false)
@@ -83,7 +132,7 @@ record SigningClient(RawClient client, String accessKey, String secretKey, Insta
 
   /** The id in the answer that begins an upload. */
   static String uploadId(Reply begun) {
-    return begun.text().replaceAll("(?s).*<UploadId>(.*?)</UploadId>.*", "$1");
+    return element(begun.text(), "UploadId");
   }
 
   /** The body that completes an upload with these parts. */

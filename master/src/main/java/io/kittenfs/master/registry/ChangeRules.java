@@ -2,15 +2,19 @@ package io.kittenfs.master.registry;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
+import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.model.SettingsChange;
 import io.kittenfs.model.Versioning;
+import io.kittenfs.wire.TokenResolver;
 import io.kittenfs.wire.WireJson;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Changes the settings of buckets. Refused with CONFLICT when they would be too many. */
 public record ChangeRules(SettingsChange change, Instant time, Duration keepDeleted)
@@ -27,8 +31,33 @@ public record ChangeRules(SettingsChange change, Instant time, Duration keepDele
   @Override
   public Applied<Void> applyTo(RegistrySnapshot now) {
     PrefixRules next =
-        now.rules().with(change, time, Objects.requireNonNullElse(keepDeleted, Duration.ZERO));
+        now.rules()
+            .with(
+                change,
+                time,
+                Objects.requireNonNullElse(keepDeleted, Duration.ZERO),
+                () -> validTokens(now));
     return now.with(checked(now.rules(), next, change.isByWriter())).answer(null);
+  }
+
+  private Stream<AccessToken> validTokens(RegistrySnapshot now) {
+    List<AccessToken> stored = now.tokens().tokens();
+    // The registry lacks the root user, whose service accounts it has.
+    AccessToken root =
+        new AccessToken(
+            AccessToken.ROOT,
+            "root",
+            "",
+            List.of(AccessToken.Right.ADMIN),
+            List.of(),
+            time,
+            null,
+            null);
+    TokenResolver resolver =
+        new TokenResolver(Stream.concat(Stream.of(root), stored.stream()), now.rules());
+    return stored.stream()
+        .flatMap(token -> resolver.withId(token.id()).stream())
+        .filter(token -> !token.isExpired(time));
   }
 
   private static int size(PrefixRules rules) {

@@ -145,7 +145,11 @@ public final class AccessControl {
     require(exchange, caller, access, start);
     if (!rules().deletions().isEmpty()
         && (access == Access.PER_HISTORY || exchange.query().get("deleted").isPresent())) {
-      requireOwnHistory(exchange, start);
+      if (READING.contains(exchange.method())) {
+        requireOwnNames(exchange, start);
+      } else {
+        requireOwnHistory(exchange, start);
+      }
     }
     return restricted(exchange, access, caller);
   }
@@ -153,6 +157,11 @@ public final class AccessControl {
   /** Keeps the next owner of a deleted bucket from the objects that undo still has of it. */
   public void requireOwnHistory(Exchange exchange, String start) {
     tokenOf(exchange).ifPresent(token -> history.requireOwn(token, start));
+  }
+
+  /** The same for a request that only lists those objects. */
+  public void requireOwnNames(Exchange exchange, String start) {
+    tokenOf(exchange).ifPresent(token -> history.requireOwnNames(token, start));
   }
 
   /** Its part for the past of buckets. */

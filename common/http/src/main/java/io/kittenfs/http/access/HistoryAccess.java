@@ -76,10 +76,20 @@ public final class HistoryAccess {
     requireOwn(token, source);
   }
 
+  /**
+   * As {@link #requireOwn} for a request that only lists former values. Whoever may list the
+   * versions of all keys sees these names, too; otherwise a deleted bucket would stop the backups
+   * of a store.
+   */
+  void requireOwnNames(AccessToken token, String start) {
+    if (!token.mayForAll(Action.LIST_BUCKET_VERSIONS, "")) {
+      requireOwn(token, start);
+    }
+  }
+
   /** Keeps the next owner of a deleted bucket from the objects that undo still has of it. */
   void requireOwn(AccessToken token, String start) {
-    if (token.mayForAll(Action.GET_OBJECT, "")
-        || token.mayForAll(Action.DELETE_OBJECT_VERSION, "")) {
+    if (token.has(AccessToken.Right.ADMIN)) {
       return;
     }
     rules
@@ -88,12 +98,11 @@ public final class HistoryAccess {
         .forEach(
             (bucket, deletion) -> {
               if ((start.startsWith(bucket + "/") || bucket.startsWith(start))
-                  && (token.createdAt().isAfter(deletion.time())
-                      || token.account().revision() > deletion.time().toEpochMilli())
-                  && clock.instant().isBefore(deletion.keptUntil())) {
+                  && clock.instant().isBefore(deletion.keptUntil())
+                  && !deletion.owners().include(token, bucket)) {
                 throw new KittenException(
                     ErrorCode.FORBIDDEN,
-                    "Undo keeps objects of an earlier bucket %s until %s. Until then, its history needs an older token, or one for all keys. Nothing was changed."
+                    "Undo keeps objects of an earlier bucket %s until %s. Until then, its history needs the admin right, or a token whose rights there are the same as at its deletion. Nothing was changed."
                         .formatted(bucket, deletion.keptUntil().truncatedTo(ChronoUnit.SECONDS)));
               }
             });
