@@ -395,6 +395,7 @@ public final class AccessControl {
       throw e;
     }
     signer.token().ifPresent(token -> noteUse(exchange, token));
+    requirePresent(key);
     require(signer, KeyActions.of(exchange, access, key), key);
     SignedRequests.requireAsSigned(exchange);
     return signer;
@@ -417,9 +418,19 @@ public final class AccessControl {
               + " start all nodes with --cluster-secret-file.");
     }
     Caller caller = callerOf(exchange);
+    requirePresent(key);
     require(caller, KeyActions.of(method), key);
     AccessToken token = caller.token().orElseThrow(AccessControl::nothingToSignWith);
     return signed.sign(token, method, key, ttl);
+  }
+
+  /** Also checked when a URL is used, since programs can sign without asking a node. */
+  private void requirePresent(String key) {
+    if (history.pastOf(key).isPresent()) {
+      throw new KittenException(
+          ErrorCode.FORBIDDEN,
+          "A signed URL of /kv does not open the past of a bucket. Copy the object to a bucket first.");
+    }
   }
 
   private static KittenException nothingToSignWith() {
