@@ -88,9 +88,10 @@ public final class KvRoutes {
         .openTo(Access.PER_KEY_OR_SIGNED)
         .getValue(
             "/kv",
-            watch.waiting((exchange, key, none) -> tryGet(exchange, key, sites)),
-            (exchange, key) -> get(exchange, key, sites))
-        .readValue("/kv", (exchange, key) -> tryGet(exchange, key, sites).getNow(false))
+            watch.waiting((exchange, key, none) -> tryGet(exchange, key, sites, routes.control())),
+            (exchange, key) -> get(exchange, key, sites, routes.control()))
+        .readValue(
+            "/kv", (exchange, key) -> tryGet(exchange, key, sites, routes.control()).getNow(false))
         .putKey(
             "/kv",
             this::tryPut,
@@ -167,11 +168,12 @@ public final class KvRoutes {
     limits.forwarding().run(() -> Json.write(exchange, 200, explanation.apply(key)));
   }
 
-  private CompletableFuture<Boolean> tryGet(Exchange exchange, Key key, Sites sites) {
+  private CompletableFuture<Boolean> tryGet(
+      Exchange exchange, Key key, Sites sites, AccessControl control) {
     ReadSource source = ReadConsistency.of(exchange);
     return KeyPages.areAskedFor(exchange, key) || sites.folderOf(exchange, key).isPresent()
         ? NonBlockingRoute.NEEDS_THREAD
-        : new ValueHandler(keysFor(exchange)).tryGet(exchange, key, source);
+        : new ValueHandler(keysFor(exchange), control::showsTags).tryGet(exchange, key, source);
   }
 
   private CompletableFuture<Boolean> tryPut(Exchange exchange, Key key, byte[] body) {
@@ -184,7 +186,7 @@ public final class KvRoutes {
     if (!exchange.query().raw().isEmpty() || !KeyPages.areAskedFor(exchange)) {
       list.list(exchange, control);
     } else if (exchange.rawPath().endsWith("/")) {
-      open(exchange, "");
+      open(exchange, "", control);
     } else {
       // The links of a page are relative, so its path must end in a slash.
       exchange.status(302);
@@ -194,15 +196,16 @@ public final class KvRoutes {
   }
 
   /** As {@link KeyPages#open}. */
-  private void open(Exchange exchange, String prefix) throws IOException {
+  private void open(Exchange exchange, String prefix, AccessControl control) throws IOException {
     Optional<Key> value = pages.open(exchange, prefix);
     if (value.isPresent()) {
       exchange.header("Vary", "Accept");
-      getValue(exchange, value.get());
+      getValue(exchange, value.get(), control);
     }
   }
 
-  private void get(Exchange exchange, Key key, Sites sites) throws IOException {
+  private void get(Exchange exchange, Key key, Sites sites, AccessControl control)
+      throws IOException {
     // Refuses an invalid ?wait=. With a valid one, the request has waited already.
     Optional<Duration> unused = WatchRoutes.waitOf(exchange);
     Optional<String> site = sites.folderOf(exchange, key);
@@ -210,14 +213,18 @@ public final class KvRoutes {
       return;
     }
     if (KeyPages.areAskedFor(exchange, key)) {
-      open(exchange, key.text());
+      open(exchange, key.text(), control);
     } else {
-      getValue(exchange, key);
+      getValue(exchange, key, control);
     }
   }
 
-  private void getValue(Exchange exchange, Key key) throws IOException {
-    answer(exchange, values -> values.get(exchange, key, ReadConsistency.of(exchange)));
+  private void getValue(Exchange exchange, Key key, AccessControl control) throws IOException {
+    answer(
+        exchange,
+        values ->
+            new ValueHandler(values.keys(), control::showsTags)
+                .get(exchange, key, ReadConsistency.of(exchange)));
   }
 
   private void getHeld(Exchange exchange, Key key) throws IOException {

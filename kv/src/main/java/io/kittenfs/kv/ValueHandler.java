@@ -24,12 +24,18 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.BiPredicate;
 
 /**
  * Translates requests about a value into {@link KeyOperations}, and their results into responses:
  * for {@code /kv}, {@code /local/kv} and node-local keys. Safe for use by many threads.
  */
-public record ValueHandler(KeyOperations keys) {
+public record ValueHandler(KeyOperations keys, BiPredicate<Exchange, String> showsTags) {
+  /** One for changes, and for the reads of nodes, which get all tags. */
+  public ValueHandler(KeyOperations keys) {
+    this(keys, (exchange, key) -> true);
+  }
+
   /** Answers GET and HEAD with the current value or a part of it. */
   public void get(Exchange exchange, Key key) throws IOException {
     get(exchange, key, ReadSource.CURRENT);
@@ -37,7 +43,8 @@ public record ValueHandler(KeyOperations keys) {
 
   /** The same with any value of the key. */
   public void get(Exchange exchange, Key key, ReadSource source) throws IOException {
-    ValueResponse response = new ValueResponse(exchange, source);
+    ValueResponse response =
+        new ValueResponse(exchange, source, () -> showsTags.test(exchange, key.text()));
     try {
       Optional<Value> value = open(exchange, key, source);
       if (value.isPresent()) {
@@ -76,7 +83,8 @@ public record ValueHandler(KeyOperations keys) {
    * {@link io.kittenfs.http.AsyncExchange}, the result is complete at once.
    */
   public CompletableFuture<Boolean> tryGet(Exchange exchange, Key key, ReadSource source) {
-    ValueResponse response = new ValueResponse(exchange, source);
+    ValueResponse response =
+        new ValueResponse(exchange, source, () -> showsTags.test(exchange, key.text()));
     return keys.tryGet(key, readOptions(exchange, source), response)
         .exceptionally(
             failure -> {

@@ -16,6 +16,7 @@ import io.kittenfs.keys.Value;
 import io.kittenfs.keys.ValueHeaders;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.keys.ValueReceiver;
+import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.wire.KvProtocol;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -23,10 +24,12 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.eclipse.jetty.io.Content;
 
 /** Writes the result of a read as the response to a GET or HEAD. */
-record ValueResponse(Exchange exchange, ReadSource source) implements ValueReceiver {
+record ValueResponse(Exchange exchange, ReadSource source, BooleanSupplier showsTags)
+    implements ValueReceiver {
   /** Up to this size a value is sent at once, and no thread waits until the client has it. */
   private static final int SMALL_BYTES = 32 << 10;
 
@@ -50,7 +53,14 @@ record ValueResponse(Exchange exchange, ReadSource source) implements ValueRecei
 
   private void begin(ValueInfo info, Optional<ByteRange.Part> range) {
     exchange.status(range.isPresent() ? 206 : 200);
-    ValueHeaders.write(info, range, exchange::header);
+    ValueHeaders.write(
+        info,
+        range,
+        (name, value) -> {
+          if (!name.equals(RepresentationFields.TAGS) || showsTags.getAsBoolean()) {
+            exchange.header(name, value);
+          }
+        });
   }
 
   @Override

@@ -12,6 +12,7 @@ import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.PutOptions;
 import io.kittenfs.keys.ReadSource;
 import io.kittenfs.keys.VersionListing;
+import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.Gap;
 import io.kittenfs.model.GivenVersion;
 import io.kittenfs.model.InternalKeys;
@@ -105,7 +106,8 @@ record VersionRoutes(
         .forwarding()
         .run(
             () ->
-                new ValueHandler(cluster).get(exchange, key, source(exchange, id.get(), control)));
+                new ValueHandler(cluster, control::showsTags)
+                    .get(exchange, key, source(exchange, id.get(), control)));
   }
 
   /**
@@ -129,10 +131,15 @@ record VersionRoutes(
     List<VersionListing.Item> page = items.subList(0, Math.min(limit, items.size()));
     Optional<VersionListing.Item> last =
         items.size() > limit ? Optional.of(page.get(limit - 1)) : Optional.empty();
+    Optional<AccessToken> token = control.tokenOf(exchange);
     List<Optional<VersionDetails>> details =
         page.stream()
             .filter(item -> item.entry().isPresent())
-            .map(VersionListing.Item::details)
+            .map(
+                item ->
+                    token.map(it -> control.showsTags(it, item.name())).orElse(true)
+                        ? item.details()
+                        : item.details().map(VersionDetails::withoutTags))
             .toList();
     return new HistoryPage(
         page.stream()

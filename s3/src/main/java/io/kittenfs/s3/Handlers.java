@@ -59,8 +59,8 @@ final class Handlers {
     rules = new BucketRules(control, directory.changes(), settings.likeMinio());
     buckets = new Buckets(directory, control, settings, routes.hostNames());
     bucketList = new BucketList(directory);
-    listings = new Listings(keys);
-    versions = new VersionList(keys);
+    listings = new Listings(keys, control);
+    versions = new VersionList(keys, control);
     downloads = new Downloads(keys, buckets, settings, new Expirations(control));
     objects = new ObjectRoutes(keys, names, buckets, control, clock, scheduler);
     locks = new ObjectLocks(keys, control, settings, clock);

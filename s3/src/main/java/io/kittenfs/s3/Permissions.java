@@ -51,6 +51,7 @@ final class Permissions {
     }
     // Who may only list objects must not see their metadata.
     if (isPublic(operation, target, start)
+        && !isDenied(request, operation, start)
         && !objects.mayBeOld(target, parameters.text(Versions.PARAMETER))
         && (!Listings.wantsMetadata(parameters) || open(target).mayReadAll(start))) {
       CrossOrigin.share(request, control.rules().ofBucket(target.bucket()).cors());
@@ -63,8 +64,15 @@ final class Permissions {
       if (operation.isOnObject()) {
         objects.require(
             request.signer(), operation.action(), target, parameters.text(Versions.PARAMETER));
+        if (operation == Operation.GET_OBJECT_ATTRIBUTES) {
+          objects.require(request.signer(), Action.GET_OBJECT, target);
+        }
       } else {
-        request.signer().token().ifPresent(token -> require(request, token, operation, start));
+        request
+            .signer()
+            .token()
+            .ifPresent(
+                token -> require(request, forRequest(token, request, operation), operation, start));
       }
       if (request.signer().holds() && request.isChange()) {
         requireSafe(request.signer().token().orElseThrow(), operation, parameters);
@@ -101,6 +109,27 @@ final class Permissions {
     };
   }
 
+  private static boolean isDenied(S3Request request, Operation operation, String start) {
+    return operation != Operation.DELETE_OBJECTS
+        && request.signer().isDenied(actionInPolicies(operation), start);
+  }
+
+  private static Action actionInPolicies(Operation operation) {
+    return switch (operation) {
+      case HEAD_BUCKET -> Action.LIST_BUCKET;
+      case GET_BUCKET_LOCATION -> Action.GET_BUCKET_LOCATION;
+      default -> operation.action();
+    };
+  }
+
+  /** As in MinIO, a request without a prefix meets no condition on it, not even {@code *}. */
+  private static AccessToken forRequest(AccessToken token, S3Request request, Operation operation) {
+    boolean lacksPrefix =
+        operation == Operation.HEAD_BUCKET
+            || (operation.listsKeys() && !request.parameters().has("prefix"));
+    return lacksPrefix ? token.resolved(token.grants().withoutPrefix(), token.expiresAt()) : token;
+  }
+
   private PublicPrefixes open(Target target) {
     return control.rules().ofBucket(target.bucket()).open();
   }
@@ -117,7 +146,7 @@ final class Permissions {
         if (token.followsPolicies()) {
           control.require(
               token,
-              operation == Operation.HEAD_BUCKET ? Action.LIST_BUCKET : Action.GET_BUCKET_LOCATION,
+              actionInPolicies(operation),
               // A grant for only the top of the bucket is not enough.
               start + "*");
         } else if (!token.isForAnyOf(

@@ -55,7 +55,7 @@ final class WorkerRoutes {
   void addTo(Routes routes, BodyRules bodies) {
     CloneRoutes clones =
         new CloneRoutes(own, new PeerDirectory(identity, client, facts::master), client);
-    ValueHandler values = new ValueHandler(new StoreKeys(own, bodies));
+    ValueHandler values = new ValueHandler(new StoreKeys(own, bodies), routes.control()::showsTags);
     routes
         .openTo(Access.NODES)
         .delete("/clear", this::clear)

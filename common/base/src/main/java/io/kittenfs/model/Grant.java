@@ -10,8 +10,15 @@ import java.util.Set;
  * Some actions on the keys with a prefix. Immutable.
  *
  * @param isExact whether it is for the one key, or the one list, that equals the prefix
+ * @param needsPrefix whether it is only for lists that state a prefix, as a condition on {@code
+ *     s3:prefix} is
  */
-public record Grant(String prefix, boolean isExact, Set<Action> actions) {
+public record Grant(String prefix, boolean isExact, Set<Action> actions, boolean needsPrefix) {
+  /** One without a condition. */
+  public Grant(String prefix, boolean isExact, Set<Action> actions) {
+    this(prefix, isExact, actions, false);
+  }
+
   /** A grant as people give it. */
   public record Given(String prefix, List<Action.Verb> actions) {
     /** Checks what arrives from others. */
@@ -40,7 +47,8 @@ public record Grant(String prefix, boolean isExact, Set<Action> actions) {
                 new Grant(
                     it.prefix,
                     it.isExact,
-                    Sets.immutableEnumSet(Sets.intersection(actions, other.actions))))
+                    Sets.immutableEnumSet(Sets.intersection(actions, other.actions)),
+                    needsPrefix || other.needsPrefix))
         .filter(it -> !it.actions.isEmpty());
   }
 }

@@ -132,6 +132,7 @@ public record PolicyStatement(String name, JsonNode json) {
                             ? text
                             : text.replaceAll("(?<!\\$\\{)[*?]", "\\${$0}")),
                     actions))
+        .map(it -> new Grant(it.prefix(), it.isExact(), actions, true))
         .toList();
   }
 

@@ -116,7 +116,9 @@ public record UserPolicy(Grants allowed, Map<PolicyStatement, Grants> denied) {
           sum.plus(
               statement.allows()
                   ? new UserPolicy(grants, Map.of())
-                  : new UserPolicy(Grants.NONE, Map.of(statement, grants)));
+                  : new UserPolicy(
+                      new Grants(List.of(), false, false, grants.all()),
+                      Map.of(statement, grants)));
     }
     Grants allowed = sum.allowed;
     if (admin.isPresent() && !Action.all(action -> !allowed.allow(action, "", false)).isEmpty()) {

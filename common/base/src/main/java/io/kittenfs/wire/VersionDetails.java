@@ -3,6 +3,7 @@ package io.kittenfs.wire;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Maps;
 import io.kittenfs.api.VersionEntry;
 import io.kittenfs.model.GivenOrigin;
 import io.kittenfs.model.Metadata;
@@ -39,6 +40,15 @@ public record VersionDetails(
   /** Leaves out the name of a token. */
   public VersionDetails withoutTokens() {
     return new VersionDetails(origin, fields, lost, null);
+  }
+
+  /** The same for a reader who may not see tags. */
+  public VersionDetails withoutTags() {
+    return new VersionDetails(
+        origin,
+        Maps.filterKeys(fields, name -> !name.equals(RepresentationFields.TAGS)),
+        lost,
+        added);
   }
 
   /** When an entry got its id. Unlike the date of its value, no client can choose that. */

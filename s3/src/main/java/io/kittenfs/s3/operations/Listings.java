@@ -4,6 +4,7 @@ import com.google.common.base.Ascii;
 import com.google.common.collect.Maps;
 import com.google.common.io.BaseEncoding;
 import io.kittenfs.api.ListingEntry;
+import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.KeyListing;
 import io.kittenfs.keys.KeyOutcome;
@@ -39,8 +40,10 @@ public final class Listings {
   private static final Pattern WORD_START = Pattern.compile("(^|-)[a-z]");
 
   private final ClusterKeys keys;
+  private final AccessControl control;
 
-  public Listings(ClusterKeys keys) {
+  public Listings(ClusterKeys keys, AccessControl control) {
+    this.control = control;
     this.keys = keys;
   }
 
@@ -95,7 +98,12 @@ public final class Listings {
           addOwner(answer);
         }
         if (headers.containsKey(entry.key())) {
-          headers.get(entry.key()).foundInfo().ifPresent(value -> addMetadata(answer, value));
+          headers
+              .get(entry.key())
+              .foundInfo()
+              .ifPresent(
+                  value ->
+                      addMetadata(answer, value, showsTags(control, request, entry.key().text())));
         }
         answer.end("Contents");
       }
@@ -159,13 +167,17 @@ public final class Listings {
     return all;
   }
 
-  static void addMetadata(Xml answer, ValueInfo value) {
+  static boolean showsTags(AccessControl control, S3Request request, String key) {
+    return request.signer().token().map(token -> control.showsTags(token, key)).orElse(true);
+  }
+
+  static void addMetadata(Xml answer, ValueInfo value, boolean showsTags) {
     answer.begin("UserMetadata");
     // Other names cannot be those of elements.
     Maps.filterKeys(userMetadata(value.fields().values()), name -> name.matches("[\\w.-]+"))
         .forEach(answer::add);
     answer.end("UserMetadata");
-    value.fields().tags().ifPresent(tags -> answer.add("UserTags", tags));
+    value.fields().tags().filter(any -> showsTags).ifPresent(tags -> answer.add("UserTags", tags));
   }
 
   private static String encode(String key) {

@@ -34,7 +34,7 @@ public record ObjectRights(AccessControl control, S3Settings settings) {
   }
 
   public void require(Signer signer, Action action, Target object) {
-    if (!isPublic(action, object)) {
+    if (!isPublic(action, object) || signer.isDenied(action, object.text())) {
       if (signer.equals(Signer.NOBODY)) {
         throw S3Error.denied("This is not public. Sign the request, or the policy of the form.");
       }

@@ -2,6 +2,7 @@ package io.kittenfs.s3.operations;
 
 import io.kittenfs.api.ListingEntry;
 import io.kittenfs.api.VersionEntry;
+import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.KeyOutcome;
 import io.kittenfs.keys.ValueInfo;
@@ -24,7 +25,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Lists the versions and the delete markers of a bucket. Safe for use by many threads. */
-public record VersionList(ClusterKeys keys) {
+public record VersionList(ClusterKeys keys, AccessControl control) {
   private static final String NULL = VersionId.NULL.text();
 
   public void list(S3Request request, Target bucket) throws IOException {
@@ -55,7 +56,8 @@ public record VersionList(ClusterKeys keys) {
           name.apply(entry.key()),
           Optional.ofNullable(headers.get(Key.of(entry.key())))
               .filter(any -> entry.latest())
-              .flatMap(KeyOutcome::foundInfo));
+              .flatMap(KeyOutcome::foundInfo),
+          !headers.isEmpty() && Listings.showsTags(control, request, entry.key()));
     }
     page.stream()
         .filter(item -> item.entry().isEmpty())
@@ -96,7 +98,11 @@ public record VersionList(ClusterKeys keys) {
   }
 
   private static void add(
-      Xml answer, VersionEntry entry, String name, Optional<ValueInfo> metadata) {
+      Xml answer,
+      VersionEntry entry,
+      String name,
+      Optional<ValueInfo> metadata,
+      boolean showsTags) {
     ListingEntry value = entry.value();
     String element = value == null ? "DeleteMarker" : "Version";
     // Clients choose the version of a time by this. A restored one keeps the earlier time of its
@@ -112,7 +118,7 @@ public record VersionList(ClusterKeys keys) {
     Listings.addOwner(answer)
         .add("VersionId", entry.nullVersion() ? NULL : entry.version())
         .add("IsLatest", entry.latest());
-    metadata.ifPresent(found -> Listings.addMetadata(answer, found));
+    metadata.ifPresent(found -> Listings.addMetadata(answer, found, showsTags));
     answer.end(element);
   }
 

@@ -5,6 +5,7 @@ import com.google.common.hash.Hashing;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.RequestNotes;
 import io.kittenfs.model.AccessToken;
+import io.kittenfs.model.Action;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Instant;
@@ -105,6 +106,11 @@ public record Signer(
   /** What the history of a key calls it. */
   public String author() {
     return token.map(it -> new RequestNotes.Sender(it.id(), it.name()).author()).orElse("");
+  }
+
+  /** Whether its policy denies an action, which even a public folder does not allow it then. */
+  public boolean isDenied(Action action, String start) {
+    return token.filter(it -> it.grants().deny(action, start, action.isOfObject())).isPresent();
   }
 
   /** Whether the values that its writes delete or replace must be held. */

@@ -139,7 +139,8 @@ public final class AccessControl {
       return ofAnybody.get();
     }
     Caller caller = callerOf(exchange);
-    if (ofAnybody.isPresent() && !caller.may(KeyActions.of(exchange, access, start), start)) {
+    if (ofAnybody.isPresent()
+        && countsAsAnybody(caller, KeyActions.of(exchange, access, start), start)) {
       return ofAnybody.get();
     }
     require(exchange, caller, access, start);
@@ -152,6 +153,15 @@ public final class AccessControl {
       }
     }
     return restricted(exchange, access, caller);
+  }
+
+  /** A token that lacks a right may still read what is public, unless its policy denies that. */
+  private static boolean countsAsAnybody(Caller caller, KeyActions actions, String start) {
+    return !caller.may(actions, start)
+        && actions.all().stream()
+            .noneMatch(
+                action ->
+                    caller.token().orElseThrow().grants().deny(action, start, actions.isForKey()));
   }
 
   /** Keeps the next owner of a deleted bucket from the objects that undo still has of it. */
@@ -239,6 +249,36 @@ public final class AccessControl {
    */
   public boolean mayRead(Exchange exchange, String key) {
     return callers == null || identified(exchange).may(KeyActions.of(UrlSignature.ZIP), key);
+  }
+
+  /**
+   * Whether the sender of a request for {@code /kv}, who may read a key, may also see its tags.
+   * Waits only for a key in the past.
+   */
+  public boolean showsTags(Exchange exchange, String key) {
+    if (callers == null || rules().of(key).open().mayRead(key)) {
+      return true;
+    }
+    try {
+      Caller caller =
+          UrlSignature.isIn(exchange.query())
+              ? signed.signerOf(exchange, UrlSignature.of(exchange.query()), "GET", key)
+              : identified(exchange);
+      return caller.token().map(token -> showsTags(token, key)).orElse(true);
+    } catch (KittenException e) {
+      // The credentials have just ended.
+      return false;
+    }
+  }
+
+  /** The same for the owner of a token. */
+  public boolean showsTags(AccessToken token, String key) {
+    return token
+        .grants()
+        .allow(
+            Action.GET_OBJECT_TAGGING,
+            history.pastOf(key).map(past -> past.source(key)).orElse(key),
+            true);
   }
 
   /** Whether a request has the credentials of a node, as far as the cluster has any. */
