@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
 import com.google.common.base.Strings;
+import com.google.common.collect.EnumMultiset;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Multiset;
 import io.kittenfs.fixture.Effort;
 import io.kittenfs.http.Reply;
 import io.kittenfs.model.Action;
@@ -24,6 +26,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -31,8 +34,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Generated policies allow no request that MinIO denies, and the manual explains those that only
- * MinIO allows.
+ * Generated policies of users, service accounts and sessions allow no request that MinIO denies,
+ * and the manual explains those that only MinIO allows.
  */
 @EnabledOnOs(OS.LINUX)
 class GeneratedPoliciesIT {
@@ -71,6 +74,8 @@ class GeneratedPoliciesIT {
           "box-2",
           "box-2/*",
           "box/*/a");
+  private static final Pattern BUCKET = Pattern.compile("<Name>(.*?)</Name>");
+  private static final String PASSWORD = "a-long-password";
   private static final List<String> KEYS =
       List.of("box/a", "box/in/a", "box/in/ab", "box/inner", "box-2/in/a");
 
@@ -109,7 +114,7 @@ class GeneratedPoliciesIT {
           "Condition",
           Map.of(
               any(List.of("StringLike", "StringEquals")),
-              Map.of("s3:prefix", some(2, () -> any(List.of("", "in/", "in/*", "in*"))))));
+              Map.of("s3:prefix", some(2, () -> any(List.of("", "*", "in/", "in/*", "in*"))))));
     }
     return Map.of(
         "Effect",
@@ -120,36 +125,96 @@ class GeneratedPoliciesIT {
         some(2, () -> PolicyStatement.ARN + any(RESOURCES)));
   }
 
+  private String policy() {
+    return WireJson.text(
+        Map.of("Version", PolicyStatement.VERSION, "Statement", some(3, this::statement)));
+  }
+
+  /** Whose requests are sent. */
+  private enum Holder {
+    USER,
+    KEY_OF_USER,
+    SESSION_OF_USER,
+    KEY_OF_ROOT,
+    SESSION_OF_ROOT
+  }
+
+  /** Keys, with the header lines that their requests need. */
+  private record Caller(SigningClient keys, List<String> headers) {}
+
+  /** Draws policies until both servers store one under this name. */
+  private String acceptedPolicy(ServerProcess ours, ServerProcess minio, String name) {
+    while (true) {
+      String policy = policy();
+      Reply stored = store(ours, name, policy);
+      if (stored.status() != 200) {
+        assertThat(stored.text()).as(policy).contains("(statement ");
+      } else if (store(minio, name, policy).status() == 200) {
+        return policy;
+      }
+    }
+  }
+
+  private static Caller callerAt(ServerProcess server, Holder holder, String policy, int round) {
+    SigningClient user = new SigningClient(server.client(), "tester", PASSWORD);
+    return switch (holder) {
+      case USER -> new Caller(user, List.of());
+      case SESSION_OF_USER, SESSION_OF_ROOT -> {
+        SigningClient.Session session =
+            (holder == Holder.SESSION_OF_USER ? user : server.root()).assumeRole(policy);
+        yield new Caller(session.keys(), List.of(session.header()));
+      }
+      case KEY_OF_USER, KEY_OF_ROOT -> {
+        String name = "key-" + round;
+        Reply added =
+            new AdminClient(server.root())
+                .sendEncrypted(
+                    "PUT",
+                    "add-service-account",
+                    "{\"targetUser\": \"%s\", \"accessKey\": \"%s\", \"secretKey\": \"%s\", \"policy\": %s}"
+                        .formatted(
+                            holder == Holder.KEY_OF_USER ? "tester" : ServerProcess.USER,
+                            name,
+                            PASSWORD,
+                            policy));
+        assertThat(added.status()).as(added::text).isEqualTo(200);
+        yield new Caller(new SigningClient(server.client(), name, PASSWORD), List.of());
+      }
+    };
+  }
+
   @Test
   void noRequestIsAllowedThatMinioDenies() throws Exception {
     Map<String, String> tooMuch = new TreeMap<>();
     Map<String, String> unexplained = new TreeMap<>();
-    int allowedByBoth = 0;
+    Multiset<Holder> allowedByBoth = EnumMultiset.create(Holder.class);
     try (ServerProcess ours =
             ServerProcess.kittenfs(directory.resolve("ours"), Map.of("KITTEN_FSYNC", "off"));
         ServerProcess minio = ServerProcess.minio(directory.resolve("minio"))) {
       prepare(ours);
       prepare(minio);
-      for (int round = 0; round < Effort.times(120); round++) {
-        String policy =
-            WireJson.text(
-                Map.of("Version", PolicyStatement.VERSION, "Statement", some(3, this::statement)));
-        var stored = store(ours, policy);
-        if (stored.status() != 200) {
-          assertThat(stored.text()).as(policy).contains("(statement ");
-          continue;
+      for (int round = 0; round < Effort.times(100); round++) {
+        Holder holder = Holder.values()[round % Holder.values().length];
+        String inner = acceptedPolicy(ours, minio, holder == Holder.USER ? "tried" : "unused");
+        String policy = inner;
+        if (holder == Holder.KEY_OF_USER || holder == Holder.SESSION_OF_USER) {
+          // Two drawn policies seldom have much in common.
+          policy +=
+              " within "
+                  + (random.nextBoolean()
+                      ? acceptedPolicy(ours, minio, "tried")
+                      : allowAll(ours, minio));
         }
-        if (store(minio, policy).status() != 200) {
-          continue;
-        }
+        Caller here = callerAt(ours, holder, inner, round);
+        Caller there = callerAt(minio, holder, inner, round);
         for (Operation operation : Operation.values()) {
           String key = any(KEYS);
           boolean hasVersion = random.nextInt(3) == 0;
-          String prefix = any(List.of("", "in/", "in/a", "i"));
-          Answer own = send(ours, operation, key, hasVersion, prefix);
-          Answer theirs = send(minio, operation, key, hasVersion, prefix);
-          String report = own + " " + theirs.status + " " + policy + "\n";
-          if (own.isAllowed() && theirs.isDenied) {
+          String prefix = any(List.of("", "&prefix=", "&prefix=in/", "&prefix=in/a", "&prefix=i"));
+          Answer own = send(ours, here, operation, key, hasVersion, prefix);
+          Answer theirs = send(minio, there, operation, key, hasVersion, prefix);
+          String report = holder + " " + own + " " + theirs.status + " " + policy + "\n";
+          if ((own.isAllowed() && theirs.isDenied) || !theirs.buckets.containsAll(own.buckets)) {
             tooMuch.merge(operation.name(), report, GeneratedPoliciesIT::shorter);
           } else if (own.isDenied
               && theirs.status < 300
@@ -157,14 +222,16 @@ class GeneratedPoliciesIT {
               && REASONS.values().stream().noneMatch((own.request + policy)::matches)) {
             unexplained.merge(operation.name(), report, GeneratedPoliciesIT::shorter);
           }
-          allowedByBoth += own.isAllowed() && theirs.isAllowed() ? 1 : 0;
+          allowedByBoth.add(holder, own.isAllowed() && theirs.isAllowed() ? 1 : 0);
         }
       }
     }
     assertThat(List.of(tooMuch.values(), unexplained.values()))
         .as("only KittenFS allows; only MinIO allows")
         .allMatch(Collection::isEmpty);
-    assertThat(allowedByBoth).isGreaterThan(200);
+    assertThat(Holder.values())
+        .as("%s", allowedByBoth)
+        .allMatch(holder -> allowedByBoth.count(holder) > 10);
     assertThat(Files.readString(Path.of("../docs/users.md"))).contains(REASONS.keySet());
   }
 
@@ -173,7 +240,7 @@ class GeneratedPoliciesIT {
   }
 
   private void prepare(ServerProcess server) throws IOException, InterruptedException {
-    assertThat(store(server, UserPolicy.all(PrefixRules.NONE).get("readonly")).status())
+    assertThat(store(server, "tried", UserPolicy.all(PrefixRules.NONE).get("readonly")).status())
         .isEqualTo(200);
     server.run(
         directory,
@@ -189,11 +256,17 @@ class GeneratedPoliciesIT {
     """);
   }
 
-  private static Reply store(ServerProcess server, String policy) {
-    return server.root().s3("PUT", "/minio/admin/v3/add-canned-policy?name=tried", policy);
+  private static String allowAll(ServerProcess... servers) {
+    String policy = UserPolicy.all(PrefixRules.NONE).get("readwrite");
+    assertThat(servers).allMatch(server -> store(server, "tried", policy).status() == 200);
+    return policy;
   }
 
-  private record Answer(String request, int status, boolean isDenied) {
+  private static Reply store(ServerProcess server, String name, String policy) {
+    return server.root().s3("PUT", "/minio/admin/v3/add-canned-policy?name=" + name, policy);
+  }
+
+  private record Answer(String request, List<String> buckets, int status, boolean isDenied) {
     /** That something is missing is an answer, too. */
     boolean isAllowed() {
       return !isDenied && (status < 300 || status == 404);
@@ -201,7 +274,12 @@ class GeneratedPoliciesIT {
   }
 
   private static Answer send(
-      ServerProcess server, Operation operation, String key, boolean hasVersion, String prefix) {
+      ServerProcess server,
+      Caller caller,
+      Operation operation,
+      String key,
+      boolean hasVersion,
+      String prefix) {
     boolean needsObject =
         operation.takesVersion() || operation.name().matches(".*(COPY|OBJECTS).*");
     String version =
@@ -220,11 +298,16 @@ class GeneratedPoliciesIT {
     String target =
         sample.target()
             + (operation.action() != null && operation.action().isList()
-                ? (sample.target().contains("?") ? "&" : "?") + "max-keys=1&prefix=" + prefix
+                ? (sample.target().contains("?") ? "&" : "?") + "max-keys=1" + prefix
                 : "");
     var reply =
-        new SigningClient(server.client(), "tester", "a-long-password")
-            .s3(sample.method(), target, sample.body(), sample.headerLines());
+        caller
+            .keys()
+            .s3(
+                sample.method(),
+                target,
+                sample.body(),
+                sample.headerLines(caller.headers().toArray(String[]::new)));
     return new Answer(
         operation
             + " "
@@ -232,6 +315,9 @@ class GeneratedPoliciesIT {
             + " "
             + key
             + (hasVersion && !version.isEmpty() ? " versionId" : ""),
+        operation == Operation.LIST_BUCKETS
+            ? BUCKET.matcher(reply.text()).results().map(it -> it.group(1)).toList()
+            : List.of(),
         reply.status(),
         reply.status() == 403 || reply.text().contains("<Code>AccessDenied"));
   }
