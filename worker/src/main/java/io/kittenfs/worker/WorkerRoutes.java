@@ -69,14 +69,16 @@ final class WorkerRoutes {
         .delete("/entries/{hash}", this::deleteHash)
         .get("/gets", this::gets);
     routes
-        .openTo(Access.PER_KEY)
+        .openTo(Access.PER_UNCOUNTED_KEY)
         .putKey(
             "/put",
             values::tryPut,
             values::put,
             "ttl",
             KvProtocol.MODIFIED_AT,
-            KvProtocol.EXPIRES_AT)
+            KvProtocol.EXPIRES_AT);
+    routes
+        .openTo(Access.PER_KEY)
         .getValue(
             "/get",
             (exchange, key, none) -> values.tryGet(exchange, key, ReadSource.CURRENT),

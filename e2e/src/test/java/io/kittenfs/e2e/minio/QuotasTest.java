@@ -10,6 +10,7 @@ import io.kittenfs.e2e.dev.DevNode;
 import io.kittenfs.e2e.dev.SharedCluster;
 import io.kittenfs.http.Reply;
 import io.kittenfs.http.access.GuardedRoutes;
+import io.kittenfs.kv.DescribedRoutes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -115,6 +116,48 @@ class QuotasTest {
     store("a", 1_000);
     assertThat(app.s3("DELETE", "/" + bucket + "/a", "").status()).isEqualTo(204);
     store("b", 1_000);
+  }
+
+  @Test
+  void noRouteStoresAnythingBesideAFullQuota() throws IOException {
+    assertThat(admin.send("PUT", "/kv:buckets/" + bucket + "/quota?quota_objects=1").status())
+        .isEqualTo(204);
+    store("full", 1_000);
+    String value = "x".repeat(500);
+    List<String> routes = new ArrayList<>(List.of("LOCK /kv/{key}"));
+    routes.addAll(DescribedRoutes.of("worker"));
+    routes.removeIf(route -> route.matches("(GET|DELETE) .*"));
+
+    for (String route : routes) {
+      String[] words =
+          route
+              .replace("{key}", bucket + "/beside")
+              .replace("{name}", bucket)
+              .replaceAll("\\{\\w+}", "0")
+              .split(" ", 2);
+      for (String body : List.of("", value, "{\"ID\": \"" + value + "\"}")) {
+        app.basic(words[0], words[1], body);
+      }
+      assertThat(admin.send("GET", "/kv?prefix=" + bucket).json().findValuesAsText("key"))
+          .as(route)
+          .containsExactly(bucket + "/full");
+      assertThat(CLUSTER.get().worker(1).send("GET", "/get/" + bucket + "/beside").status())
+          .as(route)
+          .isEqualTo(404);
+    }
+    assertThat(routes).contains("PUT /put/{key}");
+  }
+
+  @Test
+  void aNodeLocalKeyNeedsABucketWithoutAQuotaOrATokenForAllKeys() {
+    String key = "/" + bucket + "/a";
+    assertThat(app.basic("PUT", "/put" + key, "x").text()).contains("has a quota", "PUT /kv/KEY");
+    assertThat(CLUSTER.get().worker(1).send("PUT", "/put" + key, "x").status()).isEqualTo(201);
+    assertThat(app.basic("DELETE", "/delete" + key, "").status()).isEqualTo(204);
+
+    removeQuota();
+    assertThat(app.basic("PUT", "/put" + key, "x").status()).isEqualTo(201);
+    assertThat(app.basic("DELETE", "/delete" + key, "").status()).isEqualTo(204);
   }
 
   @Test

@@ -21,6 +21,11 @@ public enum Access {
    * public key.
    */
   PER_KEY_OR_SIGNED,
+  /**
+   * As {@link #PER_KEY}, for storing what no quota counts. Below a bucket with a quota, it needs
+   * the right for all keys.
+   */
+  PER_UNCOUNTED_KEY,
   /** As {@link #PER_KEY}, but not for the past of a bucket. */
   PER_PRESENT_KEY,
   /** As {@link #PER_PRESENT_KEY} for former values, which {@link HistoryAccess} guards too. */

@@ -16,6 +16,7 @@ import io.kittenfs.model.ChosenKeys;
 import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.PastBucket;
 import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.Quota;
 import io.kittenfs.model.Session;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -222,6 +223,9 @@ public final class AccessControl {
       }
       default -> {
         require(caller, KeyActions.of(exchange, access, start), start);
+        if (access == Access.PER_UNCOUNTED_KEY) {
+          requireNoQuota(caller, start);
+        }
         if (exchange.query().get(DRY_RUN).isPresent()) {
           // A dry run reveals which keys there are.
           require(caller, KeyActions.forAll(Action.LIST_BUCKET), start);
@@ -230,6 +234,16 @@ public final class AccessControl {
           require(caller, KeyActions.GET, KeyPath.ofCopy(source).text());
         }
       }
+    }
+  }
+
+  /** A token for all keys needs no way around a quota: it can store outside the bucket. */
+  private void requireNoQuota(Caller caller, String key) {
+    if (!rules().of(key).quota().equals(Quota.NONE)
+        && !caller.may(KeyActions.forAll(Action.PUT_OBJECT), "")) {
+      throw new KittenException(
+          ErrorCode.FORBIDDEN,
+          "This bucket has a quota, which cannot count node-local keys. Store the value with PUT /kv/KEY. Nothing was stored.");
     }
   }
 
