@@ -87,7 +87,8 @@ final class BatchRun {
                   .list(
                       line.method(),
                       line.key().text(),
-                      line.version().map(VersionId::text).orElse(""))));
+                      line.version().map(VersionId::text).orElse(""),
+                      line.removal().kind())));
     }
   }
 

@@ -15,6 +15,7 @@ import io.kittenfs.keys.KeyCall;
 import io.kittenfs.keys.KeyOutcome;
 import io.kittenfs.model.Gap;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.Removal;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.WireName;
 import io.kittenfs.wire.FolderTotals;
@@ -207,7 +208,8 @@ final class FolderRun {
     return log.list(
         call instanceof KeyCall.Delete ? "DELETE" : "POST",
         call.key().text(),
-        version.map(VersionId::text).orElse(""));
+        version.map(VersionId::text).orElse(""),
+        call instanceof KeyCall.Delete deletion ? deletion.removal().kind() : Removal.Kind.PRESENT);
   }
 
   private static KittenException naming(Key key, KittenException failure) {

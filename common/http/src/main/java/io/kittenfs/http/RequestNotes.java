@@ -1,5 +1,6 @@
 package io.kittenfs.http;
 
+import io.kittenfs.model.Removal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +62,10 @@ public final class RequestNotes {
 
     private final String version;
 
-    private NamedKey(String method, String key, String version) {
+    private final Removal.Kind removal;
+
+    private NamedKey(String method, String key, String version, Removal.Kind removal) {
+      this.removal = removal;
       this.version = version;
       this.method = method;
       this.key = key;
@@ -78,6 +82,11 @@ public final class RequestNotes {
     /** Empty text for the present one. */
     public String version() {
       return version;
+    }
+
+    /** What it removes, if it is a deletion. */
+    public Removal.Kind removal() {
+      return removal;
     }
 
     /** The status of the same request for this key alone; 0 while it is unknown. */
@@ -134,10 +143,15 @@ public final class RequestNotes {
    * @return takes the status of such a request
    */
   public IntConsumer list(String method, String fullKey, String version) {
+    return list(method, fullKey, version, Removal.Kind.PRESENT);
+  }
+
+  /** The same for a request that may delete more than the present value. */
+  public IntConsumer list(String method, String fullKey, String version, Removal.Kind removal) {
     if (!isLogged) {
       return status -> {};
     }
-    NamedKey one = new NamedKey(method, fullKey, version);
+    NamedKey one = new NamedKey(method, fullKey, version, removal);
     synchronized (this) {
       listed = listed == null ? new ArrayList<>() : listed;
       listed.add(one);
@@ -153,7 +167,7 @@ public final class RequestNotes {
   /** Notes the object that a request copies. */
   public void copies(String fullKey, String version) {
     if (isLogged) {
-      source = new NamedKey("GET", fullKey, version);
+      source = new NamedKey("GET", fullKey, version, Removal.Kind.PRESENT);
     }
   }
 

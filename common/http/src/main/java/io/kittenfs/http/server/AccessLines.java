@@ -7,6 +7,7 @@ import io.kittenfs.http.PercentDecoding;
 import io.kittenfs.http.Query;
 import io.kittenfs.http.RequestNotes;
 import io.kittenfs.http.request.KeyPath;
+import io.kittenfs.model.Removal;
 import io.kittenfs.model.RequestId;
 import io.kittenfs.wire.KvProtocol;
 import java.net.InetSocketAddress;
@@ -166,6 +167,11 @@ final class AccessLines {
       out.append(before).append("{\"method\":\"").append(key.method()).append('"');
       text(out, "key", key.key());
       version(out, KvProtocol.VERSION, key);
+      if (key.removal() == Removal.Kind.FOREVER) {
+        text(out, KvProtocol.FOREVER, "true");
+      } else if (key.removal() == Removal.Kind.HELD) {
+        text(out, KvProtocol.HELD, "true");
+      }
       if (key.status() != 0) {
         out.append(",\"status\":").append(key.status());
       }

@@ -1,0 +1,48 @@
+package io.kittenfs.e2e.doors;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kittenfs.app.serve.KittenServer;
+import io.kittenfs.app.serve.ServerSettings;
+import io.kittenfs.http.RawClient;
+import io.kittenfs.http.server.AccessLogReader;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The access log shows which keys a batch, or the deletion of a folder, has deleted for good. */
+class AccessLogOfBatchesTest {
+  @Test
+  void eachKeyShowsWhatWasRemoved(@TempDir Path directory) throws IOException {
+    Path log = directory.resolve("access.log");
+    Map<String, String> variables = Map.of("KITTEN_ACCESS_LOG", log.toString());
+    try (KittenServer server =
+        KittenServer.start(ServerSettings.of(directory.resolve("data"), 0, variables))) {
+      RawClient client = new RawClient(server.address().port());
+      client.sendText(
+          "POST",
+          "/kv:batch",
+          """
+          {"put": "in/a", "value": "meow"}
+          {"delete": "b"}
+          {"delete": "c", "forever": true}
+          {"delete": "d", "held": true}
+          {"delete": "e", "version": "0000018bcfe56800"}""");
+      client.send("DELETE", "/kv?prefix=in/&forever=true");
+    }
+
+    assertThat(AccessLogReader.lines(log).stream().flatMap(line -> line.path("keys").valueStream()))
+        .map(JsonNode::toString)
+        .map(text -> text.replaceAll("[{}\"]|,.status.:\\d+", ""))
+        .containsExactlyInAnyOrder(
+            "method:PUT,key:in/a",
+            "method:DELETE,key:b",
+            "method:DELETE,key:c,forever:true",
+            "method:DELETE,key:d,held:true",
+            "method:DELETE,key:e,version:0000018bcfe56800",
+            "method:DELETE,key:in/a,forever:true");
+  }
+}
