@@ -158,6 +158,7 @@ record BucketRoutes(
     Optional<AccessToken> token = control.tokenOf(exchange);
     if (settings.needsBucket()) {
       token.ifPresent(it -> control.require(it, Right.ADMIN));
+      exchange.notes().administers();
     }
     if (!BucketName.canBeCreated(name)) {
       throw KittenException.invalid(
@@ -173,7 +174,6 @@ record BucketRoutes(
     // First, so that the bucket is never there without them.
     if (settings.needsBucket()) {
       buckets.changes().apply(settings);
-      token.ifPresent(it -> control.log(exchange, it, 201));
     }
     try {
       buckets.forRequest(exchange.requestId()).create(name);
@@ -303,13 +303,14 @@ record BucketRoutes(
       throw missing(name);
     }
     Optional<AccessToken> token = control.tokenOf(exchange);
+    exchange.notes().administers();
     Optional<BucketDirectory.Obstacle> obstacle =
         buckets.forRequest(exchange.requestId()).delete(name, token);
     if (obstacle.isPresent()) {
       throw new KittenException(
           ErrorCode.CONFLICT, obstacle.get().message() + " Nothing was changed.");
     }
-    token.ifPresent(it -> control.log(exchange, it, 204));
+
     exchange.status(204);
   }
 

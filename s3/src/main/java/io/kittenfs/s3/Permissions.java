@@ -5,7 +5,6 @@ import io.kittenfs.http.access.CrossOrigin;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.model.AccessToken;
-import io.kittenfs.model.AccessToken.Right;
 import io.kittenfs.model.Action;
 import io.kittenfs.model.PastBucket;
 import io.kittenfs.model.PublicPrefixes;
@@ -160,7 +159,7 @@ final class Permissions {
           control.require(token, Action.GET_OBJECT, start, false);
         }
       }
-      case ADMIN -> control.require(token, Right.ADMIN);
+      case ADMIN -> control.requireAdmin(request, token);
     }
   }
 

@@ -18,6 +18,7 @@ public final class RequestNotes {
   private final boolean isLogged;
 
   private volatile Sender sender;
+  private volatile Sender administrator;
   private volatile String operation;
   private volatile String key;
   private volatile NamedKey source;
@@ -120,6 +121,21 @@ public final class RequestNotes {
     if (this != NONE) {
       sender = owner;
     }
+  }
+
+  /**
+   * Notes that the request uses the admin right, or is about the settings of a bucket. If it is a
+   * change, the log of the node names its sender, who must be known by now.
+   */
+  public void administers() {
+    administrator = sender;
+  }
+
+  /** The sender that {@link #administers} has noted. Only the first call returns it. */
+  public Optional<Sender> takeAdministrator() {
+    Optional<Sender> noted = Optional.ofNullable(administrator);
+    administrator = null;
+    return noted;
   }
 
   /**

@@ -97,10 +97,9 @@ public final class Buckets {
     }
     if (request.fields().header(WITH_LOCK).filter("true"::equalsIgnoreCase).isPresent()
         && !directory.settings(bucket.bucket()).lock().enabled()) {
-      request.signer().token().ifPresent(token -> control.require(token, Right.ADMIN));
+      request.signer().token().ifPresent(token -> control.requireAdmin(request, token));
       // First, so that the bucket is never there without it.
       directory.changes().apply(SettingsChange.of(bucket.bucket()).lock(LockRule.ON));
-      request.signer().token().ifPresent(token -> control.log(request, token, 200));
     }
     if (!tags.isEmpty()) {
       Map<String, String> all = new TreeMap<>(directory.settings(bucket.bucket()).tags());
@@ -208,14 +207,15 @@ public final class Buckets {
       lesser.ifPresent(token -> control.require(token, Right.ADMIN));
     }
     if (lesser.isEmpty() || wanted == Versioning.ENABLED) {
+      request.notes().administers();
       directory.changes().apply(SettingsChange.of(bucket.bucket()).versioning(wanted));
-      request.signer().token().ifPresent(token -> control.log(request, token, 200));
     }
     request.status(200);
   }
 
   /** Deletes an empty bucket. One that nobody created may have gone with its last object. */
   public void delete(S3Request request, Target bucket) {
+    request.notes().administers();
     Optional<BucketDirectory.Obstacle> obstacle =
         directory.forRequest(request.requestId()).delete(bucket.bucket(), request.signer().token());
     if (obstacle.isPresent()) {

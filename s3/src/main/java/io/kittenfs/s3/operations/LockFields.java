@@ -84,13 +84,18 @@ final class LockFields {
     lock.legalHold().ifPresent(isOn -> header.accept(HOLD, HOLDS.inverse().get(isOn)));
   }
 
-  /** Whether a request asks to bypass governance, and may. */
+  /** Whether a request asks to bypass governance, and may. Then the log of the node names it. */
   static boolean bypassesGovernance(S3Request request) {
-    return request
-            .fields()
-            .header("x-amz-bypass-governance-retention")
-            .filter("true"::equalsIgnoreCase)
-            .isPresent()
-        && request.signer().token().map(token -> token.has(Right.ADMIN)).orElse(true);
+    boolean bypasses =
+        request
+                .fields()
+                .header("x-amz-bypass-governance-retention")
+                .filter("true"::equalsIgnoreCase)
+                .isPresent()
+            && request.signer().token().map(token -> token.has(Right.ADMIN)).orElse(true);
+    if (bypasses) {
+      request.notes().administers();
+    }
+    return bypasses;
   }
 }

@@ -5,7 +5,6 @@ import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.keys.ValueInfo;
-import io.kittenfs.model.AccessToken.Right;
 import io.kittenfs.model.Action;
 import io.kittenfs.model.LockRule;
 import io.kittenfs.model.ObjectLock;
@@ -104,7 +103,7 @@ public record ObjectLocks(
             .text("Status")
             .map(status -> LockFields.HOLDS.get(status.strip()));
     if (!hold.orElseThrow(XmlBody::malformed)) {
-      request.signer().token().ifPresent(token -> control.require(token, Right.ADMIN));
+      request.signer().token().ifPresent(token -> control.requireAdmin(request, token));
     }
     change(request, target, new ObjectLock(Optional.empty(), hold, 0));
   }

@@ -183,8 +183,8 @@ public final class BucketRules {
   }
 
   private void change(S3Request request, SettingsChange change, int status) {
+    request.notes().administers();
     changes.apply(change.by(request.signer().token()));
     request.status(status);
-    request.signer().token().ifPresent(token -> control.log(request, token, status));
   }
 }

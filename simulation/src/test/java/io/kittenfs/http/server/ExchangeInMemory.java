@@ -186,7 +186,8 @@ public final class ExchangeInMemory implements ServedExchange {
   @Override
   public void beginWait(Runnable interrupt) {}
 
-  int status() {
+  @Override
+  public int status() {
     return status;
   }
 

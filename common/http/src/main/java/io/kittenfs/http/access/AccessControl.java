@@ -6,7 +6,6 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.http.LogText;
 import io.kittenfs.http.RequestNotes;
 import io.kittenfs.http.request.KeyPath;
 import io.kittenfs.model.AccessToken;
@@ -26,18 +25,14 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Decides whether a request is allowed; no other code does. Without a secret, every request is
  * allowed. Safe for use by many threads.
  */
 public final class AccessControl {
-  private static final Logger LOG = LoggerFactory.getLogger(AccessControl.class);
   private static final Set<String> READING = Set.of("GET", "HEAD");
   private static final String DRY_RUN = "dry_run";
-  private static final int MAX_TARGET_LENGTH = 200;
 
   /** Null without a secret. */
   private final Callers callers;
@@ -217,6 +212,9 @@ public final class AccessControl {
       case READERS -> caller.require(Right.READ);
       case ADMINS, ADMINS_AND_THEIR_SESSIONS, NODES -> {
         caller.require(Right.ADMIN);
+        if (!caller.equals(Caller.NODE)) {
+          exchange.notes().administers();
+        }
         if (access != Access.ADMINS_AND_THEIR_SESSIONS) {
           caller.token().ifPresent(AccessToken::requireNoSession);
         }
@@ -415,6 +413,12 @@ public final class AccessControl {
     Caller.of(token).require(right);
   }
 
+  /** Checks that a token, which has sent this request, has the admin right, and notes its use. */
+  public void requireAdmin(Exchange exchange, AccessToken token) {
+    require(token, Right.ADMIN);
+    exchange.notes().administers();
+  }
+
   /** The token of a request that has been allowed; empty if it has the secret, or needs nothing. */
   public Optional<AccessToken> tokenOf(Exchange exchange) {
     return callers == null ? Optional.empty() : identified(exchange).token();
@@ -533,51 +537,17 @@ public final class AccessControl {
   }
 
   /**
-   * The name of the admin who sent a request that changes the cluster, for {@link #log}: afterwards
-   * the token may be deleted. Empty for a node, and for a sender without the right.
-   */
-  public Optional<String> admin(Exchange exchange) {
-    if (callers == null) {
-      return Optional.empty();
-    }
-    try {
-      Caller caller = identified(exchange);
-      boolean isPerson = !caller.equals(Caller.NODE) && caller.has(Right.ADMIN);
-      return isPerson ? Optional.of(caller.name()) : Optional.empty();
-    } catch (KittenException e) {
-      // The request is refused and counted later.
-      return Optional.empty();
-    }
-  }
-
-  /**
-   * Logs who changed something about the cluster.
+   * Logs at once who changed something about the cluster, for a request that does not note it with
+   * {@link RequestNotes#administers}.
    *
    * @param status of the answer
    */
   public void log(Exchange exchange, String admin, int status) {
-    LOG.info(
-        "{} {} by {} from {}: {}",
-        exchange.method(),
-        target(exchange),
-        admin,
-        exchange.remoteAddress(),
-        status);
+    AdminLog.write(exchange, admin, status);
   }
 
   /** The same for the owner of a token. */
   public void log(Exchange exchange, AccessToken admin, int status) {
     log(exchange, Caller.of(admin).name(), status);
-  }
-
-  /**
-   * The target of a request, in a form that cannot look like two lines of the log, and that a
-   * reader of the log cannot send again.
-   */
-  private static String target(Exchange exchange) {
-    String query = exchange.query().raw();
-    String target =
-        LogText.withoutCredentials(exchange.rawPath() + (query.isEmpty() ? "" : "?" + query));
-    return LogText.visible(target.substring(0, Math.min(MAX_TARGET_LENGTH, target.length())));
   }
 }

@@ -243,6 +243,11 @@ final class JettyExchange implements ServedExchange {
   }
 
   @Override
+  public int status() {
+    return response.getStatus();
+  }
+
+  @Override
   public void status(int status) {
     response.setStatus(status);
   }

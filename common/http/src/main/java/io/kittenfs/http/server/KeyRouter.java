@@ -9,6 +9,7 @@ import io.kittenfs.http.KeyRoute;
 import io.kittenfs.http.MemoryRead;
 import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.Problem;
+import io.kittenfs.http.access.AdminLog;
 import io.kittenfs.http.request.KeyPath;
 import io.kittenfs.model.ThreadBudget;
 import io.kittenfs.tasks.RequestThread;
@@ -325,6 +326,9 @@ final class KeyRouter {
 
   private void finish(ServedExchange exchange) {
     try {
+      if (!exchange.method().equals("GET") && !exchange.method().equals("HEAD")) {
+        AdminLog.ended(exchange, exchange.status());
+      }
       exchange.finish(brokenOff -> fail(exchange, brokenOff));
     } catch (IOException | RuntimeException | Error e) {
       // The client is gone, or memory has run out.

@@ -16,6 +16,7 @@ import io.kittenfs.http.Problem;
 import io.kittenfs.http.ProgressReports;
 import io.kittenfs.http.access.Access;
 import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.http.access.AdminLog;
 import io.kittenfs.http.access.BrowserGuard;
 import io.kittenfs.http.access.UrlSignature;
 import io.kittenfs.http.request.Accept;
@@ -28,7 +29,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -523,20 +523,17 @@ public final class Routes {
   }
 
   /**
-   * The same for a route that changes something. Its requests are logged if only admins may use it.
+   * The same for a route that changes something. Its requests are logged if they use the admin
+   * right.
    */
   private Routes addChange(HandlerType method, String path, Route route) {
-    if (!access.needsAdmin()) {
-      return add(method, path, route);
-    }
     metrics.requests().add(path);
     others.add(
         method,
         path,
         (exchange, status) -> {
-          Optional<String> admin = control.admin(exchange);
-          answer(exchange, besideLocks(route));
-          admin.ifPresent(name -> control.log(exchange, name, status.getAsInt()));
+          answer(exchange, access.needsAdmin() ? besideLocks(route) : route);
+          AdminLog.ended(exchange, status.getAsInt());
         });
     return this;
   }

@@ -31,4 +31,7 @@ interface ServedExchange extends AsyncExchange {
    * @param brokenOff called when a stream, or the client that takes it, fails
    */
   void finish(Consumer<Throwable> brokenOff) throws IOException;
+
+  /** The status of the response so far. */
+  int status();
 }
