@@ -4,6 +4,7 @@ import io.kittenfs.api.ListingEntry;
 import io.kittenfs.api.VersionEntry;
 import io.kittenfs.api.internal.KeyPage;
 import io.kittenfs.error.ErrorCode;
+import io.kittenfs.http.RequestNotes;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.PartKey;
 import io.kittenfs.wire.ListedKey;
@@ -200,8 +201,12 @@ public final class Ls extends ClientCommand {
   private static String tokens(VersionEntry entry) {
     // Only undo entries show who ended them; a version has the next entry for that.
     boolean showsEnd = entry.endedBy() != null && entry.kind() == VersionEntry.Kind.UNDO;
-    return (entry.storedBy() == null ? "" : "  by " + entry.storedBy())
-        + (showsEnd ? "  deleted or replaced by " + entry.endedBy() : "");
+    return (entry.storedBy() == null
+            ? ""
+            : "  by " + printable(RequestNotes.Sender.readable(entry.storedBy())))
+        + (showsEnd
+            ? "  deleted or replaced by " + printable(RequestNotes.Sender.readable(entry.endedBy()))
+            : "");
   }
 
   /** Whether a folder without its slash is all that was found. */

@@ -1,11 +1,15 @@
 package io.kittenfs.http;
 
 import io.kittenfs.model.Removal;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.regex.Pattern;
 
 /**
  * What the access log cannot see in the head of a request: who sent it, and what only its route
@@ -37,21 +41,53 @@ public final class RequestNotes {
     /** A sender of the cluster's secret. */
     public static final Sender SECRET = new Sender("secret", null);
 
-    /** What the history of a key calls it. */
+    /** Leaves room for the id within the 128 characters that the history has for an author. */
+    private static final int MAX_NAME_LENGTH = 113;
+
+    private static final Pattern ESCAPED = Pattern.compile("(%[89A-F][0-9A-F])+");
+
+    /**
+     * What the history of a key calls it. That is ASCII, so other letters are escaped as in a URL.
+     */
     public String author() {
-      return name == null ? id : name + " (" + id + ")";
+      return name == null ? id : escaped(name) + " (" + id + ")";
     }
 
-    /** An {@link #author} without the id of its token. */
+    private static String escaped(String name) {
+      StringBuilder text = new StringBuilder();
+      for (int i = 0; i < name.length(); i = name.offsetByCodePoints(i, 1)) {
+        int before = text.length();
+        int letter = name.codePointAt(i);
+        if (letter < 0x80) {
+          text.append((char) letter);
+        } else {
+          text.append(URLEncoder.encode(Character.toString(letter), StandardCharsets.UTF_8));
+        }
+        if (text.length() > MAX_NAME_LENGTH) {
+          return text.substring(0, before);
+        }
+      }
+      return text.toString();
+    }
+
+    /** An {@link #author} as people read it. */
+    public static String readable(String author) {
+      return ESCAPED
+          .matcher(author)
+          .replaceAll(letters -> URLDecoder.decode(letters.group(), StandardCharsets.UTF_8));
+    }
+
+    /** The readable name in an {@link #author}, without the id of its token. */
     public static String nameIn(String author) {
-      return author.replaceFirst(" \\([^(]*$", "");
+      return readable(author.replaceFirst(" \\([^(]*$", ""));
     }
 
     /** Whether an {@link #author} is a token with this name or this id. */
     public static boolean isNamed(String author, String nameOrId) {
       int end = author.lastIndexOf(" (");
       return end >= 0
-          && (author.substring(0, end).equals(nameOrId) || author.endsWith(" (" + nameOrId + ")"));
+          && (author.substring(0, end).equals(escaped(nameOrId))
+              || author.endsWith(" (" + nameOrId + ")"));
     }
   }
 

@@ -11,6 +11,9 @@ export const number = value => NUMBERS.format(value);
 /** @type {(count: number, noun: string) => string} */
 export const counted = (count, noun) => `${number(count)} ${noun}${count === 1 ? '' : 's'}`;
 
+/** @param {string} text who made a change. The history escapes letters outside ASCII as a URL does */
+export const author = text => visible(text.replace(/(%[89A-F][0-9A-F])+/g, letters => new URLSearchParams(`_=${letters}`).get('_') ?? letters));
+
 /** @param {number} bytes */
 export function size(bytes) {
   const units = ['B', 'kB', 'MB', 'GB', 'TB', 'PB'];

@@ -2,7 +2,7 @@
 
 import {h, show} from './dom.js';
 import {button, notice, table} from './controls.js';
-import {reason, size, time, timeText, visible} from './format.js';
+import {author, reason, size, time, timeText, visible} from './format.js';
 import {ask, send, url} from './api.js';
 import {may, mayDestroy} from './login.js';
 import {nameOf} from './folder.js';
@@ -57,7 +57,7 @@ export const history = ({key, etag}, caller, close) => {
   /** @param {Version} entry */
   const row = entry => {
     const isFormer = Boolean(entry.value) && !entry.latest;
-    return [time(entry.stored_at), describe(entry) + locked(entry), visible(entry.stored_by ?? ''), h('div.row', {},
+    return [time(entry.stored_at), describe(entry) + locked(entry), author(entry.stored_by ?? ''), h('div.row', {},
       isFormer && (isAdmin || entry.kind !== 'undo') && button('Download that version', () => downloadVersion(entry)),
       isFormer && may(caller, 'write') && mayDestroy(caller) && button('Restore that version', () => bringBack(entry)))];
   };
@@ -91,7 +91,7 @@ export function deleters(left) {
         /** @type {VersionPage} */
         const {versions} = await ask('GET', url('/kv:versions', {key, limit: PAGE}), undefined, {signal: left});
         const name = versions.find(entry => entry.value)?.ended_by;
-        show(label, name && `by ${visible(name.replace(/ \([^(]*$/, ''))}`);
+        show(label, name && `by ${author(name.replace(/ \([^(]*$/, ''))}`);
       }).catch(() => void labels.delete(id));
     }
     labels.set(id, label);
