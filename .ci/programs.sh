@@ -2,7 +2,8 @@
 # For .ci/run: installs the programs that suites need, and builds earlier releases. Sourced, never run.
 
 RELEASES=$CACHE/releases
-export PATH="$PATH:/usr/sbin:/sbin:$CACHE/programs/bin:$CACHE/minio-2023/bin"
+KEYCLOAK=26.4.7
+export PATH="$PATH:/usr/sbin:/sbin:$CACHE/programs/bin:$CACHE/minio-2023/bin:$CACHE/keycloak-$KEYCLOAK/bin"
 
 is_installed() { # PROGRAM
   case $1 in
@@ -34,7 +35,7 @@ packages_of() { # PROGRAM
     helm) echo conda kubernetes-helm ;;
     mc) echo conda minio-client ;;
     minio) echo conda minio-server ;;
-    minio-2023) ;;
+    kc.sh | minio-2023) ;;
     npm) echo conda nodejs ;;
     pwsh) echo conda powershell ;;
     tofu) echo conda opentofu ;;
@@ -46,6 +47,16 @@ packages_of() { # PROGRAM
 missing_packages() { # SOURCE PROGRAM...
   local program
   for program in "${@:2}"; do is_installed "$program" || packages_of "$program"; done | sed -n "s/^$1 //p"
+}
+
+# Keycloak is a Maven artifact.
+install_keycloak() {
+  local part status=0
+  mkdir -p "$CACHE" && part=$(mktemp -d "$CACHE/keycloak.XXXXXX") || return
+  mvn -q -B -N dependency:copy -Dartifact="org.keycloak:keycloak-quarkus-dist:$KEYCLOAK:zip" -DoutputDirectory="$part" &&
+    unzip -q "$part"/*.zip -d "$part" && mv "$part/keycloak-$KEYCLOAK" "$CACHE" || status=$?
+  rm -rf "$part"
+  return "$status"
 }
 
 # Installs the programs that are missing, and with npm the packages of package.json. Exit status 77 if some still are.
@@ -67,6 +78,7 @@ install_programs() { # PROGRAM...
     micromamba create -y -q -p "$CACHE/minio-2023" --override-channels -c conda-forge minio-server=2023.08.23.10.07.06 &&
       ln -sf minio "$CACHE/minio-2023/bin/minio-2023"
   fi
+  if [[ " $* " == *" kc.sh "* ]] && ! is_installed kc.sh; then install_keycloak; fi
   for program in java mvn git curl "$@"; do
     is_installed "$program" || { echo "$program is missing, and could not be installed." >&2 && status=$CANNOT_RUN; }
   done

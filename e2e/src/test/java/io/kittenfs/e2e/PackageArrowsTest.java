@@ -149,7 +149,17 @@ class PackageArrowsTest {
             "wire",
             "model",
             "error")
-        .from("cli", "http.server", "log", "leveldb", "tls", "files", "model", "error", "tasks")
+        .from(
+            "cli",
+            "http.server",
+            "http.access",
+            "log",
+            "leveldb",
+            "tls",
+            "files",
+            "model",
+            "error",
+            "tasks")
         .from("machine", "transport", "http.server", "leveldb", "tls", "tasks", "model", "files")
         .from("raft", "log", "leveldb", "files", "tasks", "model", "error")
         .from("raft.ratis", "raft", "log", "tls", "files", "tasks", "model")
@@ -584,6 +594,8 @@ class PackageArrowsTest {
             "s3.rules")
         .from(
             "s3.sessions",
+            "keys",
+            "tasks",
             "http.access",
             "http",
             "http.server",

@@ -107,6 +107,11 @@ final class PastNames {
       public Optional<Consumer<AccountChange>> accounts() {
         return changes.accounts();
       }
+
+      @Override
+      public void signOn(AccountChange change) {
+        changes.signOn(change);
+      }
     };
   }
 }

@@ -14,8 +14,10 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.files.DirectoryLock;
 import io.kittenfs.files.PrivateDirectory;
 import io.kittenfs.files.SpaceGuard;
+import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.access.Access;
 import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.http.access.AdmittedTokens;
 import io.kittenfs.http.server.Port;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.kv.ApiDescription;
@@ -35,6 +37,7 @@ import io.kittenfs.master.node.Heartbeats;
 import io.kittenfs.master.node.MasterNode;
 import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.master.node.MasterStore;
+import io.kittenfs.master.node.PeopleSweep;
 import io.kittenfs.master.node.StoreReopener;
 import io.kittenfs.master.node.ViewPropagation;
 import io.kittenfs.master.notify.Notifier;
@@ -249,6 +252,8 @@ public final class MasterServer implements Closeable {
     BucketWatch buckets =
         parts.register(
             new BucketWatch(() -> node.view().prefixRules(), new RoutedKeys(keys), scheduler));
+    AdmittedTokens tokens = new AdmittedTokens(node::tokens, settings.http().s3().openId());
+    parts.register(new PeopleSweep(node, propagation, tokens::leaves, machine.random(), scheduler));
     TokenUseRoutes useRoutes = new TokenUseRoutes(node, client.http());
     TokenUses uses = parts.register(new TokenUses(useRoutes::report, clock, scheduler));
     Port.Service http =
@@ -259,7 +264,7 @@ public final class MasterServer implements Closeable {
                 new AccessControl(
                     settings.http().secret(),
                     settings.http().s3().root(),
-                    node::tokens,
+                    tokens,
                     node::rules,
                     uses::add,
                     clock),
@@ -298,7 +303,11 @@ public final class MasterServer implements Closeable {
                   new MembershipRoutes(node, client).addTo(forwarded);
                   new GroupRoutes(node, client).addTo(forwarded);
                   new RebalanceRoutes(node, client, ofRebalances).addTo(forwarded);
-                  new TokenRoutes(node, new NewTokens(machine.random()), propagation, settings)
+                  new TokenRoutes(
+                          node,
+                          new NewTokens(machine.random(), Bulkhead.forLogins(scheduler)),
+                          propagation,
+                          settings)
                       .addTo(forwarded);
                   useRoutes.addTo(forwarded.openTo(Access.NODES));
                   new EventRoutes(history, ofEvents).addTo(forwarded);

@@ -14,6 +14,7 @@ import io.kittenfs.http.server.HostNames;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.BucketDirectory;
+import io.kittenfs.keys.RuleChanges;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.PastBucket;
 import io.kittenfs.s3.events.BucketListener;
@@ -52,9 +53,11 @@ public final class S3Routes {
   private S3Routes(
       Routes routes,
       Handlers handlers,
+      RuleChanges changes,
       Bulkheads limits,
       S3Settings settings,
       InstantSource clock,
+      Scheduler scheduler,
       RandomGenerator random) {
     AccessControl control = routes.control();
     this.names = routes.hostNames();
@@ -62,7 +65,8 @@ public final class S3Routes {
     this.limits = limits;
     this.permissions = new Permissions(control, settings);
     this.signatures = new Signatures(control, Operation.PARAMETERS, clock);
-    this.sts = new SecurityTokenService(control, signatures, settings, random);
+    this.sts =
+        new SecurityTokenService(control, signatures, changes, settings, clock, scheduler, random);
     this.cors = new Cors(control, names);
     this.forms =
         new FormUploads(
@@ -94,7 +98,9 @@ public final class S3Routes {
 
     Handlers handlers =
         new Handlers(routes, directory, limits.cleanup(), settings, clock, scheduler, random);
-    S3Routes s3 = new S3Routes(routes, handlers, limits, settings, clock, random);
+    S3Routes s3 =
+        new S3Routes(
+            routes, handlers, directory.changes(), limits, settings, clock, scheduler, random);
 
     // Only masters, which change accounts, have a console.
     directory

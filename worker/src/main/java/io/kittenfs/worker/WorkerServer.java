@@ -10,6 +10,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.files.PrivateDirectory;
 import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.http.access.AdmittedTokens;
 import io.kittenfs.http.server.Port;
 import io.kittenfs.kv.ApiDescription;
 import io.kittenfs.leveldb.Engine;
@@ -267,7 +268,7 @@ public final class WorkerServer implements Closeable {
                 new AccessControl(
                     settings.http().secret(),
                     settings.http().s3().root(),
-                    access::tokens,
+                    new AdmittedTokens(access::tokens, settings.http().s3().openId()),
                     access::rules,
                     uses::add,
                     clock),

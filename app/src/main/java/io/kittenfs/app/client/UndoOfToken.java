@@ -12,6 +12,7 @@ import io.kittenfs.model.Gap;
 import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.PartKey;
+import io.kittenfs.model.Person;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.HashMap;
@@ -39,6 +40,10 @@ final class UndoOfToken {
   private final Multiset<Verdict> verdicts = EnumMultiset.create(Verdict.class);
   private final Set<Gap> gaps = new LinkedHashSet<>();
   private final Set<String> others = new TreeSet<>();
+
+  /** The authors that have the name, each with its id. */
+  private final Set<String> namesakes = new TreeSet<>();
+
   private final Map<String, List<Gap>> gapsOfBuckets = new HashMap<>();
 
   /** When the oldest entry was stored that is no version with an id. */
@@ -85,6 +90,9 @@ final class UndoOfToken {
                         : "It has changes by " + String.join(", ", others) + "."),
             blind.isEmpty() ? CommandFailure.NOT_FOUND : ExitCode.SOFTWARE);
       }
+      if (namesakes.size() > 1) {
+        reportNamesakes();
+      }
       if (!isSure && !selection.isDryRun()) {
         confirm();
       }
@@ -101,6 +109,18 @@ final class UndoOfToken {
           ? ExitCode.SOFTWARE
           : ExitCode.OK;
     }
+  }
+
+  /** A rotated token keeps its name. But two people may have the same name at a provider. */
+  private void reportNamesakes() throws IOException {
+    String several =
+        "Several tokens have this name: "
+            + ClientCommand.printable(String.join(", ", namesakes))
+            + ". ";
+    if (name.startsWith(Person.PREFIX)) {
+      throw new CommandFailure(several + "Give one of their ids. Nothing was changed.");
+    }
+    command.messages().println(several + "All of them count. For only one, give its id.");
   }
 
   private void plan(String folder, FolderWork steps) throws IOException {
@@ -130,6 +150,9 @@ final class UndoOfToken {
 
   private boolean isToken(String author) {
     boolean isIt = author.equals(name) || RequestNotes.Sender.isNamed(author, name);
+    if (isIt && namesakes.size() < MAX_NAMES) {
+      namesakes.add(RequestNotes.Sender.readable(author));
+    }
     if (!isIt && others.size() < MAX_NAMES) {
       others.add(RequestNotes.Sender.nameIn(author));
     }

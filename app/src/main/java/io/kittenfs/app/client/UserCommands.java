@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine;
@@ -19,7 +20,10 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** The commands for users, which are tokens with a name and a password. */
+/**
+ * The commands for users, which are tokens with a name and a password, and for people who have
+ * signed on.
+ */
 @Command(
     name = "user",
     description = "Adds, lists and deletes users, and sets their passwords.",
@@ -41,16 +45,24 @@ public final class UserCommands {
   record Self(String id, String user) {}
 
   private static String idOf(RemoteKeys keys, String name) throws IOException {
-    return TokenCommands.list(keys).stream()
-        .filter(it -> it.belongsToUser() && it.token().accessKey().equals(name))
-        .findAny()
-        .orElseThrow(
-            () ->
-                new CommandFailure(
-                    "There is no user " + name + ". kittenfs user ls lists all.",
-                    CommandFailure.NOT_FOUND))
-        .token()
-        .id();
+    List<String> ids =
+        TokenCommands.list(keys).stream()
+            .filter(
+                it ->
+                    it.belongsToPerson()
+                        ? it.token().name().equals(name) || it.token().id().equals(name)
+                        : it.belongsToUser() && it.token().accessKey().equals(name))
+            .map(it -> it.token().id())
+            .toList();
+    if (ids.isEmpty()) {
+      throw new CommandFailure(
+          "There is no user " + name + ". kittenfs user ls lists all.", CommandFailure.NOT_FOUND);
+    }
+    if (ids.size() > 1) {
+      throw new CommandFailure(
+          "Several people have this name. Give one of their ids: " + String.join(", ", ids));
+    }
+    return ids.get(0);
   }
 
   /** Never from an argument, which other users of the machine can see. */
@@ -106,7 +118,7 @@ public final class UserCommands {
     }
   }
 
-  @Command(name = "ls", description = "Lists the users.")
+  @Command(name = "ls", description = "Lists the users, and the people who have signed on.")
   private static final class Show extends ClientCommand {
     Show(CommandContext context) {
       super(context);
@@ -115,17 +127,18 @@ public final class UserCommands {
     @Override
     protected int run(RemoteKeys keys) throws IOException {
       for (TokenInfo user : TokenCommands.list(keys)) {
-        if (user.belongsToUser()) {
+        if (user.belongsToUser() || user.belongsToPerson()) {
           Token token = user.token();
           out()
               .printf(
                   "%-20s  %-15s  %s%s%n",
-                  token.accessKey(),
+                  user.belongsToPerson() ? printable(token.name()) : token.accessKey(),
                   String.join(",", token.rights()),
                   token.prefixes() != null
                       ? printable(String.join(",", token.prefixes()))
                       : token.rights().isEmpty() ? "none" : "all",
-                  TokenCommands.details(user));
+                  TokenCommands.details(user)
+                      + (user.belongsToPerson() ? "  id " + token.id() : ""));
         }
       }
       return ExitCode.OK;
@@ -153,9 +166,12 @@ public final class UserCommands {
     }
   }
 
-  @Command(name = "rm", description = "Deletes a user and its tokens. Its objects stay.")
+  @Command(
+      name = "rm",
+      description =
+          "Deletes a user or a person, and ends their sessions and keys. Their objects stay.")
   private static final class Remove extends ClientCommand {
-    @Parameters(paramLabel = "NAME", description = "Its name.")
+    @Parameters(paramLabel = "NAME", description = "As user ls shows it, such as ann or sso:ann.")
     private String name;
 
     Remove(CommandContext context) {

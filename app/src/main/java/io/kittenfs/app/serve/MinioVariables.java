@@ -93,7 +93,9 @@ final class MinioVariables {
                 .findFirst()
                 .ifPresent(value -> added.put(ours, value)));
     if (hasProvider(environment)) {
-      added.put("KITTEN_OIDC_CLAIM", "policy");
+      if (EnvironmentDefaults.read(environment, "KITTEN_OIDC_GROUPS").isEmpty()) {
+        added.put("KITTEN_OIDC_CLAIM", "policy");
+      }
       OF_OPENID.forEach(
           (theirs, ours) ->
               read(environment, OPENID + theirs)

@@ -2,7 +2,6 @@ package io.kittenfs.model;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.google.common.base.Ascii;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
 import io.kittenfs.error.ErrorCode;
@@ -125,16 +124,14 @@ public record AccessToken(
         null);
   }
 
+  /** One without any rights, whose text nobody knows. */
+  public static AccessToken blank(String name, Instant createdAt, RandomGenerator random) {
+    return of(hashOf(newText(random)), name, List.of(), List.of(), createdAt, Optional.empty());
+  }
+
   /** One without any rights, of which only these keys are ever shown. */
   public static AccessToken ofKeys(ChosenKeys keys, Instant createdAt, RandomGenerator random) {
-    return of(
-            hashOf(newText(random)),
-            asName(keys.accessKey()),
-            List.of(),
-            List.of(),
-            createdAt,
-            Optional.empty())
-        .with(keys);
+    return blank(asName(keys.accessKey()), createdAt, random).with(keys);
   }
 
   /**
@@ -144,7 +141,8 @@ public record AccessToken(
    */
   public AccessToken tombstone(Instant until) {
     Instant end = isExpired(until) ? expiresAt : until;
-    return new AccessToken(id, name, null, List.of(), List.of(), createdAt, end, null);
+    return new AccessToken(id, name, null, List.of(), List.of(), createdAt, end, null)
+        .with(account.person().map(Account.NONE::withPerson).orElse(Account.NONE));
   }
 
   /** Whether it was deleted. */
@@ -176,6 +174,12 @@ public record AccessToken(
   public AccessToken with(ChosenKeys chosen) {
     return new AccessToken(
         id, name, sha256, rights, prefixes, createdAt, expiresAt, chosen, account, null, session);
+  }
+
+  /** The same with another name. */
+  public AccessToken named(String other) {
+    return new AccessToken(
+        id, other, sha256, rights, prefixes, createdAt, expiresAt, keys, account, null, session);
   }
 
   /** The same with another account. */
@@ -221,31 +225,64 @@ public record AccessToken(
     }
   }
 
-  /** Any text as the name of a token. */
-  public static String asName(String text) {
-    return Ascii.truncate(text.replaceAll("[^\\w.@-]", "_"), 64, "");
+  /**
+   * Refuses a session the changes of keys, unless it has all rights of a person, who has nothing
+   * but sessions to begin with.
+   */
+  public void requireMayChangeKeys() {
+    if (session != null && (session.hasPolicy() || account.person().isEmpty())) {
+      requireNoSession();
+    }
+  }
+
+  /** Refuses to let anybody but an admin touch a key that an admin has disabled. */
+  public void requireMayChange(AccessToken key) {
+    if (key.account.wasDisabledByAdmin() && !has(Right.ADMIN)) {
+      throw new KittenException(
+          ErrorCode.FORBIDDEN,
+          "An admin has disabled this key, so only an admin can change or delete it. Nothing was changed.");
+    }
+  }
+
+  /** An access key as the name of a token. */
+  private static String asName(String text) {
+    return shortened(text.replaceAll("[^\\w.@-]", "_"));
+  }
+
+  /** The first 64 characters of a name. */
+  static String shortened(String name) {
+    return name.substring(
+        0, name.offsetByCodePoints(0, Math.min(64, name.codePointCount(0, name.length()))));
+  }
+
+  /** The name of a key that its owner makes, which shows in the history whose it is. */
+  public String nameOfKey(String keyName) {
+    return name + "/" + keyName;
   }
 
   /**
-   * Sets the secret key. If it is another one, the token itself and its signed URLs stop working,
-   * too.
+   * Sets a password that is also the secret key. If it is another one, the token itself, its
+   * sessions and its signed URLs stop working, too.
    */
   public AccessToken withPassword(String password, RandomGenerator random) {
     ChosenKeys next = new ChosenKeys(accessKey(), password);
-    return next.equals(keys)
-        ? this
-        : new AccessToken(
-            id,
-            name,
-            hashOf(newText(random)).toString(),
-            rights,
-            prefixes,
-            createdAt,
-            expiresAt,
-            next,
-            account,
-            null,
-            session);
+    return next.equals(keys) ? this : renewed(random).with(next);
+  }
+
+  /** The same with a new text that nobody knows, so that its signed URLs stop working. */
+  public AccessToken renewed(RandomGenerator random) {
+    return new AccessToken(
+        id,
+        name,
+        hashOf(newText(random)).toString(),
+        rights,
+        prefixes,
+        createdAt,
+        expiresAt,
+        keys,
+        account,
+        null,
+        session);
   }
 
   /** The secret text of a new token, from an unpredictable source. */
@@ -258,6 +295,11 @@ public record AccessToken(
   /** Whether it is a user: it has a name and a password, and no parent. */
   public boolean belongsToUser() {
     return keys != null && account.parent() == null && !id.equals(ROOT);
+  }
+
+  /** Whether it is a user or a person who has signed on. Those make their own keys. */
+  public boolean ownsKeys() {
+    return belongsToUser() || account.person().isPresent();
   }
 
   /** Its grants as the rights that earlier clients know. */
@@ -320,8 +362,6 @@ public record AccessToken(
   /** Whether policies say what it may do. They also say whether it may look at a bucket. */
   public boolean followsPolicies() {
     return (rights.isEmpty() && account.grants().isEmpty())
-        || (session != null
-            && account.equals(Account.NONE)
-            && !grants.equals(Grants.of(rights, prefixes)));
+        || (session != null && session.hasPolicy());
   }
 }

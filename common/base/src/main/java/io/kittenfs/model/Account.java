@@ -6,7 +6,9 @@ import com.google.common.collect.Sets;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * What format 6 adds to a token. Immutable.
@@ -15,7 +17,8 @@ import java.util.Set;
  * @param parent the id of the token that it never exceeds, and with which it ends; null for none
  * @param policies by name
  * @param policy a document of its own; null for none
- * @param notes what {@code mc} calls its name and its description
+ * @param notes what {@code mc} calls its name and its description, and the fields of a {@link
+ *     Person}
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Account(
@@ -26,6 +29,9 @@ public record Account(
     String policy,
     Set<Flag> flags,
     Map<String, String> notes) {
+  /** The note on a key that its owner has disabled, and so may enable again. */
+  private static final String OWNER_DISABLED = "disabledByOwner";
+
   /** That of a token with only rights and prefixes. */
   public static final Account NONE = new Account(0, null, null, null, null, null, null);
 
@@ -85,6 +91,28 @@ public record Account(
   public Account withPolicy(String document) {
     return new Account(revision, parent, grants, policies, document, flags, notes)
         .with(Flag.INHERITS, document == null);
+  }
+
+  /** Disables or enables it, and remembers whether an admin has disabled it. */
+  public Account withStatus(boolean isDisabled, boolean byAdmin) {
+    Map<String, String> all = new TreeMap<>(notes);
+    all.compute(OWNER_DISABLED, (name, old) -> isDisabled && !byAdmin ? "true" : null);
+    return with(Flag.DISABLED, isDisabled).withNotes(all);
+  }
+
+  /** Whether only an admin may enable, change or delete it. */
+  public boolean wasDisabledByAdmin() {
+    return is(Flag.DISABLED) && !notes.containsKey(OWNER_DISABLED);
+  }
+
+  /** The person for whom it stands; empty for any other token. */
+  public Optional<Person> person() {
+    return Person.in(notes);
+  }
+
+  /** Makes it stand for a person. */
+  public Account withPerson(Person person) {
+    return withNotes(person.notes());
   }
 
   /** Replaces the notes. */

@@ -2,7 +2,6 @@ package io.kittenfs.model;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Duration;
-import java.util.List;
 
 /**
  * A token that nobody stores: its holder sends it, sealed with the cluster's secret. Immutable.
@@ -12,30 +11,33 @@ import java.util.List;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Session(Owner owner, String policy, long start, long end) {
-  /** The longest that one lasts. */
+  /** The longest that one of a token lasts. */
   public static final Duration MAX_LENGTH = Duration.ofHours(12);
+
+  /** The longest that one of a person lasts. */
+  public static final Duration MAX_LENGTH_FOR_PERSON = Duration.ofDays(7);
 
   /** What stands behind a session. */
   public enum Kind implements WireName {
     TOKEN,
     SECRET,
-    PERSON
+    /** Only 1.2.0 sealed these. They are refused, because no admin could end them. */
+    PERSON,
+    /**
+     * The proof that its holder has just typed the password of a token. It counts as that token.
+     */
+    PASSWORD
   }
 
-  /**
-   * Whose rights a session has.
-   *
-   * @param name of a person; else null, as are the policies
-   */
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  public record Owner(Kind kind, String id, String name, List<String> policies) {
+  /** Whose rights a session has. */
+  public record Owner(Kind kind, String id) {
     /** Somebody who has sent the cluster's secret. */
-    public static final Owner SECRET = new Owner(Kind.SECRET, "secret", null, null);
+    public static final Owner SECRET = new Owner(Kind.SECRET, "secret");
 
     /** Refuses a session, which could otherwise prolong itself. */
     public static Owner of(AccessToken parent) {
       parent.requireNoSession();
-      return new Owner(Kind.TOKEN, parent.id(), null, null);
+      return new Owner(Kind.TOKEN, parent.id());
     }
   }
 
@@ -43,8 +45,10 @@ public record Session(Owner owner, String policy, long start, long end) {
    * The credentials of a session.
    *
    * @param token the sealed session. URLs show it, so it opens nothing without the secret key
+   * @param hasPolicy whether a policy narrows it
    */
-  public record Keys(Kind kind, String accessKey, String secretKey, String token) {
+  public record Keys(
+      Kind kind, String accessKey, String secretKey, String token, boolean hasPolicy) {
     @Override
     public String toString() {
       return accessKey;

@@ -22,6 +22,11 @@ public record TokenInfo(
     return token.accessKey() != null && (account == null || account.parent() == null);
   }
 
+  /** Whether it stands for a person who has signed on. */
+  public boolean belongsToPerson() {
+    return account != null && account.person().isPresent();
+  }
+
   /** Whether it has this flag. */
   public boolean is(Account.Flag flag) {
     return account != null && account.is(flag);

@@ -2,12 +2,12 @@ package io.kittenfs.cli;
 
 import com.google.common.base.Splitter;
 import com.google.common.base.Strings;
+import com.google.common.collect.ImmutableSetMultimap;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.http.server.OpenIdSettings;
+import io.kittenfs.http.access.OpenIdSettings;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -30,9 +30,16 @@ public final class OpenIdOptions {
   private String clientId;
 
   @Option(
+      names = "--oidc-groups",
+      paramLabel = "GROUP=POLICY;...",
+      description = "The provider's groups that give rights here. [KITTEN_OIDC_GROUPS]")
+  private String groups;
+
+  @Option(
       names = "--oidc-claim",
       paramLabel = "NAME",
-      description = "The claim that names policies; groups by default. [KITTEN_OIDC_CLAIM]")
+      description =
+          "The claim with those groups, or else with names of policies; by default groups or policy. [KITTEN_OIDC_CLAIM]")
   private String claim;
 
   @Option(
@@ -54,10 +61,26 @@ public final class OpenIdOptions {
             issuer,
             clientId,
             EnvironmentDefaults.read(environment, CLIENT_SECRET),
-            Objects.requireNonNullElse(claim, "groups"),
+            Optional.ofNullable(claim).filter(name -> !name.isBlank()),
+            groups(),
             Splitter.onPattern("[, ]")
                 .omitEmptyStrings()
                 .splitToList(Strings.nullToEmpty(scopes))));
+  }
+
+  /** The name of a group may have commas and equals signs, as in LDAP. */
+  private ImmutableSetMultimap<String, String> groups() {
+    ImmutableSetMultimap.Builder<String, String> all = ImmutableSetMultimap.builder();
+    for (String pair :
+        Splitter.on(';').trimResults().omitEmptyStrings().split(Strings.nullToEmpty(groups))) {
+      if (!pair.matches("\\P{Cntrl}+=[^=,]+")) {
+        throw KittenException.invalid(
+            "Write --oidc-groups as GROUP=POLICY, with semicolons between several, such as 'staff=readwrite;Domain Admins=consoleAdmin'.");
+      }
+      int equals = pair.lastIndexOf('=');
+      all.put(pair.substring(0, equals).strip(), pair.substring(equals + 1).strip());
+    }
+    return all.build();
   }
 
   private static boolean isUrl(String text) {

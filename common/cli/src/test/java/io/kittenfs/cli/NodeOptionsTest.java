@@ -140,6 +140,7 @@ class NodeOptionsTest {
             "KITTEN_MAX_RETENTION",
             "KITTEN_OIDC_ISSUER",
             "KITTEN_OIDC_CLIENT_ID",
+            "KITTEN_OIDC_GROUPS",
             "KITTEN_OIDC_CLAIM",
             "KITTEN_OIDC_SCOPES",
             "KITTEN_WEBHOOK",

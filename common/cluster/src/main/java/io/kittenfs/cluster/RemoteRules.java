@@ -3,6 +3,7 @@ package io.kittenfs.cluster;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.keys.RuleChanges;
+import io.kittenfs.model.AccountChange;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.model.SettingsChange;
@@ -53,6 +54,11 @@ public final class RemoteRules implements RuleChanges {
   @Override
   public void apply(SettingsChange change) {
     send(PATH, change);
+  }
+
+  @Override
+  public void signOn(AccountChange change) {
+    send(ACCOUNTS, change);
   }
 
   /** Sends a change of either kind to its route. */

@@ -18,4 +18,9 @@ public interface RuleChanges {
   default Optional<Consumer<AccountChange>> accounts() {
     return Optional.empty();
   }
+
+  /** Stores a person who signs on, which workers offer, too. */
+  default void signOn(AccountChange change) {
+    accounts().orElseThrow().accept(change);
+  }
 }

@@ -90,6 +90,19 @@ public final class Bulkhead {
         "Too many commands of mc admin at once. Retry.");
   }
 
+  /**
+   * For the hashes of passwords that log in. One runs at a time, so guesses take at most one core.
+   */
+  public static Bulkhead forLogins(Scheduler scheduler) {
+    return new Bulkhead(
+        1,
+        ThreadBudget.UNKNOWN_SENDERS / 2,
+        turn -> {
+          boolean unused = scheduler.awaitUninterruptibly(turn, MAX_WAIT);
+        },
+        "Too many passwords are being checked at once. Try again.");
+  }
+
   /** For ZIP files. They also count as lists, and take at most a quarter of those places. */
   public static Bulkhead forArchives(long heap) {
     return new Bulkhead(maxArchives(heap), "Too many ZIP downloads at once. Try again later.");

@@ -152,7 +152,7 @@ class FirstDayIT {
     page.logIn("Anna", PASSWORD);
     browser.showOn(width, "light");
     page.awaitText("This folder is empty");
-    assertThat(page.texts("nav a")).containsExactly("Objects", "Deleted", "Buckets");
+    assertThat(page.texts("nav a")).containsExactly("Objects", "Deleted", "Buckets", "My keys");
     page.press("New folder");
     page.type("holiday", Keys.ENTER);
     await().until(() -> page.texts("h1").toString().contains("holiday"));

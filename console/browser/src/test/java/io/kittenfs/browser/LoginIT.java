@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -148,5 +149,21 @@ class LoginIT {
     page.confirmWith("first-password");
     page.find(".login");
     page.logIn("relative", "second-password");
+
+    page.press("My keys");
+    page.press("New key");
+    page.type("phone");
+    page.confirmWith("second-password");
+    page.awaitText("Token relative/phone");
+    String key = GuardedRoutes.bearer(page.texts(".facts pre").get(0));
+    assertThat(
+            Stream.of(key, GuardedRoutes.bearer("relative:second-password"))
+                .map(it -> SETUP.cluster().master().send("GET", "/whoami", it).status()))
+        .containsExactly(200, 401);
+    page.open("my-keys");
+    page.checkAccessible("table", 1200);
+    page.press("Delete relative/phone");
+    page.confirmWith("second-password");
+    page.awaitText("No keys yet");
   }
 }

@@ -57,6 +57,8 @@ class SingleSignOnIT {
                 "http://127.0.0.1:" + providerPort,
                 "KITTEN_OIDC_CLIENT_ID",
                 "store",
+                "KITTEN_OIDC_GROUPS",
+                "cats=readwrite",
                 "KITTEN_OIDC_CLIENT_SECRET",
                 "a secret/+"));
     nginx = new Nginx(directory.resolve("nginx"), "/store/", cluster.master().port(), "");
@@ -115,7 +117,7 @@ class SingleSignOnIT {
                 .send(
                     "GET", "/kv:versions?prefix=notes/", GuardedRoutes.bearer(GuardedRoutes.SECRET))
                 .text())
-        .contains("member (");
+        .contains("sso:member (");
     page.open("keys/");
     page.press("Log out");
     page.find(".login");
@@ -125,7 +127,7 @@ class SingleSignOnIT {
     startProvider();
     page.press(BUTTON);
     page.press("guest");
-    page.awaitText("guest has no policy here: the claim \"groups\" has nothing");
+    page.awaitText("sso:guest has no policy here: the claim \"groups\" has nothing");
   }
 
   private Reply post(Map<String, String> login) {

@@ -6,7 +6,7 @@ import {message, reason} from './format.js';
 import {icon} from './icons.js';
 import {ask, hasStatus} from './api.js';
 import {ROOT, session} from './root.js';
-import {login, logOut, may} from './login.js';
+import {isSignedOn, login, logOut, may} from './login.js';
 import {verdict} from './health.js';
 import {address} from './address.js';
 import {files, deletedFiles, dropBox} from './files.js';
@@ -14,7 +14,7 @@ import {past} from './past.js';
 import {buckets} from './buckets.js';
 import {overview} from './overview.js';
 import {workers} from './workers.js';
-import {access, changePassword} from './access.js';
+import {access, changePassword, ownKeys} from './access.js';
 
 /**
  * @typedef {object} Visit
@@ -39,8 +39,12 @@ const PAGES = [
 const seesHealth = caller => may(caller, 'read') && caller.prefixes.length === 0;
 
 /** @type {(caller: Caller) => typeof PAGES} */
-const pagesOf = caller => (may(caller, 'read') ? PAGES.filter(page => page.draw !== overview || seesHealth(caller))
-  : [{name: 'send', label: 'Send files', icon: 'upload', right: 'write', draw: dropBox}]);
+const pagesOf = caller => [
+  ...(may(caller, 'read') ? PAGES.filter(page => page.draw !== overview || seesHealth(caller))
+    : /** @type {typeof PAGES} */ ([{name: 'send', label: 'Send files', icon: 'upload', right: 'write', draw: dropBox}])),
+  ...(caller.user || isSignedOn(caller)
+    ? /** @type {typeof PAGES} */ ([{name: 'my-keys', label: 'My keys', icon: 'key', right: may(caller, 'read') ? 'read' : 'write', draw: ownKeys}]) : []),
+];
 
 const main = byId('page');
 const health = h('span');

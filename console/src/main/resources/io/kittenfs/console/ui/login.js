@@ -47,6 +47,18 @@ const askWith = authorization => (method, path, document) => ask(method, path, d
   throw hasStatus(failure, 401) ? new Error('That is not valid here. It may be mistyped, expired or deleted.') : failure;
 });
 
+/**
+ * What stands for a name and a password in the next requests. For a password that only logs in, the store gives a proof that lasts a minute.
+ * @type {(name: string, password: string) => Promise<typeof ask>}
+ */
+const askAs = async (name, password) => {
+  const proof = name ? await ask('POST', '/ui/login/password', {name: name.trim(), password}) : null;
+  return askWith(proof ? `Bearer ${proof.token}` : basic(name, password));
+};
+
+/** @param {Caller} caller */
+export const isSignedOn = caller => caller.session?.kind === 'person';
+
 export const newPassword = () => h('input', {type: 'password', required: true, minLength: 8, maxLength: 256, autocomplete: 'new-password'});
 
 /**
@@ -56,8 +68,8 @@ export const newPassword = () => h('input', {type: 'password', required: true, m
 export const ownPassword = caller => {
   const input = h('input', {type: 'password', autocomplete: 'current-password', required: true});
   return {
-    field: field(caller.session?.kind === 'person' ? 'A token that may do this' : 'Your password or token', input, 'The console does not keep it.'),
-    ask: (method, path, document) => askWith(basic(caller.session?.access_key ?? '', input.value))(method, path, document),
+    field: field(isSignedOn(caller) ? 'A token from My keys' : 'Your password or token', input, 'The console does not keep it.'),
+    ask: async (method, path, document) => (await askAs(caller.session?.access_key ?? '', input.value))(method, path, document),
   };
 };
 
@@ -74,7 +86,7 @@ export function login(then) {
     session.set('authorization', authorization);
     await then();
   };
-  const submit = async () => enter(`Bearer ${(await askWith(basic(user.value, password.value))('POST', '/ui/login/session')).token}`);
+  const submit = async () => enter(`Bearer ${(await (await askAs(user.value, password.value))('POST', '/ui/login/session')).token}`);
   const provider = h('div.stack');
   const refusal = h('p.bad', {role: 'alert'});
   /** @param {unknown} failure */

@@ -32,14 +32,14 @@ export const addPerson = (tokens, caller, draw) => {
     if (!isAccepted) throw new Error(`The bucket ${accepted} exists. To share it as it is, with its own quota, press Add again.`);
     if (isNew) await createBucket(accepted, {quota_bytes: bytes || undefined, versioning: 'enabled', keep_versions: VERSION_DAYS});
     await own.ask('POST', '/tokens', {
-      name: name.value, access_key: name.value, secret_key: password.value, rights: rights.value.split(','), prefixes: rights.value === 'admin' ? undefined : [`${accepted}/`],
+      name: name.value, access_key: name.value, password: password.value, rights: rights.value.split(','), prefixes: rights.value === 'admin' ? undefined : [`${accepted}/`],
     }).catch(failure => Promise.reject(new Error(`${reason(failure)}${isNew ? ` The bucket ${accepted} was created.` : ''}`)));
     notice(`Added ${name.value}, who can log in here now.`);
     await draw();
   };
   confirm({
     title: 'Add a person',
-    content: [field('Name', name), field('Password', password), field('Bucket', bucket, `A new one keeps old versions for ${VERSION_DAYS} days.`), quota.field, field('Permissions', rights), own.field],
+    content: [field('Name', name), field('Password', password, 'It only logs in here. For programs, the person makes keys under My keys.'), field('Bucket', bucket, `A new one keeps old versions for ${VERSION_DAYS} days.`), quota.field, field('Permissions', rights), own.field],
     label: 'Add',
     action,
   });

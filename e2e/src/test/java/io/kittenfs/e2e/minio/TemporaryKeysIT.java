@@ -16,12 +16,10 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.PlainJWT;
 import com.nimbusds.jwt.SignedJWT;
 import io.kittenfs.http.access.GuardedRoutes;
-import io.kittenfs.wire.WireJson;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -37,13 +35,11 @@ import software.amazon.awssdk.services.sts.StsClient;
 import software.amazon.awssdk.services.sts.auth.StsAssumeRoleCredentialsProvider;
 import software.amazon.awssdk.services.sts.model.InvalidIdentityTokenException;
 
-/**
- * Clients get temporary keys from one machine, and use them at another. A public bucket has the
- * documents of the issuer.
- */
+/** Clients get temporary keys from one machine, and use them at another. */
 @EnabledOnOs(OS.LINUX)
 class TemporaryKeysIT {
   private static final String ROLE = "arn:aws:iam::000000000000:role/any";
+  @AutoClose private static SmallProvider provider;
   @AutoClose private static ServerProcess first;
   @AutoClose private static ServerProcess second;
   @AutoClose private static StsClient sts;
@@ -52,6 +48,7 @@ class TemporaryKeysIT {
 
   @BeforeAll
   static void start(@TempDir Path shared) throws Exception {
+    provider = new SmallProvider();
     first =
         ServerProcess.kittenfs(
             shared.resolve("first"),
@@ -59,9 +56,13 @@ class TemporaryKeysIT {
                 "KITTEN_CLUSTER_SECRET",
                 GuardedRoutes.SECRET,
                 "KITTEN_BUCKETS",
-                "box,issuer",
+                "box",
                 "KITTEN_AUTO_REBALANCE",
-                "false"));
+                "false",
+                "KITTEN_OIDC_ISSUER",
+                issuer(),
+                "KITTEN_OIDC_CLIENT_ID",
+                "store"));
     second =
         ServerProcess.kittenfs(
             shared.resolve("second"),
@@ -71,25 +72,11 @@ class TemporaryKeysIT {
                 "KITTEN_JOIN",
                 first.url(),
                 "MINIO_IDENTITY_OPENID_CONFIG_URL",
-                issuer() + "/.well-known/openid-configuration",
+                issuer() + SmallProvider.DISCOVERY,
                 "MINIO_IDENTITY_OPENID_CLIENT_ID",
                 "store"));
     key = new RSAKeyGenerator(2048).generate();
-    first.root().s3("PUT", "/issuer/keys", new JWKSet(key).toString());
-    first
-        .root()
-        .s3(
-            "PUT",
-            "/issuer/.well-known/openid-configuration",
-            WireJson.text(
-                Map.of(
-                    "issuer",
-                    issuer(),
-                    "jwks_uri",
-                    issuer() + "/keys",
-                    "subject_types_supported",
-                    List.of("public"))));
-    first.root().basic("PUT", "/kv:public?prefix=issuer/", "");
+    provider.documents.put("/keys", new JWKSet(key).toJSONObject());
     sts =
         StsClient.builder()
             .endpointOverride(URI.create(second.url()))
@@ -100,7 +87,7 @@ class TemporaryKeysIT {
   }
 
   private static String issuer() {
-    return first.url() + "/issuer";
+    return provider.url();
   }
 
   private static JWTClaimsSet.Builder claims() {

@@ -3,12 +3,18 @@ package io.kittenfs.master.registry;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.model.AccessToken;
+import io.kittenfs.model.Account;
 import io.kittenfs.model.AccountChange;
 import io.kittenfs.model.Grants;
+import io.kittenfs.model.Person;
 import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.Session;
 import io.kittenfs.wire.TokenResolver;
 import io.kittenfs.wire.UserPolicy;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +25,12 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
   /** The most children that a user may create. */
   private static final int MAX_OWN_CHILDREN = 50;
 
+  /**
+   * After this time without a login or a request, a person has no session. Uses are known by the
+   * day.
+   */
+  private static final Duration IDLE = Session.MAX_LENGTH_FOR_PERSON.plusDays(2);
+
   @Override
   public Applied<Void> applyTo(RegistrySnapshot now) {
     TokenRow row = now.tokens();
@@ -26,7 +38,7 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
       row = with(row, token);
     }
     for (String id : change.deleted()) {
-      row = row.find(it -> it.id().equals(id)).isPresent() ? row.without(id, time) : row;
+      row = without(row, id);
     }
     PrefixRules rules = rulesAfter(now.rules());
     for (AccessToken token : change.policy() == null ? change.tokens() : row.tokens()) {
@@ -35,6 +47,24 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
       }
     }
     return (row.equals(now.tokens()) ? now : now.with(row)).with(rules).answer(null);
+  }
+
+  /** The tombstone of a person tells when they were removed. */
+  private TokenRow without(TokenRow row, String id) {
+    Optional<AccessToken> found = row.find(it -> it.id().equals(id));
+    return found.isEmpty()
+        ? row
+        : found
+            .get()
+            .account()
+            .person()
+            .map(
+                person ->
+                    with(
+                        row,
+                        found.get().with(found.get().account().withPerson(person.removedAt(time)))))
+            .orElse(row)
+            .without(id, time);
   }
 
   private PrefixRules rulesAfter(PrefixRules before) {
@@ -50,8 +80,10 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
     Optional<AccessToken> stored =
         row.tokens().stream().filter(it -> it.id().equals(token.id())).findAny();
     if (stored.isEmpty()) {
-      requirePlace(row, token);
-      return row.with(token);
+      TokenRow before =
+          token.account().person().map(person -> readyFor(person, token, row)).orElse(row);
+      requirePlace(before, token);
+      return before.with(token);
     }
     long revision = stored.get().account().revision();
     if (stored.get().wasDeleted() || revision != token.account().revision()) {
@@ -65,13 +97,44 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
                     token.account().withRevision(Math.max(revision + 1, time.toEpochMilli())))));
   }
 
+  /** Checks a person who is new, and makes room by forgetting one who has no key and no session. */
+  private TokenRow readyFor(Person person, AccessToken token, TokenRow row) {
+    if (row.find(person::owns).isPresent()) {
+      throw outdated(token);
+    }
+    if (row.tokens().stream()
+        .filter(person::owns)
+        .anyMatch(removed -> removed.account().person().orElseThrow().since() >= person.since())) {
+      throw new Refusal(
+          ErrorCode.FORBIDDEN,
+          token.name() + " was removed here after the provider issued this token. Log in again.");
+    }
+    return row.isCrowded(time)
+        ? row.find(it -> isIdlePerson(it, row))
+            .map(idle -> row.without(idle.id(), time))
+            .orElse(row)
+        : row;
+  }
+
+  private boolean isIdlePerson(AccessToken token, TokenRow row) {
+    Instant limit = time.minus(IDLE);
+    return token.account().person().filter(it -> it.since() < limit.getEpochSecond()).isPresent()
+        && token.createdAt().isBefore(limit)
+        && !token.account().is(Account.Flag.DISABLED)
+        && row.lastUsed()
+            .getOrDefault(token.id(), LocalDate.EPOCH)
+            .isBefore(LocalDate.ofInstant(limit, ZoneOffset.UTC))
+        && row.childrenOf(token.id()).stream().allMatch(key -> key.isExpired(time));
+  }
+
   private void requirePlace(TokenRow row, AccessToken token) {
     String parent = token.account().parent();
     if (row.find(it -> it.accessKey().equals(token.accessKey())).isPresent()) {
       throw outdated(token);
     }
     if (change.byUser()
-        && (row.isCrowded(time) || row.childrenOf(parent).size() >= MAX_OWN_CHILDREN)) {
+        && (row.isCrowded(time)
+            || (parent != null && row.childrenOf(parent).size() >= MAX_OWN_CHILDREN))) {
       throw new Refusal(
           ErrorCode.CONFLICT,
           "There are too many tokens. Delete one, or ask an admin. Nothing was changed.");

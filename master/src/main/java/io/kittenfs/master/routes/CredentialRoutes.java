@@ -96,7 +96,12 @@ public final class CredentialRoutes {
                     token.belongsToUser() ? token.accessKey() : null,
                     token.session() == null
                         ? null
-                        : new Login(token.session().kind(), token.accessKey(), token.expiresAt()),
+                        : new Login(
+                            token.account().person().isPresent()
+                                ? Session.Kind.PERSON
+                                : token.session().kind(),
+                            token.accessKey(),
+                            token.expiresAt()),
                     token.has(AccessToken.Right.ADMIN) ? webhooks : Set.of()))
         .orElseGet(
             () ->

@@ -3,6 +3,7 @@ package io.kittenfs.master.routes;
 import static io.kittenfs.error.KittenException.invalid;
 
 import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.JsonBodies;
 import io.kittenfs.model.AccessToken;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
@@ -33,9 +35,11 @@ public final class NewTokens {
           "ttl",
           "access_key",
           "secret_key",
+          "password",
           "grants",
           "policies",
           "parent");
+  private static final Set<String> FIELDS_OF_OWN_KEY = Set.of("name", "rights", "prefixes", "ttl");
   private static final Duration MAX_TTL = Duration.ofDays(3650);
   private static final String EXPLANATION =
       "Send a JSON object of at most 4 KiB, such as {\"name\": \"ci\", \"rights\": [\"read\","
@@ -44,11 +48,14 @@ public final class NewTokens {
           + " expires. With access_key and secret_key you choose its keys for S3. In place of rights and prefixes, give grants such as [{\"prefix\": \"inbox/\", \"actions\": [\"list\", \"put\"]}], policies, or the id of a parent.";
 
   private final RandomGenerator random;
+  private final Bulkhead hashes;
 
   /**
    * @param random must be unpredictable
+   * @param hashes limits how many passwords are hashed at once
    */
-  public NewTokens(RandomGenerator random) {
+  public NewTokens(RandomGenerator random, Bulkhead hashes) {
+    this.hashes = hashes;
     this.random = random;
   }
 
@@ -68,6 +75,7 @@ public final class NewTokens {
       String ttl,
       String accessKey,
       String secretKey,
+      String password,
       List<Grant.Given> grants,
       List<String> policies,
       String parent) {
@@ -82,8 +90,8 @@ public final class NewTokens {
           .with(Account.Flag.INHERITS, parent != null && !hasGrants() && rights == null);
     }
 
-    ChosenKeys keys() {
-      return accessKey == null && secretKey == null ? null : new ChosenKeys(accessKey, secretKey);
+    Wanted below(AccessToken owner) {
+      return new Wanted(name, rights, prefixes, ttl, null, null, null, null, null, owner.id());
     }
   }
 
@@ -93,8 +101,41 @@ public final class NewTokens {
    * @throws KittenException INVALID_REQUEST when the body is invalid
    */
   Made read(Exchange exchange, Instant now) throws IOException {
-    byte[] body = JsonBodies.body(exchange, BODY_LIMIT, EXPLANATION);
-    Wanted wanted = JsonBodies.parseOnly(body, Wanted.class, FIELDS, EXPLANATION);
+    return make(wanted(exchange, FIELDS), now);
+  }
+
+  /** The same for a key that a user or a person makes, and that never exceeds them. */
+  Made readOwnKey(Exchange exchange, AccessToken owner, Instant now) throws IOException {
+    Made made = make(wanted(exchange, FIELDS_OF_OWN_KEY).below(owner), now);
+    return new Made(made.token(), made.known().named(owner.nameOfKey(made.known().name())));
+  }
+
+  private static Wanted wanted(Exchange exchange, Set<String> fields) throws IOException {
+    return JsonBodies.parseOnly(
+        JsonBodies.body(exchange, BODY_LIMIT, EXPLANATION), Wanted.class, fields, EXPLANATION);
+  }
+
+  private ChosenKeys keysOf(Wanted wanted) {
+    if (wanted.password() == null) {
+      return wanted.accessKey() == null && wanted.secretKey() == null
+          ? null
+          : new ChosenKeys(wanted.accessKey(), wanted.secretKey());
+    }
+    if (wanted.secretKey() != null || wanted.parent() != null) {
+      throw invalid(
+          "A password is for a user who logs in to the console. Omit secret_key and parent.");
+    }
+    return forLogin(wanted.accessKey(), wanted.password());
+  }
+
+  private ChosenKeys forLogin(String name, String password) {
+    try (Bulkhead.Place place = hashes.place()) {
+      place.take();
+      return ChosenKeys.forLogin(name, password, random);
+    }
+  }
+
+  private Made make(Wanted wanted, Instant now) {
     check(wanted);
     String token = AccessToken.newText(random);
     return new Made(
@@ -106,7 +147,7 @@ public final class NewTokens {
                 Optional.ofNullable(wanted.prefixes()).orElse(List.of()),
                 now,
                 Optional.ofNullable(wanted.ttl()).map(ttl -> now.plus(time(ttl))))
-            .with(wanted.keys())
+            .with(keysOf(wanted))
             .with(wanted.account()));
   }
 
@@ -127,13 +168,17 @@ public final class NewTokens {
 
   /** The user with the password in the body of a request. */
   AccessToken withPassword(AccessToken user, Exchange exchange) throws IOException {
-    record Body(String password) {}
+    record Body(String password, Boolean loginOnly) {}
     String usage = "Send {\"password\": \"…\"}.";
-    return user.withPassword(
+    Body body =
         JsonBodies.parseOnly(
-                JsonBodies.body(exchange, BODY_LIMIT, usage), Body.class, Set.of("password"), usage)
-            .password(),
-        random);
+            JsonBodies.body(exchange, BODY_LIMIT, usage),
+            Body.class,
+            Set.of("password", "login_only"),
+            usage);
+    return Objects.requireNonNullElse(body.loginOnly(), false)
+        ? user.renewed(random).with(forLogin(user.accessKey(), body.password()))
+        : user.withPassword(body.password(), random);
   }
 
   private static void check(Wanted wanted) {

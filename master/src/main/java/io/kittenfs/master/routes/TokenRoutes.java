@@ -9,6 +9,7 @@ import io.kittenfs.http.Json;
 import io.kittenfs.http.Query;
 import io.kittenfs.http.access.Access;
 import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.http.access.AdmittedTokens;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.master.node.MasterNode;
 import io.kittenfs.master.node.MasterSettings;
@@ -29,10 +30,14 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The routes with which admins list, create and delete access tokens. */
+/**
+ * The routes with which admins manage all access tokens, and people their own password and keys.
+ */
 public final class TokenRoutes {
+  private static final String OWN_KEYS = "/ui/own/keys";
   private final MasterNode node;
   private final NewTokens newTokens;
   private final ViewPropagation workers;
@@ -50,13 +55,19 @@ public final class TokenRoutes {
   }
 
   public void addTo(Routes routes) {
-    routes.openTo(Access.ADMINS_AND_THEIR_SESSIONS).get("/tokens", this::list);
+    routes
+        .openTo(Access.ADMINS_AND_THEIR_SESSIONS)
+        .get("/tokens", exchange -> list(exchange, any -> true));
     routes.post("/tokens", this::create, "endpoint", "ca_file");
     routes.openTo(Access.ADMINS_AND_THEIR_SESSIONS).delete("/tokens/{id}", this::delete);
     routes.command("/tokens/{id}/rotate", this::rotate, "overlap");
+    AccessControl control = routes.control();
     routes
         .openTo(Access.KNOWN)
-        .put("/tokens/{id}/password", exchange -> setPassword(exchange, routes.control()));
+        .put("/tokens/{id}/password", exchange -> setPassword(exchange, control))
+        .get(OWN_KEYS, exchange -> list(exchange, childOf(owner(exchange, control))))
+        .post(OWN_KEYS, exchange -> createOwnKey(exchange, control), "endpoint", "ca_file")
+        .delete(OWN_KEYS + "/{id}", exchange -> deleteOwnKey(exchange, control));
   }
 
   /** The rights and prefixes of a token with an account only sum up what it may do. */
@@ -88,18 +99,19 @@ public final class TokenRoutes {
   private TokenResolver resolver() {
     return new TokenResolver(
         Stream.concat(
-            settings.http().s3().root().map(AccessToken::ofRoot).stream(), node.tokens().stream()),
+            settings.http().s3().root().map(AccessToken::ofRoot).stream(),
+            new AdmittedTokens(node::tokens, settings.http().s3().openId()).get().stream()),
         node.view().prefixRules());
   }
 
-  private void list(Exchange exchange) throws IOException {
+  private void list(Exchange exchange, Predicate<AccessToken> shown) throws IOException {
     RegistrySnapshot now = node.use(store -> store.registry().snapshot());
     TokenResolver resolver = resolver();
     Json.write(
         exchange,
         200,
         now.view().tokens().stream()
-            .filter(token -> !token.wasDeleted())
+            .filter(token -> !token.wasDeleted() && shown.test(token))
             .map(
                 token ->
                     document(token, resolver, null, null, now.lastUseOf(token.id()).orElse(null)))
@@ -117,6 +129,7 @@ public final class TokenRoutes {
     NewTokens.Made made = newTokens.read(exchange, node.now());
     requireUsable(made.known(), settings);
     AccessToken known = made.known();
+    requireFormatFor(known);
     String parent = known.account().parent();
     if (parent != null && resolver().withId(parent).isEmpty()) {
       throw KittenException.invalid("The parent is the id of a token. GET /tokens lists all.");
@@ -133,6 +146,48 @@ public final class TokenRoutes {
     answerNew(exchange, made);
   }
 
+  /** A node of 1.2.0 would drop the hash of a password. */
+  private void requireFormatFor(AccessToken token) {
+    if (token.keys() != null && token.keys().login() != null) {
+      node.requireFormat7();
+    }
+  }
+
+  private static AccessToken owner(Exchange exchange, AccessControl control) {
+    return control
+        .tokenOf(exchange)
+        .filter(AccessToken::ownsKeys)
+        .orElseThrow(
+            () ->
+                new KittenException(
+                    ErrorCode.FORBIDDEN,
+                    "Only a user, or a person who has signed on, has keys of their own."));
+  }
+
+  private static Predicate<AccessToken> childOf(AccessToken owner) {
+    return token -> owner.id().equals(token.account().parent());
+  }
+
+  private void createOwnKey(Exchange exchange, AccessControl control) throws IOException {
+    AccessToken owner = owner(exchange, control);
+    owner.requireMayChangeKeys();
+    NewTokens.Made made = newTokens.readOwnKey(exchange, owner, node.now());
+    requireUsable(made.known(), settings);
+    change(AccountChange.of(made.known()).by(owner));
+    control.log(exchange, owner, 201);
+    answerNew(exchange, made);
+  }
+
+  private void deleteOwnKey(Exchange exchange, AccessControl control) {
+    AccessToken owner = owner(exchange, control);
+    owner.requireMayChangeKeys();
+    AccessToken key = named(exchange, childOf(owner));
+    owner.requireMayChange(key);
+    change(AccountChange.deleting(key));
+    control.log(exchange, owner, 204);
+    exchange.status(204);
+  }
+
   private void answerNew(Exchange exchange, NewTokens.Made made) throws IOException {
     Json.write(
         exchange,
@@ -142,11 +197,20 @@ public final class TokenRoutes {
   }
 
   private void change(AccessToken... tokens) {
-    workers.change(node, new ChangeAccounts(AccountChange.of(tokens), node.now()));
+    change(AccountChange.of(tokens));
+  }
+
+  private void change(AccountChange change) {
+    workers.change(node, new ChangeAccounts(change, node.now()));
   }
 
   private AccessToken named(Exchange exchange) {
+    return named(exchange, any -> true);
+  }
+
+  private AccessToken named(Exchange exchange, Predicate<AccessToken> among) {
     return node.tokens().stream()
+        .filter(among)
         .filter(it -> !it.wasDeleted() && it.id().equals(exchange.pathParameter("id")))
         .findAny()
         .orElseThrow(
@@ -170,6 +234,11 @@ public final class TokenRoutes {
                     () ->
                         KittenException.invalid(
                             "Say for how long the old keys work, such as ?overlap=1h or 0s; at most a year.")));
+    if (old.account().person().isPresent()) {
+      throw new KittenException(
+          ErrorCode.CONFLICT,
+          "This token is a person who has signed on. Rotate one of their keys instead.");
+    }
     if (old.belongsToUser() || old.account().is(Account.Flag.ROTATED) || old.isExpired(now)) {
       throw new KittenException(
           ErrorCode.CONFLICT,
@@ -207,9 +276,13 @@ public final class TokenRoutes {
     if (!user.belongsToUser()) {
       throw new KittenException(
           ErrorCode.CONFLICT,
-          "This token has no password. Give it new keys with `kittenfs token rotate`.");
+          user.account().person().isPresent()
+              ? "The password of this person is at the provider."
+              : "This token has no password. Give it new keys with `kittenfs token rotate`.");
     }
-    change(newTokens.withPassword(user, exchange));
+    AccessToken changed = newTokens.withPassword(user, exchange);
+    requireFormatFor(changed);
+    change(changed);
     control.log(
         exchange,
         sender
@@ -256,7 +329,13 @@ public final class TokenRoutes {
   }
 
   private void delete(Exchange exchange) {
-    workers.change(node, new DeleteToken(exchange.pathParameter("id"), node.now()));
+    String id = exchange.pathParameter("id");
+    node.view().tokens().stream()
+        .filter(it -> it.id().equals(id) && !it.wasDeleted() && it.account().person().isPresent())
+        .findAny()
+        .ifPresentOrElse(
+            person -> change(AccountChange.deleting(person)),
+            () -> workers.change(node, new DeleteToken(id, node.now())));
     exchange.status(204);
   }
 }

@@ -69,9 +69,12 @@ final class AdminCall {
     control.require(sender(), AccessToken.Right.ADMIN);
   }
 
-  /** A user may manage itself and its children. A child may not, or it could give itself more. */
+  /**
+   * A user or a person may manage itself and its children. A child may not, or it could give itself
+   * more.
+   */
   void requireAdminOr(String user) {
-    if (!sender().belongsToUser() || !sender().accessKey().equals(user)) {
+    if (!sender().ownsKeys() || !sender().accessKey().equals(user)) {
       requireAdmin();
     }
   }
@@ -85,9 +88,10 @@ final class AdminCall {
     return tokens().filter(it -> it.accessKey().equals(accessKey)).findAny();
   }
 
+  /** A user by name, or a person by id. */
   AccessToken user(String name) {
     return token(name)
-        .filter(AccessToken::belongsToUser)
+        .filter(AccessToken::ownsKeys)
         .orElseThrow(
             () ->
                 new S3Error(404, "XMinioAdminNoSuchUser", "The user " + name + " does not exist."));
@@ -99,6 +103,16 @@ final class AdminCall {
 
   void apply(AccountChange change) {
     sender().requireNoSession();
+    changes.accept(change.by(sender()));
+  }
+
+  /** The same for a change of a key, which a person may make for their own with a session. */
+  void applyToKey(AccessToken key, AccountChange change) {
+    if (sender().id().equals(key.account().parent())) {
+      sender().requireMayChangeKeys();
+    } else {
+      sender().requireNoSession();
+    }
     changes.accept(change.by(sender()));
   }
 

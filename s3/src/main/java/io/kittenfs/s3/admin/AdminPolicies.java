@@ -39,9 +39,9 @@ final class AdminPolicies {
 
   static void add(AdminCall call) throws IOException {
     String name = call.parameter("name");
-    if (!name.matches("[!-~&&[^,]]{1,128}")) {
+    if (!name.matches("(?! )[ -~&&[^,]]{1,128}(?<! )")) {
       throw AdminCall.invalid(
-          "The name of a policy has 1 to 128 ASCII characters, without spaces and commas.");
+          "The name of a policy has 1 to 128 ASCII characters, without commas, and with no space at either end.");
     }
     call.apply(
         AccountChange.ofPolicy(
@@ -135,6 +135,10 @@ final class AdminPolicies {
   private static void store(AdminCall call, AccessToken user, Collection<String> policies) {
     for (String name : policies) {
       JsonNode unused = document(call, name);
+    }
+    if (user.account().person().isPresent() && !user.account().policies().containsAll(policies)) {
+      throw AdminCall.invalid(
+          "A person who signs on gets policies only from the provider's groups or claim.");
     }
     call.apply(AccountChange.of(user.with(user.account().withPolicies(policies))));
   }

@@ -38,19 +38,23 @@ record AdminUsers(InstantSource clock, RandomGenerator random) {
         AccountChange.of(
             user.id().equals(call.sender().id())
                 ? changed
-                : withStatus(changed, call.field("status").orElse("enabled"))));
+                : withStatus(call, changed, call.field("status").orElse("enabled"))));
     call.done(200);
   }
 
-  static AccessToken withStatus(AccessToken token, String status) {
+  static AccessToken withStatus(AdminCall call, AccessToken token, String status) {
     if (!status.matches("enabled|disabled|on|off")) {
       throw AdminCall.invalid("The status is enabled or disabled.");
     }
-    return token.with(token.account().with(Account.Flag.DISABLED, status.matches("disabled|off")));
+    return token.with(
+        token
+            .account()
+            .withStatus(
+                status.matches("disabled|off"), call.sender().has(AccessToken.Right.ADMIN)));
   }
 
   void setStatus(AdminCall call) {
-    call.apply(AccountChange.of(withStatus(other(call), call.parameter("status"))));
+    call.apply(AccountChange.of(withStatus(call, other(call), call.parameter("status"))));
     call.done(200);
   }
 

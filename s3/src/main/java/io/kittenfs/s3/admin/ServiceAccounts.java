@@ -9,6 +9,7 @@ import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.Account;
 import io.kittenfs.model.AccountChange;
 import io.kittenfs.model.ChosenKeys;
+import io.kittenfs.model.Session;
 import io.kittenfs.s3.protocol.S3Error;
 import java.io.IOException;
 import java.time.Instant;
@@ -28,6 +29,7 @@ import java.util.function.UnaryOperator;
 record ServiceAccounts(AdminUsers users) {
   private static final int MAX_POLICY_BYTES = 4 << 10;
   private static final int MAX_NOTE_LENGTH = 256;
+  private static final List<String> NOTES = List.of("name", "description", "comment");
 
   void add(AdminCall call) throws IOException { // Before the body, which is costly to open.
     call.requireAdminOr(call.sender().accessKey());
@@ -47,7 +49,12 @@ record ServiceAccounts(AdminUsers users) {
             call,
             users.newToken(keys).with(Account.NONE.withParent(parent.id()).withPolicy(null)),
             UnaryOperator.identity());
-    call.apply(AccountChange.of(made));
+    call.applyToKey(
+        made,
+        AccountChange.of(
+            parent.account().person().isPresent()
+                ? made.named(parent.nameOfKey(made.name()))
+                : made));
     call.answerSealed(
         Map.of(
             "credentials",
@@ -72,10 +79,14 @@ record ServiceAccounts(AdminUsers users) {
   }
 
   /**
-   * @param name empty text for the sender
+   * @param name for the sender also empty text, or the access key of its session
    */
   private static AccessToken owner(AdminCall call, String name) {
-    String wanted = name.isEmpty() ? call.sender().accessKey() : name;
+    Session.Keys session = call.sender().session();
+    String wanted =
+        name.isEmpty() || (session != null && name.equals(session.accessKey()))
+            ? call.sender().accessKey()
+            : name;
     call.requireAdminOr(wanted);
     return call.token(wanted).orElseGet(() -> call.user(wanted));
   }
@@ -86,7 +97,7 @@ record ServiceAccounts(AdminUsers users) {
   private AccessToken edited(AdminCall call, AccessToken token, UnaryOperator<String> field)
       throws IOException {
     Map<String, String> notes = new TreeMap<>(token.account().notes());
-    for (String note : List.of("name", "description", "comment")) {
+    for (String note : NOTES) {
       call.field(field.apply(note)).ifPresent(text -> notes.put(note, text));
     }
     if (notes.values().stream().anyMatch(text -> text.length() > MAX_NOTE_LENGTH)) {
@@ -135,26 +146,34 @@ record ServiceAccounts(AdminUsers users) {
                 404, "XMinioInvalidIAMCredentials", "This service account does not exist."));
   }
 
+  private static AccessToken changeable(AdminCall call) {
+    AccessToken key = named(call);
+    call.sender().requireMayChange(key);
+    return key;
+  }
+
   void update(AdminCall call) throws IOException {
     AccessToken edited =
         edited(
             call,
-            named(call),
+            changeable(call),
             name -> "new" + CaseFormat.LOWER_CAMEL.to(CaseFormat.UPPER_CAMEL, name));
     AccessToken withSecret =
         call.field("newSecretKey")
             .map(secret -> edited.withPassword(secret, users.random()))
             .orElse(edited);
-    call.apply(
+    call.applyToKey(
+        edited,
         AccountChange.of(
             call.field("newStatus")
-                .map(status -> AdminUsers.withStatus(withSecret, status))
+                .map(status -> AdminUsers.withStatus(call, withSecret, status))
                 .orElse(withSecret)));
     call.done(204);
   }
 
   void remove(AdminCall call) {
-    call.apply(AccountChange.deleting(named(call)));
+    AccessToken key = changeable(call);
+    call.applyToKey(key, AccountChange.deleting(key));
     call.done(204);
   }
 
@@ -170,10 +189,13 @@ record ServiceAccounts(AdminUsers users) {
   void listByUser(AdminCall call) throws IOException {
     List<String> names = call.parameters("users");
     if (call.parameter("all").equals("true")) {
-      call.requireAdmin();
+      if (!call.sender().has(AccessToken.Right.ADMIN)) {
+        // After exactly this message, mc asks for the sender's own keys.
+        throw S3Error.denied("Access Denied.");
+      }
       names =
           call.tokens()
-              .filter(it -> it.keys() != null && it.account().parent() == null)
+              .filter(it -> it.ownsKeys() || it.id().equals(AccessToken.ROOT))
               .map(AccessToken::accessKey)
               .toList();
     }
@@ -199,7 +221,7 @@ record ServiceAccounts(AdminUsers users) {
   private static Map<String, Object> describe(AccessToken token, String parent) {
     Account account = token.account();
     return ImmutableMap.<String, Object>builder()
-        .putAll(account.notes())
+        .putAll(Maps.filterKeys(account.notes(), NOTES::contains))
         .put("accessKey", token.accessKey())
         .put("parentUser", parent)
         .put("accountStatus", account.is(Account.Flag.DISABLED) ? "off" : "on")

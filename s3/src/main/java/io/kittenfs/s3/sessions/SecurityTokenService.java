@@ -8,8 +8,10 @@ import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Documents;
 import io.kittenfs.http.Query;
 import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.http.access.OpenIdSettings;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.http.server.S3Settings;
+import io.kittenfs.keys.RuleChanges;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.Session;
 import io.kittenfs.s3.protocol.S3Error;
@@ -17,16 +19,19 @@ import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Target;
 import io.kittenfs.s3.protocol.Xml;
 import io.kittenfs.s3.signature.Signatures;
+import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.PolicyStatement;
 import io.kittenfs.wire.UserPolicy;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
+import org.slf4j.LoggerFactory;
 
 /**
  * Answers AssumeRole and AssumeRoleWithWebIdentity. There are no roles: a session gets the rights
@@ -42,26 +47,54 @@ public final class SecurityTokenService {
   /** Any other parameter might ask for a limit. */
   private static final Pattern PARAMETERS =
       Pattern.compile(
-          "Action|Version|Policy|DurationSeconds|WebIdentity(Access)?Token|Role(Arn|SessionName)|ExternalId|SourceIdentity|(Tags|TransitiveTagKeys)\\..*");
+          "Action|Version|Policy|DurationSeconds|WebIdentity(Access|Refresh)?Token|Role(Arn|SessionName)|ExternalId|SourceIdentity|(Tags|TransitiveTagKeys)\\..*");
 
   private final AccessControl control;
   private final Signatures signatures;
   private final Optional<IdentityProvider> provider;
+  private final SignOns signOns;
+  private final Scheduler scheduler;
   private final RandomGenerator random;
   private final Bulkhead unknownSenders = Bulkhead.forUnknownSenders();
 
   /** The source of randomness must be unpredictable. */
   public SecurityTokenService(
-      AccessControl control, Signatures signatures, S3Settings settings, RandomGenerator random) {
+      AccessControl control,
+      Signatures signatures,
+      RuleChanges changes,
+      S3Settings settings,
+      InstantSource clock,
+      Scheduler scheduler,
+      RandomGenerator random) {
+    this.signOns = new SignOns(control, changes, clock, scheduler, random);
+    this.scheduler = scheduler;
     this.control = control;
     this.signatures = signatures;
     this.random = random;
-    this.provider = settings.openId().map(given -> new IdentityProvider(given));
+    this.provider = settings.openId().map(given -> new IdentityProvider(given, clock));
   }
 
   /** Adds the routes of the console, which has the same provider. */
   public void addLoginsTo(Routes routes) {
-    new ConsoleLogins(control, provider, unknownSenders, random).addTo(routes);
+    new ConsoleLogins(
+            control, provider, signOns, unknownSenders, Bulkhead.forLogins(scheduler), random)
+        .addTo(routes);
+    provider
+        .map(IdentityProvider::settings)
+        .filter(it -> it.groups().isEmpty())
+        .ifPresent(SecurityTokenService::warnOfGroups);
+  }
+
+  /** Up to 1.2.0, the default was to take the name of each group as that of a policy. */
+  private static void warnOfGroups(OpenIdSettings settings) {
+    if (settings.chosenClaim().isEmpty() || settings.claim().equals("groups")) {
+      LoggerFactory.getLogger(SecurityTokenService.class)
+          .warn(
+              "{} Say which groups give which policy, as in KITTEN_OIDC_GROUPS='staff=readwrite;admins=consoleAdmin'.",
+              settings.chosenClaim().isEmpty()
+                  ? "Single sign-on reads only the claim \"policy\". The provider's groups give no rights."
+                  : "Whoever can create a group consoleAdmin at the provider becomes an admin here.");
+    }
   }
 
   public static boolean isCall(S3Request request, Target target) {
@@ -113,22 +146,23 @@ public final class SecurityTokenService {
       throw S3Error.notImplemented(
           "STS in a store without tokens. Start it with --minio or --plain-http");
     }
-    Optional<Person> person =
-        action.equals("AssumeRole")
-            ? Optional.empty()
-            : Optional.of(identify(fields.getOrDefault("WebIdentityToken", "")));
+    boolean isSignOn = !action.equals("AssumeRole");
+    // Before the sign-on, which stores the person. MinIO's clients may send an empty policy.
+    String policy =
+        fields.containsKey("Policy") && !(isSignOn && fields.get("Policy").isEmpty())
+            ? policy(fields.get("Policy"))
+            : null;
+    Duration length =
+        length(
+            fields.getOrDefault("DurationSeconds", "" + DEFAULT_SECONDS),
+            isSignOn ? Session.MAX_LENGTH_FOR_PERSON : Session.MAX_LENGTH);
+    Optional<Claims> person = isSignOn ? Optional.of(identify(fields)) : Optional.empty();
     Session.Owner owner =
         person
-            .map(it -> it.owner(control.rules()))
+            .map(it -> signOns.signOn(it, provider.orElseThrow().settings()))
             .orElseGet(
                 () -> Session.Owner.of(signatures.ofSts(request, body).token().orElseThrow()));
-    AccessToken made =
-        control.beginSession(
-            request,
-            owner,
-            fields.containsKey("Policy") ? policy(fields.get("Policy")) : null,
-            length(fields.getOrDefault("DurationSeconds", "" + DEFAULT_SECONDS)),
-            random);
+    AccessToken made = control.beginSession(request, owner, policy, length, random);
 
     Xml answer = Xml.of(action + "Response", NAMESPACE).begin(action + "Result");
     answer
@@ -153,11 +187,13 @@ public final class SecurityTokenService {
         .write(request, 200);
   }
 
-  private Person identify(String token) {
+  private Claims identify(Map<String, String> fields) {
     try {
       return provider
           .orElseThrow(() -> invalid("This store has no --oidc-issuer."))
-          .identify(token.strip());
+          .identify(
+              fields.getOrDefault("WebIdentityToken", "").strip(),
+              fields.getOrDefault("WebIdentityAccessToken", "").strip());
     } catch (KittenException e) {
       throw new S3Error(
           400,
@@ -182,18 +218,13 @@ public final class SecurityTokenService {
     }
   }
 
-  private static Duration length(String seconds) {
+  private static Duration length(String seconds, Duration max) {
     return Optional.ofNullable(Ints.tryParse(seconds))
-        .filter(it -> it >= MIN_SECONDS && it <= Session.MAX_LENGTH.toSeconds())
+        .filter(it -> it >= MIN_SECONDS && it <= max.toSeconds())
         .map(Duration::ofSeconds)
         .orElseThrow(
             () ->
-                invalid(
-                    "DurationSeconds is from "
-                        + MIN_SECONDS
-                        + " to "
-                        + Session.MAX_LENGTH.toSeconds()
-                        + "."));
+                invalid("DurationSeconds is from " + MIN_SECONDS + " to " + max.toSeconds() + "."));
   }
 
   private static S3Error invalid(String message) {

@@ -7,6 +7,7 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.Session;
 import io.kittenfs.wire.TokenResolver;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -71,7 +72,7 @@ final class Callers {
               new HashMap<>(),
               rules.version(),
               resolver,
-              new Sessions(secret, resolver, rules),
+              new Sessions(secret, resolver),
               new HashMap<>());
       Stream.concat(root.stream(), list.stream())
           .filter(token -> !token.wasDeleted())
@@ -109,7 +110,11 @@ final class Callers {
       Optional<AccessToken> session =
           password.startsWith(Sessions.PREFIX) ? ofSession(password) : Optional.empty();
       if (session.isPresent()) {
-        return Caller.of(unexpired(session.get()));
+        AccessToken held = unexpired(session.get());
+        return Caller.of(
+            held.session().kind() == Session.Kind.PASSWORD
+                ? tokenOf(held.id()).orElseThrow(Callers::unknown)
+                : held);
       }
       HashCode sha256 = AccessToken.hashOf(password);
       if (secret.hasHash(sha256)) {

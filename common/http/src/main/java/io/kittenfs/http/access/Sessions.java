@@ -6,9 +6,7 @@ import com.google.common.io.BaseEncoding;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.AccessToken;
-import io.kittenfs.model.Account;
 import io.kittenfs.model.ClusterSecret;
-import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.Session;
 import io.kittenfs.wire.TokenResolver;
 import io.kittenfs.wire.UserPolicy;
@@ -32,17 +30,16 @@ final class Sessions {
 
   private final ClusterSecret key;
   private final TokenResolver tokens;
-  private final PrefixRules rules;
+
   private final Cache<String, AccessToken> opened =
       CacheBuilder.newBuilder().maximumSize(KEPT).build();
 
-  Sessions(ClusterSecret secret, TokenResolver tokens, PrefixRules rules) {
+  Sessions(ClusterSecret secret, TokenResolver tokens) {
     this.key = secret.forPurpose("session");
     this.tokens = tokens;
-    this.rules = rules;
   }
 
-  /** Throws if its parent has just ended, or its policies do not compile together. */
+  /** Throws if its parent has just ended. */
   AccessToken begin(
       Session.Owner owner, String policy, Instant now, Duration length, RandomGenerator random) {
     long start = now.getEpochSecond();
@@ -51,7 +48,7 @@ final class Sessions {
         .orElseThrow(() -> new KittenException(ErrorCode.FORBIDDEN, "This token has just ended."));
   }
 
-  /** Empty if it was changed, or its parent or a policy is gone. It may have expired. */
+  /** Empty if it was changed, or its parent is gone. It may have expired. */
   Optional<AccessToken> open(String token) {
     AccessToken known = opened.getIfPresent(token);
     if (known != null || !token.startsWith(PREFIX)) {
@@ -85,7 +82,13 @@ final class Sessions {
                           ? parent.grants()
                           : UserPolicy.of(session.policy()).allowed().within(parent.grants()),
                       parent.isExpired(end) ? parent.expiresAt() : end)
-                  .as(new Session.Keys(session.owner().kind(), accessKey, secretKey, token));
+                  .as(
+                      new Session.Keys(
+                          session.owner().kind(),
+                          accessKey,
+                          secretKey,
+                          token,
+                          session.policy() != null));
             });
   }
 
@@ -93,7 +96,7 @@ final class Sessions {
     Session.Owner owner = session.owner();
     Instant start = Instant.ofEpochSecond(session.start());
     return switch (owner.kind()) {
-      case TOKEN -> tokens.withId(owner.id());
+      case TOKEN, PASSWORD -> tokens.withId(owner.id());
       case SECRET ->
           Optional.of(
               new AccessToken(
@@ -105,12 +108,7 @@ final class Sessions {
                   start,
                   null,
                   null));
-      case PERSON -> {
-        AccessToken person =
-            new AccessToken(owner.id(), owner.name(), "", List.of(), List.of(), start, null, null)
-                .with(Account.NONE.withPolicies(owner.policies()));
-        yield Optional.of(person.resolved(UserPolicy.grantsOf(person, rules), null));
-      }
+      case PERSON -> Optional.empty();
     };
   }
 }

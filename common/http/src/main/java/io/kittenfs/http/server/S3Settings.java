@@ -1,6 +1,7 @@
 package io.kittenfs.http.server;
 
 import com.google.common.collect.ImmutableSortedMap;
+import io.kittenfs.http.access.OpenIdSettings;
 import io.kittenfs.model.ChosenKeys;
 import io.kittenfs.model.LockRule;
 import io.kittenfs.model.WebhookTarget;

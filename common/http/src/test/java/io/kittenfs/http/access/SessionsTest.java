@@ -27,8 +27,7 @@ class SessionsTest {
           Optional.of(Instant.ofEpochSecond(2_000)));
 
   private static Sessions node(ClusterSecret secret, AccessToken... tokens) {
-    return new Sessions(
-        secret, new TokenResolver(Stream.of(tokens), PrefixRules.NONE), PrefixRules.NONE);
+    return new Sessions(secret, new TokenResolver(Stream.of(tokens), PrefixRules.NONE));
   }
 
   private static AccessToken until(long end) {

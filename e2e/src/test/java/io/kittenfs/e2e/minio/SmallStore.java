@@ -1,0 +1,109 @@
+package io.kittenfs.e2e.minio;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kittenfs.app.serve.KittenServer;
+import io.kittenfs.app.serve.ServerSettings;
+import io.kittenfs.http.RawClient;
+import io.kittenfs.http.Reply;
+import io.kittenfs.http.access.GuardedRoutes;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * A master and a worker with a root user in this process, which can restart with other settings.
+ */
+final class SmallStore implements AutoCloseable {
+  static final String SECRET = GuardedRoutes.bearer(GuardedRoutes.SECRET);
+
+  private final Path directory;
+  private KittenServer server;
+
+  SmallStore(Path directory, Map<String, String> variables) throws IOException {
+    this.directory = directory;
+    start(variables);
+  }
+
+  private void start(Map<String, String> variables) throws IOException {
+    Map<String, String> all = new HashMap<>(variables);
+    all.putAll(
+        Map.of(
+            "KITTEN_CLUSTER_SECRET",
+            GuardedRoutes.SECRET,
+            "KITTEN_ROOT_USER",
+            ServerProcess.USER,
+            "KITTEN_ROOT_PASSWORD",
+            ServerProcess.PASSWORD));
+    server = KittenServer.start(ServerSettings.of(directory, 0, all));
+    await().until(() -> worker().send("GET", "/ready/here").status() == 200);
+  }
+
+  void restart(Map<String, String> variables) throws IOException {
+    server.close();
+    start(variables);
+  }
+
+  RawClient master() {
+    return new RawClient(server.address().port());
+  }
+
+  RawClient worker() {
+    return new RawClient(server.workerAddresses().get(0).port());
+  }
+
+  AdminClient admin() {
+    return new AdminClient(new SigningClient(master(), ServerProcess.USER, ServerProcess.PASSWORD));
+  }
+
+  void addPolicy(String name, String effect, String action) {
+    assertThat(
+            admin()
+                .send(
+                    "PUT",
+                    "add-canned-policy?name=" + name.replace(" ", "%20"),
+                    "{\"Statement\": [{\"Effect\": \"%s\", \"Action\": \"%s\", \"Resource\": \"arn:aws:s3:::*\"}]}"
+                        .formatted(effect, action))
+                .status())
+        .isEqualTo(200);
+  }
+
+  /** The rights of these credentials, joined by commas, or the status of the refusal. */
+  String rights(String credentials) {
+    Reply self = master().send("GET", "/whoami", credentials);
+    if (self.status() != 200) {
+      assertThat(worker().send("GET", "/kv/box/a", credentials).status()).isEqualTo(self.status());
+      return "" + self.status();
+    }
+    return self.json()
+        .path("rights")
+        .valueStream()
+        .map(JsonNode::asText)
+        .collect(Collectors.joining(","));
+  }
+
+  /** Asks for a key as the console does. */
+  Reply makeKey(String credentials, String wanted) {
+    return master().sendText("POST", "/ui/own/keys", wanted, credentials);
+  }
+
+  /** The header field with a new key that has all rights of its owner. */
+  String key(String credentials) {
+    Reply made = makeKey(credentials, "{\"name\": \"laptop\"}");
+    assertThat(made.status()).as(made.text()).isEqualTo(201);
+    return GuardedRoutes.bearer(made.json().path("token").asText());
+  }
+
+  String id(String credentials) {
+    return master().send("GET", "/whoami", credentials).json().path("id").asText();
+  }
+
+  @Override
+  public void close() throws IOException {
+    server.close();
+  }
+}

@@ -1,0 +1,73 @@
+package io.kittenfs.master.node;
+
+import io.kittenfs.master.registry.ChangeAccounts;
+import io.kittenfs.model.AccessToken;
+import io.kittenfs.model.AccountChange;
+import io.kittenfs.tasks.Job;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.TaskQueue;
+import java.io.Closeable;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes it last that other settings for single sign-on have ended a person's rights, so that the
+ * earlier settings bring no session back. The person's keys stay, without rights until their next
+ * login, because the settings may have been a mistake. Runs while this master acts.
+ */
+public final class PeopleSweep implements Closeable {
+  private static final Duration FIRST_DELAY = Duration.ofSeconds(1);
+  private static final Duration INTERVAL = Duration.ofMinutes(1);
+
+  private final MasterNode node;
+  private final ViewPropagation nodes;
+  private final Predicate<AccessToken> isAdmitted;
+  private final RandomGenerator random;
+  private final Job job;
+
+  /**
+   * @param isAdmitted whether the settings of this master leave a token as it is
+   * @param random must be unpredictable
+   */
+  public PeopleSweep(
+      MasterNode node,
+      ViewPropagation nodes,
+      Predicate<AccessToken> isAdmitted,
+      RandomGenerator random,
+      Scheduler scheduler) {
+    this.node = node;
+    this.nodes = nodes;
+    this.isAdmitted = isAdmitted;
+    this.random = random;
+    this.job = new TaskQueue(scheduler, "people").job(INTERVAL, this::run);
+    job.start(FIRST_DELAY);
+  }
+
+  private Duration run() {
+    AccessToken[] ended =
+        node.view().tokens().stream()
+            .filter(
+                token ->
+                    node.isActing()
+                        && !token.account().policies().isEmpty()
+                        && !isAdmitted.test(token))
+            .map(token -> token.renewed(random).with(token.account().withPolicies(List.of())))
+            .toArray(AccessToken[]::new);
+    if (ended.length > 0) {
+      nodes.change(node, new ChangeAccounts(AccountChange.of(ended), node.now()));
+      LoggerFactory.getLogger(PeopleSweep.class)
+          .warn(
+              "The settings for single sign-on have changed. People whose sessions have ended, and whose keys have no rights until they log in again: {}",
+              ended.length);
+    }
+    return INTERVAL;
+  }
+
+  @Override
+  public void close() {
+    job.close();
+  }
+}

@@ -1,0 +1,72 @@
+package io.kittenfs.master.registry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.kittenfs.model.AccessToken;
+import io.kittenfs.model.Account;
+import io.kittenfs.model.AccountChange;
+import io.kittenfs.model.Person;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/** People who sign on leave room for an admin's tokens, and idle ones make room for others. */
+class RoomForPeopleTest {
+  private static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");
+  private static final Instant LATER = NOW.plus(Duration.ofDays(10));
+
+  private final Random random = new Random(1);
+  private RegistrySnapshot registry = new RegistryFixture().snapshot();
+
+  private AccessToken person(String name, Instant time) {
+    return AccessToken.blank(name, time, random)
+        .with(
+            Account.NONE.withPerson(
+                new Person("provider", name, "policy", List.of(), time.getEpochSecond())));
+  }
+
+  private void signOn(String name, Instant time) {
+    registry =
+        new ChangeAccounts(
+                new AccountChange(List.of(person(name, time)), List.of(), null, null, true), time)
+            .applyTo(registry)
+            .state();
+  }
+
+  @Test
+  void onlyAPersonWithoutKeysAndRecentUseIsForgotten() {
+    AccessToken withKey = person("with key", NOW);
+    AccessToken active = person("active", NOW);
+    AccessToken disabled = person("disabled", NOW);
+    List<AccessToken> all =
+        new ArrayList<>(
+            List.of(
+                withKey,
+                active,
+                person("idle", NOW),
+                disabled.with(disabled.account().withStatus(true, true)),
+                AccessToken.blank("key", NOW, random).with(Account.NONE.withParent(withKey.id()))));
+    while (all.size() < TokenRow.MAX_TOKENS / 4 * 3) {
+      all.add(AccessToken.blank("token", NOW, random));
+    }
+    LocalDate today = LocalDate.ofInstant(LATER, ZoneOffset.UTC);
+    registry =
+        registry.with(
+            registry.tokens().told(all).usedOn(Map.of(active.id(), today.minusDays(7)), today));
+
+    assertThatThrownBy(() -> signOn("early", NOW)).hasMessageContaining("too many");
+    signOn("new", LATER);
+    assertThatThrownBy(() -> signOn("another", LATER)).hasMessageContaining("too many");
+    assertThat(registry.tokens().tokens())
+        .filteredOn(AccessToken::wasDeleted)
+        .map(AccessToken::name)
+        .containsExactly("idle");
+  }
+}
