@@ -160,8 +160,8 @@ public final class RequestNotes {
   }
 
   /**
-   * Notes that the request uses the admin right, or is about the settings of a bucket. If it is a
-   * change, the log of the node names its sender, who must be known by now.
+   * Notes that the request uses the admin right, or is about an account or the settings of a
+   * bucket. If it is a change, the log of the node names its sender, who must be known by now.
    */
   public void administers() {
     administrator = sender;

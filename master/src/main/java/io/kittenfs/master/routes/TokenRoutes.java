@@ -173,8 +173,8 @@ public final class TokenRoutes {
     owner.requireMayChangeKeys();
     NewTokens.Made made = newTokens.readOwnKey(exchange, owner, node.now());
     requireUsable(made.known(), settings);
+    exchange.notes().administers();
     change(AccountChange.of(made.known()).by(owner));
-    control.log(exchange, owner, 201);
     answerNew(exchange, made);
   }
 
@@ -183,8 +183,8 @@ public final class TokenRoutes {
     owner.requireMayChangeKeys();
     AccessToken key = named(exchange, childOf(owner));
     owner.requireMayChange(key);
+    exchange.notes().administers();
     change(AccountChange.deleting(key));
-    control.log(exchange, owner, 204);
     exchange.status(204);
   }
 
@@ -282,13 +282,8 @@ public final class TokenRoutes {
     }
     AccessToken changed = newTokens.withPassword(user, exchange);
     requireFormatFor(changed);
+    exchange.notes().administers();
     change(changed);
-    control.log(
-        exchange,
-        sender
-            .map(it -> "token " + it.name() + " (" + it.id() + ")")
-            .orElse("the cluster's secret"),
-        204);
     exchange.status(204);
   }
 

@@ -66,7 +66,7 @@ final class AdminCall {
   }
 
   void requireAdmin() {
-    control.require(sender(), AccessToken.Right.ADMIN);
+    control.requireAdmin(request, sender());
   }
 
   /**
@@ -103,7 +103,7 @@ final class AdminCall {
 
   void apply(AccountChange change) {
     sender().requireNoSession();
-    changes.accept(change.by(sender()));
+    send(change);
   }
 
   /** The same for a change of a key, which a person may make for their own with a session. */
@@ -113,6 +113,11 @@ final class AdminCall {
     } else {
       sender().requireNoSession();
     }
+    send(change);
+  }
+
+  private void send(AccountChange change) {
+    request.notes().administers();
     changes.accept(change.by(sender()));
   }
 

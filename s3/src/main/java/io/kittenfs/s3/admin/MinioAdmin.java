@@ -135,11 +135,7 @@ public final class MinioAdmin {
                     ? "mc admin in a store without tokens. Start it with --minio or --plain-http"
                     : "mc admin at a worker. Use the address of its master");
       }
-      AdminCall call = new AdminCall(request, bodies, control, changes.get());
-      run(handler, call);
-      if (request.isChange()) {
-        control.log(request, call.sender(), 200);
-      }
+      run(handler, new AdminCall(request, bodies, control, changes.get()));
     } catch (S3Error | KittenException e) {
       S3Error refusal =
           e instanceof KittenException own && own.code() == ErrorCode.NOT_IMPLEMENTED

@@ -535,19 +535,4 @@ public final class AccessControl {
       }
     }
   }
-
-  /**
-   * Logs at once who changed something about the cluster, for a request that does not note it with
-   * {@link RequestNotes#administers}.
-   *
-   * @param status of the answer
-   */
-  public void log(Exchange exchange, String admin, int status) {
-    AdminLog.write(exchange, admin, status);
-  }
-
-  /** The same for the owner of a token. */
-  public void log(Exchange exchange, AccessToken admin, int status) {
-    log(exchange, Caller.of(admin).name(), status);
-  }
 }

@@ -31,7 +31,7 @@ public final class AdminLog {
                     status));
   }
 
-  static void write(Exchange exchange, String admin, int status) {
+  private static void write(Exchange exchange, String admin, int status) {
     LOG.info(
         "{} {} by {} from {}: {}",
         exchange.method(),
