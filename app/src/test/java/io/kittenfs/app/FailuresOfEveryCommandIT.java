@@ -57,6 +57,7 @@ class FailuresOfEveryCommandIT {
           "undo kv:gone",
           "public kv:a/",
           "restore all.tar",
+          "repair-import --accept-loss",
           "mirror kv:a/ kv:b/",
           "bucket create new",
           "bucket set old --quota 1GB",
