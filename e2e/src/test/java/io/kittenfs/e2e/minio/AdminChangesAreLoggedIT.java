@@ -110,7 +110,7 @@ class AdminChangesAreLoggedIT {
     SigningClient boss = as("boss", node);
     for (Operation operation : Operation.values()) {
       if (operation.method().matches("PUT|POST|DELETE")) {
-        String bucket = "box-" + operation.ordinal();
+        String bucket = "box-" + List.of(Operation.values()).indexOf(operation);
         String key = bucket + "/a";
         boolean needsLock =
             operation.level() == Target.Level.OBJECT || operation == Operation.DELETE_OBJECTS;
