@@ -1,6 +1,5 @@
 package io.kittenfs.store;
 
-
 import com.google.common.collect.Comparators;
 import com.google.common.math.LongMath;
 import io.kittenfs.error.ErrorCode;
