@@ -55,6 +55,8 @@ record PastObjects(ClusterKeys keys, PastBucket past, Supplier<PrefixRules> rule
                 options.from(
                     new ReadSource.Version(
                         Optional.of(VersionId.of(then.get().version())), withUndo)))
+            // In format 6, the marker above a saved version can have the id of a kept value.
+            .filter(found -> !found.info().isMarker())
             .orElseThrow(
                 () ->
                     gone(

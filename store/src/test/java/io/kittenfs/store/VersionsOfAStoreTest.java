@@ -174,6 +174,26 @@ class VersionsOfAStoreTest {
   }
 
   @Test
+  void theMarkerAboveASavedVersionDoesNotTakeTheIdOfAValueThatUndoKeeps() {
+    Metadata kept = put(PLAIN, 3, false);
+    store.remove(PLAIN, ChangeOptions.NONE, Removal.PRESENT);
+    store
+        .slots()
+        .rules()
+        .obey(
+            new WriteRules(
+                2, ImmutableSortedMap.of(), ImmutableSortedMap.of("plain", Versioning.ENABLED)));
+    GivenVersion before =
+        new GivenVersion(
+            new VersionId(kept.id() - 1), GivenVersion.Kind.VERSION, false, Optional.of(tick()));
+
+    put(PLAIN, 1, Optional.empty(), GivenTimes.NONE.with(before), false);
+
+    assertThat(sizes(PLAIN)).containsExactly(-1L, 3L, 1L);
+    assertThat(store.getVersion(PLAIN, Optional.of(new VersionId(kept.id())), false)).isEmpty();
+  }
+
+  @Test
   void tagsOfAnOldVersionChangeAfterTheNullVersionHasExpired() {
     Metadata old = put(KEY, 1, false);
     store

@@ -2,6 +2,7 @@ package io.kittenfs.store.command;
 
 import com.google.common.base.Preconditions;
 import com.google.common.collect.Comparators;
+import com.google.common.collect.Sets;
 import com.google.common.math.LongMath;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.PreconditionFailedException;
@@ -29,7 +30,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
@@ -43,6 +43,8 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
     implements StoreCommand<Stored> {
   /** Versions show the time to the store, so one from the future would expire keys early. */
   public static final int MAX_MILLIS_AHEAD = 2_000;
+
+  private static final Set<Layer> UNDO = Sets.immutableEnumSet(Layer.KEPT, Layer.HELD);
 
   /** Checks what is read from a log. */
   public AddVersionCommand {
@@ -78,7 +80,7 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
     public Stored apply(StoreTransaction transaction) {
       Stored stored =
           new AddVersionCommand(hasWrongDates ? withoutSpans() : times, put)
-              .apply(transaction, isHeld, storedMillis, NewLocks::ofAnySaved);
+              .apply(transaction, isHeld, storedMillis, true);
       if (hasWrongDates) {
         transaction.gaps().addBeforeFounding(((PutCommand) put).key());
       }
@@ -111,22 +113,18 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
 
   @Override
   public Stored apply(StoreTransaction transaction) {
-    return apply(transaction, false, idMillis(), NewLocks::ofSaved);
+    return apply(transaction, false, idMillis(), false);
   }
 
   private Stored apply(
-      StoreTransaction transaction,
-      boolean isHeldVersion,
-      long storedMillis,
-      BiFunction<NewLocks, StoredRecord, StoredRecord> locking) {
+      StoreTransaction transaction, boolean isHeldVersion, long storedMillis, boolean isOfFormat7) {
     PutCommand value = (PutCommand) put;
     History history = History.of(transaction, value.slot(), value.key(), value.nowMillis());
     value.condition().require(history.present().map(StoredRecord::metadata));
     requirePossible(transaction.view(), value);
+    StoredRecord given = saved(value, origin(transaction, value, isHeldVersion), storedMillis);
     StoredRecord saved =
-        locking.apply(
-            history.newLocks(),
-            saved(value, origin(transaction, value, isHeldVersion), storedMillis));
+        isOfFormat7 ? history.newLocks().ofAnySaved(given) : history.newLocks().ofSaved(given);
     boolean hasFormat6 = transaction.view().hasFormat6();
     Optional<HistoryEntry> known = known(history.entries(), saved.metadata());
     if (known.isPresent()) {
@@ -141,7 +139,8 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
     }
 
     long id = place().id().value();
-    transaction.raiseVersion(id + 1);
+    long next = isOfFormat7 ? freeIdAfter(history.entries(), id) : id + 1;
+    transaction.raiseVersion(next);
     transaction.usage().obeyQuotas();
     boolean isNewest =
         place().kind() != GivenVersion.Kind.HELD
@@ -155,7 +154,7 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
           Layer.HELD,
           transaction.dated(saved.withVersion(transaction.nextVersion(value.nowMillis()))));
     } else if (isNewest) {
-      insertNewest(history, saved);
+      insertNewest(history, saved, next);
     } else {
       StoredRecord old =
           asOld(saved, place().ended().orElse(Instant.ofEpochMilli(value.nowMillis())));
@@ -204,7 +203,19 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
                     && entries.holder(other).metadata().digest().equals(saved.digest()));
   }
 
-  private void insertNewest(History history, StoredRecord saved) {
+  /** No two entries of a history may share an id, and undo may keep a value with the next one. */
+  private static long freeIdAfter(KeyHistory entries, long id) {
+    long next = id + 1;
+    while (entries.find(new VersionId(next), UNDO).isPresent()) {
+      next++;
+    }
+    return next;
+  }
+
+  /**
+   * @param next the id for a marker above it
+   */
+  private void insertNewest(History history, StoredRecord saved, long next) {
     new Precondition.Absent().require(history.present().map(StoredRecord::metadata));
     if (place().ended().isEmpty()) {
       history.insertNewest(saved);
@@ -213,7 +224,6 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
     // What has replaced it is missing, and it must not become present.
     history.add(Layer.VERSIONS, asOld(saved, place().ended().get()));
     if (!saved.metadata().isMarker()) {
-      long next = saved.metadata().id() + 1;
       history.add(
           Layer.VERSIONS,
           StoredRecord.marker(
