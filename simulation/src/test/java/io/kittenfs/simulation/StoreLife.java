@@ -225,8 +225,16 @@ final class StoreLife {
 
   /** An object that only a wrong clock has ended comes back, unless somebody has read it. */
   private void readAll() {
-    BUCKETS.forEach(
-        bucket -> NAMES.forEach(name -> store.send("GET", "/kv/" + bucket + "/" + name)));
+    Stream.concat(
+            BUCKETS.stream().flatMap(bucket -> NAMES.stream().map(name -> bucket + "/" + name)),
+            // A thief uses further keys.
+            snapshots.stream()
+                .flatMap(snapshot -> snapshot.objects().values().stream())
+                .filter(object -> object.expiresAt() != null)
+                .map(ListingEntry::key)
+                .sorted())
+        .distinct()
+        .forEach(key -> store.send("GET", "/kv/" + key));
   }
 
   private static Snapshot underLock(Snapshot snapshot) {
