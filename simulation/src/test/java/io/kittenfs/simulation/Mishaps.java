@@ -11,8 +11,9 @@ import java.util.Random;
 
 /** Faults of disks and clocks that pass, and that are no cause for removing anything. */
 record Mishaps(Operator store, RemovalLedger ledger, Random random) {
-  private static final List<String> FILE_ERRORS =
-      List.of("Operation not permitted", TrialWrite.NO_SPACE);
+  private static final String READ_ONLY = "read-only";
+  private static final String NOT_PERMITTED = "Operation not permitted";
+  private static final List<String> FILE_ERRORS = List.of(NOT_PERMITTED, TrialWrite.NO_SPACE);
 
   /** So many keys reach each group. */
   private static final int KEYS_FOR_ALL_GROUPS = 20;
@@ -24,14 +25,21 @@ record Mishaps(Operator store, RemovalLedger ledger, Random random) {
 
   /** Lets writes to one disk fail for a few seconds, while it has room. */
   void breakDisk() {
+    List<Host> workers = store.test().cluster().workers();
+    breakDisk(
+        workers.get(random.nextInt(workers.size())),
+        Duration.ofSeconds(random.nextInt(2, 6)),
+        random.nextInt(3) == 0 ? READ_ONLY : FILE_ERRORS.get(random.nextInt(FILE_ERRORS.size())));
+  }
+
+  /** The same with the error that is easiest to mistake for a lack of room. */
+  void refuseFiles() {
+    breakDisk(store.test().worker(0), Duration.ofSeconds(4), NOT_PERMITTED);
+  }
+
+  private void breakDisk(Host worker, Duration length, String error) {
     Scenario test = store.test();
-    List<Host> workers = test.cluster().workers();
-    Host worker = workers.get(random.nextInt(workers.size()));
-    Duration length = Duration.ofSeconds(random.nextInt(2, 6));
-    boolean failsAllWrites = random.nextInt(3) == 0;
-    String error =
-        failsAllWrites ? "read-only" : FILE_ERRORS.get(random.nextInt(FILE_ERRORS.size()));
-    if (failsAllWrites) {
+    if (error.equals(READ_ONLY)) {
       test.cluster().breakDisk(worker, SimulatedDisk.Fault.READ_ONLY, length);
     } else {
       test.cluster().note("the disk of " + worker + " refuses files: " + error);

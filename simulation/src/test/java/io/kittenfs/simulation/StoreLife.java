@@ -143,6 +143,10 @@ final class StoreLife {
     }
     repairSettings();
     removeLifecycleRules();
+    // Every seed meets this error, since a few seeds may not draw it.
+    work();
+    ledger.check("after the last work", Causes.WRITES);
+    new Mishaps(store, ledger, random).refuseFiles();
   }
 
   private <T> T any(List<T> all) {
