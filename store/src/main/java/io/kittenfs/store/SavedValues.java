@@ -1,6 +1,5 @@
 package io.kittenfs.store;
 
-import com.google.common.collect.Comparators;
 import com.google.common.math.LongMath;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -95,7 +94,8 @@ record SavedValues(Commands commands) {
     return new AddVersionCommand.OfFormat7(
         times.withoutFormat7(),
         times.isHeldVersion(),
-        Comparators.min(stored, limit).toEpochMilli(),
+        // A later date could lie after the change that replaces this version.
+        stored.isAfter(limit) ? put.nowMillis() : stored.toEpochMilli(),
         hasWrongDates,
         put);
   }

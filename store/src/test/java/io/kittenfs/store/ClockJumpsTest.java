@@ -228,7 +228,30 @@ class ClockJumpsTest {
         .isEqualTo(START);
   }
 
+  @Test
+  void aVersionThatIsDatedInTheFutureDoesNotBeginAfterItsEnd() throws IOException {
+    open();
+    error.set(JUMP);
+    Instant wrong = put("docs/a", "x").plus(JUMP);
+    error.set(Duration.ZERO);
+    put("docs/a", "xx");
+    awaitSettled();
+
+    restore("x", wrong.minus(Duration.ofDays(1)), Optional.empty(), GivenTimes.NONE);
+
+    assertThat(entries(ListScope.of("docs/y").as(ListScope.Kind.HISTORY)).get(0).storedAt())
+        .isBeforeOrEqualTo(time.get());
+  }
+
   private void restore(String value, Instant ofId, Optional<Instant> ended) {
+    restore(
+        value,
+        ofId,
+        ended,
+        new GivenTimes(Optional.of(START.minus(Duration.ofDays(9))), Optional.empty()));
+  }
+
+  private void restore(String value, Instant ofId, Optional<Instant> ended, GivenTimes times) {
     GivenVersion place =
         new GivenVersion(
             new VersionId(ofId.toEpochMilli() * Metadata.PER_MILLI),
@@ -246,8 +269,7 @@ class ClockJumpsTest {
                   new Precondition.None(),
                   Optional.empty(),
                   Optional.empty(),
-                  new GivenTimes(Optional.of(START.minus(Duration.ofDays(9))), Optional.empty())
-                      .with(place),
+                  times.with(place),
                   false));
     }
   }
