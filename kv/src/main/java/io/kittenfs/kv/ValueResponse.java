@@ -59,6 +59,8 @@ record ValueResponse(Exchange exchange, ReadSource source, BooleanSupplier shows
         (name, value) -> {
           if (!name.equals(RepresentationFields.TAGS) || showsTags.getAsBoolean()) {
             exchange.header(name, value);
+          } else {
+            exchange.header(KvProtocol.TAGS_WITHHELD, "true");
           }
         });
   }

@@ -46,6 +46,7 @@ final class ArchiveWriter {
       throw new CommandFailure(
           "a proxy has removed its length, ETag or digest. Set KITTEN_URL to a node.");
     }
+    StoredFields.requireTags(name -> value.header(name).orElse(null));
     long size = value.size();
     String key = line.key().text();
     // Otherwise tar would unpack a former value over the present one.

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.google.common.base.Strings;
 import io.kittenfs.api.ListingEntry;
 import io.kittenfs.api.VersionEntry;
+import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
+import io.kittenfs.app.client.StoredFields;
 import io.kittenfs.model.GivenOrigin;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.GivenVersion;
@@ -118,7 +120,8 @@ record Line(
   }
 
   /** Adds what the list of histories knows of its version. */
-  Line with(VersionEntry entry, Optional<VersionDetails> details) {
+  Line with(VersionEntry entry, Optional<VersionDetails> details) throws CommandFailure {
+    StoredFields.requireTags(details.map(VersionDetails::fields).orElse(Map.of())::get);
     GivenOrigin origin =
         details
             .map(VersionDetails::origin)

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableList;
 import io.kittenfs.client.Value;
 import io.kittenfs.keys.ValueHeaders;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.wire.KvProtocol;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +30,17 @@ public final class StoredFields {
     Map<String, String> fields = read(name -> value.header(name).orElse(null));
     fields.remove(RepresentationFields.LOCK);
     return fields;
+  }
+
+  /**
+   * Refuses a value whose copy would lack its tags. The source returns null for a missing field.
+   */
+  public static void requireTags(UnaryOperator<String> source) throws CommandFailure {
+    if (source.apply(KvProtocol.TAGS_WITHHELD) != null) {
+      throw new CommandFailure(
+          "This token may not read the tags of an object, so its copy would lack them. Add"
+              + " s3:GetObjectTagging to the token's policy.");
+    }
   }
 
   /** Reads them from a source that returns null for a missing one. */

@@ -88,6 +88,7 @@ final class ClusterTarget implements MirrorTarget {
       return false;
     }
     try (Value value = source.send("GET", entry.key())) {
+      StoredFields.requireTags(field -> value.header(field).orElse(null));
       // The feed has milliseconds, but the key may have changed since.
       GivenTimes times =
           entry.etag().equals(value.header("ETag").orElse(""))

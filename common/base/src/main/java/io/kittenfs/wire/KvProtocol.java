@@ -26,6 +26,9 @@ public final class KvProtocol {
   /** Header field of the response to an undo: the key still holds an older value. */
   public static final String OLDER_HELD = "Kitten-Older-Held";
 
+  /** Header field in place of the tags of a value, for a reader who may not see them. */
+  public static final String TAGS_WITHHELD = "Kitten-Tags-Withheld";
+
   /** Route on which owners report to other nodes what they know of a key. */
   public static final String EXPLAIN = "/local/explain";
 

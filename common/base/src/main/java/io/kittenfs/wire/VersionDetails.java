@@ -3,7 +3,6 @@ package io.kittenfs.wire;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
-import com.google.common.collect.Maps;
 import io.kittenfs.api.VersionEntry;
 import io.kittenfs.model.GivenOrigin;
 import io.kittenfs.model.Metadata;
@@ -12,6 +11,7 @@ import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.Span;
 import io.kittenfs.model.VersionId;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -42,13 +42,13 @@ public record VersionDetails(
     return new VersionDetails(origin, fields, lost, null);
   }
 
-  /** The same for a reader who may not see tags. */
+  /** The same for a reader who may not see tags. It learns only that there are some. */
   public VersionDetails withoutTags() {
-    return new VersionDetails(
-        origin,
-        Maps.filterKeys(fields, name -> !name.equals(RepresentationFields.TAGS)),
-        lost,
-        added);
+    Map<String, String> shown = new HashMap<>(fields);
+    if (shown.remove(RepresentationFields.TAGS) != null) {
+      shown.put(KvProtocol.TAGS_WITHHELD, "true");
+    }
+    return new VersionDetails(origin, shown, lost, added);
   }
 
   /** When an entry got its id. Unlike the date of its value, no client can choose that. */

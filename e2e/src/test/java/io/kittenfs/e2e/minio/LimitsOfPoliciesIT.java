@@ -2,6 +2,7 @@ package io.kittenfs.e2e.minio;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.http.Reply;
 import io.kittenfs.model.PastBucket;
 import io.kittenfs.wire.WireJson;
@@ -49,6 +50,7 @@ class LimitsOfPoliciesIT {
     return Map.of("Effect", effect, "Action", actions, "Resource", "arn:aws:s3:::" + resource);
   }
 
+  @CanIgnoreReturnValue
   private static SigningClient keyWith(String name, List<Map<String, Object>> statements) {
     Map<String, Object> account =
         Map.of(
@@ -98,6 +100,24 @@ class LimitsOfPoliciesIT {
                 reader.s3("GET", "/box?versions&metadata=true", "")))
         .allMatch(reply -> reply.status() == 200)
         .allMatch(reply -> (reply.headers() + reply.text()).contains(TAG) == hasAction);
+  }
+
+  @Test
+  void aBackupFailsInsteadOfLosingTags(@TempDir Path directory) throws Exception {
+    keyWith(
+        "backup",
+        List.of(statement("Allow", "*", "s3:GetObject", "s3:GetObjectVersion", "s3:List*")));
+
+    server.run(
+        directory,
+        "bash",
+        """
+        export KITTEN_TOKEN=backup:a-password
+        fails kittenfs backup saved.tar 2>refusal
+        grep s3:GetObjectTagging refusal
+        fails kittenfs mirror kv:box/ kv:copy/ 2>refusal
+        grep s3:GetObjectTagging refusal
+        """);
   }
 
   @Test
