@@ -57,7 +57,7 @@ class FeedOfAStoreIT {
   private FeedPage page(FeedCursor since) {
     return store
         .feed()
-        .page(new FeedRequest("a/", FeedCursor.parse(since.text()), true, 100, false));
+        .page(new FeedRequest("a/", FeedCursor.parse(since.text()), true, 100, false, Map.of()));
   }
 
   private Map<String, String> readAll() {

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.google.common.base.Preconditions;
+import java.time.Instant;
+import java.util.Map;
 
 /**
  * Asks the leader of a group for changes: the body of {@code POST /local/changes}.
@@ -12,6 +14,7 @@ import com.google.common.base.Preconditions;
  *     their memory reaches
  * @param limit roughly how many changes are wanted
  * @param objects whether the page has {@link ObjectChange}s, and so no new tags or times to live
+ * @param closedUntil by bucket, the time up to which the consumer must not learn of deletions
  */
 public record FeedRequest(
     String prefix,
@@ -19,7 +22,9 @@ public record FeedRequest(
     boolean durable,
     int limit,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        boolean objects) {
+        boolean objects,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        Map<String, Instant> closedUntil) {
   /** Checks that nothing is missing. */
   public FeedRequest {
     Preconditions.checkArgument(prefix != null && cursor != null && limit > 0);

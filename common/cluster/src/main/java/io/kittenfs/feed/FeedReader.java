@@ -12,9 +12,11 @@ import io.kittenfs.wire.FeedPosition;
 import io.kittenfs.wire.FeedRequest;
 import io.kittenfs.wire.ListedKey;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -50,6 +52,7 @@ public final class FeedReader {
   private final String prefix;
   private final boolean isDurable;
   private final boolean isOfObjects;
+  private final Map<String, Instant> closedUntil;
   private final UUID cluster;
 
   /** What precedes the positions in a cursor: digests of the cluster and of the question. */
@@ -58,15 +61,27 @@ public final class FeedReader {
   private FeedCursor cursor;
 
   /**
+   * @param closedUntil as in a {@link FeedRequest}
    * @throws KittenException GONE for a cursor of another cluster, INVALID_REQUEST for any other
    *     wrong one
    */
-  public FeedReader(GroupFeeds feeds, String prefix, String since, boolean isDurable) {
-    this(feeds, prefix, since, isDurable, false);
+  public FeedReader(
+      GroupFeeds feeds,
+      String prefix,
+      String since,
+      boolean isDurable,
+      Map<String, Instant> closedUntil) {
+    this(feeds, prefix, since, isDurable, false, closedUntil);
   }
 
   private FeedReader(
-      GroupFeeds feeds, String prefix, String since, boolean isDurable, boolean isOfObjects) {
+      GroupFeeds feeds,
+      String prefix,
+      String since,
+      boolean isDurable,
+      boolean isOfObjects,
+      Map<String, Instant> closedUntil) {
+    this.closedUntil = closedUntil;
     this.isOfObjects = isOfObjects;
     this.feeds = feeds;
     this.prefix = prefix;
@@ -92,7 +107,7 @@ public final class FeedReader {
 
   /** A reader whose pages have {@link io.kittenfs.wire.ObjectChange}s. */
   public static FeedReader ofObjects(GroupFeeds feeds, String prefix, String since) {
-    return new FeedReader(feeds, prefix, since, true, true);
+    return new FeedReader(feeds, prefix, since, true, true, Map.of());
   }
 
   private static String digest(String text) {
@@ -151,7 +166,8 @@ public final class FeedReader {
                     cursor,
                     isDurable,
                     Math.max(MIN_KEYS_PER_GROUP, PAGE_KEYS / groups.size()),
-                    isOfObjects));
+                    isOfObjects,
+                    closedUntil));
       } catch (KittenException e) {
         failure = Optional.of("Group " + group + " does not report its changes: " + e.getMessage());
         continue;

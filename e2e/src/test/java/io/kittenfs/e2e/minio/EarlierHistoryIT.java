@@ -98,6 +98,10 @@ class EarlierHistoryIT {
 
     private final List<String> steps = new ArrayList<>();
 
+    /** A cursor of the feed from before all deletions. */
+    private final String cursor =
+        root.basic("GET", "/kv:changes?prefix=" + bucket + "/", "").json().path("cursor").asText();
+
     Tenants() {
       List.of("first", "second").forEach(policy -> setPolicy(policy, "elsewhere/*"));
       for (String user : List.of("ann", "bob")) {
@@ -228,6 +232,8 @@ class EarlierHistoryIT {
           assertThat(done(caller.basic("GET", "/kv:changes" + scope + "&since=start", "")).text())
               .as("the feed of %s after %s", name, steps)
               .matches(text -> isOwner || !text.contains(KEY));
+          Reply resumed = caller.basic("GET", "/kv:changes" + scope + "&since=" + cursor, "");
+          assertThat(resumed.status()).as(resumed::text).isEqualTo(isOwner ? 200 : 410);
         } else {
           done(caller.basic("GET", "/kv:versions?prefix=", ""));
         }

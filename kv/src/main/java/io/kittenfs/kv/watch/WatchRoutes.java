@@ -20,6 +20,7 @@ import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -90,7 +91,11 @@ public final class WatchRoutes {
             subscriptions.feeds(),
             prefix,
             exchange.header("Last-Event-ID").or(() -> query.get("since")).orElse("now"),
-            query.get("durable").isEmpty() || query.flag("durable"));
+            query.get("durable").isEmpty() || query.flag("durable"),
+            control
+                .tokenOf(exchange)
+                .map(token -> control.history().closedNames(token, prefix))
+                .orElse(Map.of()));
     return subscriptions.serve(
         exchange,
         reader,

@@ -1,5 +1,6 @@
 package io.kittenfs.store.feed;
 
+import io.kittenfs.model.BucketName;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.VersionId;
@@ -25,11 +26,14 @@ final class ChangedKeys {
 
   private final Map<Key, ListedKey> found = new LinkedHashMap<>();
   private final boolean isOfObjects;
+  private final Map<String, Instant> closedUntil;
   private int room;
+  private boolean hasClosedDeletion;
 
   ChangedKeys(FeedRequest request) {
     this.room = request.limit();
     this.isOfObjects = request.objects();
+    this.closedUntil = request.closedUntil();
   }
 
   boolean isFull() {
@@ -58,6 +62,12 @@ final class ChangedKeys {
       return;
     }
     if (value.isEmpty()) {
+      Instant earliest = mark.map(it -> it.metadata().written()).orElse(Metadata.timeOf(above));
+      hasClosedDeletion |=
+          BucketName.of(key)
+              .map(closedUntil::get)
+              .filter(end -> !earliest.isAfter(end))
+              .isPresent();
       add(
           isOfObjects
               ? removal(view, generation, key, mark)
@@ -128,6 +138,11 @@ final class ChangedKeys {
 
   private static Instant dateOf(Metadata change) {
     return change.hasOwnDates() ? change.written() : null;
+  }
+
+  /** Whether it names a deleted key of which the consumer must not learn. */
+  boolean hasClosedDeletion() {
+    return hasClosedDeletion;
   }
 
   boolean has(Key key) {

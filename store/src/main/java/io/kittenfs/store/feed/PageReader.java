@@ -38,6 +38,7 @@ final class PageReader {
   private final SlotState[] states = new SlotState[SlotTable.SLOTS];
   private final BitSet served = new BitSet();
   private final long newest;
+  private boolean hasClosedDeletion;
 
   PageReader(
       Database database, SlotStatesCache slotStates, RecentChanges recent, FeedRequest request) {
@@ -83,6 +84,9 @@ final class PageReader {
             walk(slots(slot -> behind.get(slot) && positions[slot].after().equals(after)), after));
       }
     }
+    if (hasClosedDeletion) {
+      return FeedPage.goneAfter(request.cursor());
+    }
     return new FeedPage(
         changes,
         new FeedCursor(List.of(positions)),
@@ -90,6 +94,11 @@ final class PageReader {
         served.stream()
             .anyMatch(slot -> positions[slot].hasBacklog() || positions[slot].version() < newest),
         false);
+  }
+
+  private List<ListedKey> entriesOf(ChangedKeys changes) {
+    hasClosedDeletion |= changes.hasClosedDeletion();
+    return changes.all();
   }
 
   private BitSet slots(IntPredicate condition) {
@@ -133,7 +142,7 @@ final class PageReader {
                 positions[slot] = new FeedPosition(newest, before.version(), "");
               }
             });
-    return changes.all();
+    return entriesOf(changes);
   }
 
   /**
@@ -197,6 +206,6 @@ final class PageReader {
                         .orElse(FeedPosition.at(before.version()));
               });
     }
-    return changes.all();
+    return entriesOf(changes);
   }
 }

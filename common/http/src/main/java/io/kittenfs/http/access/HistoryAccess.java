@@ -1,5 +1,6 @@
 package io.kittenfs.http.access;
 
+import com.google.common.collect.Maps;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.AccessToken;
@@ -7,8 +8,10 @@ import io.kittenfs.model.Action;
 import io.kittenfs.model.PastBucket;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.Versioning;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -76,35 +79,44 @@ public final class HistoryAccess {
     requireOwn(token, source);
   }
 
-  /**
-   * As {@link #requireOwn} for a request that only lists former values. Whoever may list the
-   * versions of all keys sees these names, too; otherwise a deleted bucket would stop the backups
-   * of a store.
-   */
+  /** As {@link #requireOwn}, for a request that lists only the names of former values. */
   void requireOwnNames(AccessToken token, String start) {
-    if (!token.mayForAll(Action.LIST_BUCKET_VERSIONS, "")) {
+    if (!seesAllNames(token)) {
       requireOwn(token, start);
     }
   }
 
+  /** The time of each deletion of a bucket whose earlier keys a token must not learn of. */
+  public Map<String, Instant> closedNames(AccessToken token, String start) {
+    return seesAllNames(token)
+        ? Map.of()
+        : Map.copyOf(Maps.transformValues(closedTo(token, start), PrefixRules.Deletion::time));
+  }
+
+  /** Without this exception, a deleted bucket would stop the backups of a whole store. */
+  private static boolean seesAllNames(AccessToken token) {
+    return token.mayForAll(Action.LIST_BUCKET_VERSIONS, "");
+  }
+
   /** Keeps the next owner of a deleted bucket from the objects that undo still has of it. */
   void requireOwn(AccessToken token, String start) {
-    if (token.has(AccessToken.Right.ADMIN)) {
-      return;
-    }
-    rules
-        .get()
-        .deletions()
+    closedTo(token, start)
         .forEach(
             (bucket, deletion) -> {
-              if ((start.startsWith(bucket + "/") || bucket.startsWith(start))
-                  && clock.instant().isBefore(deletion.keptUntil())
-                  && !deletion.owners().include(token, bucket)) {
-                throw new KittenException(
-                    ErrorCode.FORBIDDEN,
-                    "Undo keeps objects of an earlier bucket %s until %s. Until then, its history needs the admin right, or a token whose rights there are the same as at its deletion. Nothing was changed."
-                        .formatted(bucket, deletion.keptUntil().truncatedTo(ChronoUnit.SECONDS)));
-              }
+              throw new KittenException(
+                  ErrorCode.FORBIDDEN,
+                  "Undo keeps objects of an earlier bucket %s until %s. Until then, its history needs the admin right, or a token whose rights there are the same as at its deletion. Nothing was changed."
+                      .formatted(bucket, deletion.keptUntil().truncatedTo(ChronoUnit.SECONDS)));
             });
+  }
+
+  private Map<String, PrefixRules.Deletion> closedTo(AccessToken token, String start) {
+    return Maps.filterEntries(
+        rules.get().deletions(),
+        bucket ->
+            !token.has(AccessToken.Right.ADMIN)
+                && (start.startsWith(bucket.getKey() + "/") || bucket.getKey().startsWith(start))
+                && clock.instant().isBefore(bucket.getValue().keptUntil())
+                && !bucket.getValue().owners().include(token, bucket.getKey()));
   }
 }
