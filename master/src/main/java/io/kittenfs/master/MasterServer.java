@@ -305,6 +305,7 @@ public final class MasterServer implements Closeable {
                   new RebalanceRoutes(node, client, ofRebalances).addTo(forwarded);
                   new TokenRoutes(
                           node,
+                          tokens,
                           new NewTokens(machine.random(), Bulkhead.forLogins(scheduler)),
                           propagation,
                           settings)

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -52,21 +53,32 @@ public final class TokenCommands {
 
   /** The id of the token with this name or id. The old keys of a rotated one have only their id. */
   private static String idOf(RemoteKeys keys, String name) throws IOException {
-    List<String> ids =
-        list(keys).stream()
-            .filter(
-                it ->
-                    (it.token().name().equals(name) && !it.is(Account.Flag.ROTATED))
-                        || it.token().id().equals(name))
-            .map(it -> it.token().id())
-            .toList();
+    return onlyId(
+        keys,
+        it ->
+            (it.token().name().equals(name) && !it.is(Account.Flag.ROTATED))
+                || it.token().id().equals(name),
+        "There is no token " + name + ". kittenfs token ls lists all.",
+        "tokens");
+  }
+
+  /**
+   * The id of the one token that has a name.
+   *
+   * @param plural what the message calls several such tokens
+   */
+  static String onlyId(RemoteKeys keys, Predicate<TokenInfo> isNamed, String ifNone, String plural)
+      throws IOException {
+    List<String> ids = list(keys).stream().filter(isNamed).map(it -> it.token().id()).toList();
     if (ids.isEmpty()) {
-      throw new CommandFailure(
-          "There is no token " + name + ". kittenfs token ls lists all.", CommandFailure.NOT_FOUND);
+      throw new CommandFailure(ifNone, CommandFailure.NOT_FOUND);
     }
     if (ids.size() > 1) {
       throw new CommandFailure(
-          "Several tokens have this name. Give one of their ids: " + String.join(", ", ids));
+          "Several "
+              + plural
+              + " have this name. Give one of their ids: "
+              + String.join(", ", ids));
     }
     return ids.get(0);
   }

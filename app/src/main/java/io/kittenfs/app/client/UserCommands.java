@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine;
@@ -45,24 +44,14 @@ public final class UserCommands {
   record Self(String id, String user) {}
 
   private static String idOf(RemoteKeys keys, String name) throws IOException {
-    List<String> ids =
-        TokenCommands.list(keys).stream()
-            .filter(
-                it ->
-                    it.belongsToPerson()
-                        ? it.token().name().equals(name) || it.token().id().equals(name)
-                        : it.belongsToUser() && it.token().accessKey().equals(name))
-            .map(it -> it.token().id())
-            .toList();
-    if (ids.isEmpty()) {
-      throw new CommandFailure(
-          "There is no user " + name + ". kittenfs user ls lists all.", CommandFailure.NOT_FOUND);
-    }
-    if (ids.size() > 1) {
-      throw new CommandFailure(
-          "Several people have this name. Give one of their ids: " + String.join(", ", ids));
-    }
-    return ids.get(0);
+    return TokenCommands.onlyId(
+        keys,
+        it ->
+            it.belongsToPerson()
+                ? it.token().name().equals(name) || it.token().id().equals(name)
+                : it.belongsToUser() && it.token().accessKey().equals(name),
+        "There is no user " + name + ". kittenfs user ls lists all.",
+        "people");
   }
 
   /** Never from an argument, which other users of the machine can see. */

@@ -226,8 +226,8 @@ public record AccessToken(
   }
 
   /**
-   * Refuses a session the changes of keys, unless it has all rights of a person, who has nothing
-   * but sessions to begin with.
+   * Refuses to let a session create or delete keys, since those would outlast it. A person from a
+   * provider has no other way to log in, so their session may, unless a policy narrows it.
    */
   public void requireMayChangeKeys() {
     if (session != null && (session.hasPolicy() || account.person().isEmpty())) {

@@ -299,36 +299,8 @@ public final class MasterStore implements Closeable {
     return directory.facts();
   }
 
-  /**
-   * Whether a newer state may arrive in a moment. An emptied master may be about to copy the
-   * registry of another one. One that decides alone may be from a backup, which only workers can
-   * tell it.
-   */
-  boolean mayLearnMore() {
-    RegistrySnapshot now = registry.snapshot();
-    return now.isEmpty()
-        ? registrar.settledFor().isEmpty()
-        : decidesAlone(now) && facts().members().values().stream().anyMatch(MemberFacts::isPending);
-  }
-
-  /** Why a master that has lost its registry has not heard enough workers yet; else empty. */
-  Optional<String> whyOutdated() {
-    RegistrySnapshot now = registry.snapshot();
-    if (files.hasLost(now)) {
-      return Optional.of("This master has lost its registry. Start a worker of its cluster first.");
-    }
-    List<Integer> silent = now.unreportedWorkers();
-    return decidesAlone(now) && !silent.isEmpty() && 2 * silent.size() >= now.workers().size()
-        ? Optional.of(
-            ("This master has learned its cluster from too few workers, so it may lack the latest"
-                    + " tokens and settings. Start the workers %s, or remove those that are gone for"
-                    + " good with `kittenfs cluster rm INDEX`.")
-                .formatted(silent))
-        : Optional.empty();
-  }
-
-  private boolean decidesAlone(RegistrySnapshot now) {
-    return now.registryGroup().isEmpty() && election.isActing();
+  RegistryFreshness freshness() {
+    return new RegistryFreshness(registry, registrar, directory, files, election);
   }
 
   /** The present time, compared with the clocks of the workers. */

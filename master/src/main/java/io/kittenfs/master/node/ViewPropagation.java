@@ -76,10 +76,10 @@ public final class ViewPropagation {
   /** A change on top of an outdated registry would outrank the newer rules that workers have. */
   private void awaitNewestState(MasterNode node) {
     long end = scheduler.nanoTime() + MasterTimes.DEFAULT.grace().toNanos();
-    while (scheduler.nanoTime() - end < 0 && node.use(MasterStore::mayLearnMore)) {
+    while (scheduler.nanoTime() - end < 0 && node.use(store -> store.freshness().mayLearnMore())) {
       scheduler.sleepUninterruptibly(POLL_INTERVAL);
     }
-    node.use(MasterStore::whyOutdated)
+    node.use(store -> store.freshness().whyOutdated())
         .ifPresent(
             why -> {
               throw new KittenException(ErrorCode.UNAVAILABLE, why + " Nothing was changed.");

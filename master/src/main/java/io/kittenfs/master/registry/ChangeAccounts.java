@@ -49,22 +49,8 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
     return (row.equals(now.tokens()) ? now : now.with(row)).with(rules).answer(null);
   }
 
-  /** The tombstone of a person tells when they were removed. */
   private TokenRow without(TokenRow row, String id) {
-    Optional<AccessToken> found = row.find(it -> it.id().equals(id));
-    return found.isEmpty()
-        ? row
-        : found
-            .get()
-            .account()
-            .person()
-            .map(
-                person ->
-                    with(
-                        row,
-                        found.get().with(found.get().account().withPerson(person.removedAt(time)))))
-            .orElse(row)
-            .without(id, time);
+    return row.find(it -> it.id().equals(id)).isEmpty() ? row : row.removing(id, time);
   }
 
   private PrefixRules rulesAfter(PrefixRules before) {

@@ -4,6 +4,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.BucketSettings;
+import io.kittenfs.model.ChosenKeys;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.model.SettingsChange;
@@ -43,16 +44,7 @@ public record ChangeRules(SettingsChange change, Instant time, Duration keepDele
   private Stream<AccessToken> validTokens(RegistrySnapshot now) {
     List<AccessToken> stored = now.tokens().tokens();
     // The registry lacks the root user, whose service accounts it has.
-    AccessToken root =
-        new AccessToken(
-            AccessToken.ROOT,
-            "root",
-            "",
-            List.of(AccessToken.Right.ADMIN),
-            List.of(),
-            time,
-            null,
-            null);
+    AccessToken root = AccessToken.ofRoot(new ChosenKeys("root", "placeholder"));
     TokenResolver resolver =
         new TokenResolver(Stream.concat(Stream.of(root), stored.stream()), now.rules());
     return stored.stream()

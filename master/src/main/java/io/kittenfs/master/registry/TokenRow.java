@@ -133,6 +133,20 @@ record TokenRow(
     return of(all);
   }
 
+  /** As {@link #without}, and a person's tombstone records the time, to refuse older logins. */
+  TokenRow removing(String id, Instant now) {
+    Map<String, AccessToken> all = byId();
+    all.computeIfPresent(
+        id,
+        (same, token) ->
+            token
+                .account()
+                .person()
+                .map(person -> token.with(token.account().withPerson(person.removedAt(now))))
+                .orElse(token));
+    return of(all).without(id, now);
+  }
+
   private void bury(AccessToken token, Map<String, AccessToken> all, Instant now) {
     all.put(token.id(), token.tombstone(now.plus(TOMBSTONE)));
     childrenOf(token.id()).forEach(child -> bury(child, all, now));

@@ -39,6 +39,7 @@ import java.util.stream.Stream;
 public final class TokenRoutes {
   private static final String OWN_KEYS = "/ui/own/keys";
   private final MasterNode node;
+  private final AdmittedTokens admitted;
   private final NewTokens newTokens;
   private final ViewPropagation workers;
   private final MasterSettings settings;
@@ -47,8 +48,13 @@ public final class TokenRoutes {
    * @param workers passes changes on
    */
   public TokenRoutes(
-      MasterNode node, NewTokens newTokens, ViewPropagation workers, MasterSettings settings) {
+      MasterNode node,
+      AdmittedTokens admitted,
+      NewTokens newTokens,
+      ViewPropagation workers,
+      MasterSettings settings) {
     this.node = node;
+    this.admitted = admitted;
     this.newTokens = newTokens;
     this.workers = workers;
     this.settings = settings;
@@ -99,8 +105,7 @@ public final class TokenRoutes {
   private TokenResolver resolver() {
     return new TokenResolver(
         Stream.concat(
-            settings.http().s3().root().map(AccessToken::ofRoot).stream(),
-            new AdmittedTokens(node::tokens, settings.http().s3().openId()).get().stream()),
+            settings.http().s3().root().map(AccessToken::ofRoot).stream(), admitted.get().stream()),
         node.view().prefixRules());
   }
 
@@ -324,13 +329,7 @@ public final class TokenRoutes {
   }
 
   private void delete(Exchange exchange) {
-    String id = exchange.pathParameter("id");
-    node.view().tokens().stream()
-        .filter(it -> it.id().equals(id) && !it.wasDeleted() && it.account().person().isPresent())
-        .findAny()
-        .ifPresentOrElse(
-            person -> change(AccountChange.deleting(person)),
-            () -> workers.change(node, new DeleteToken(id, node.now())));
+    workers.change(node, new DeleteToken(exchange.pathParameter("id"), node.now()));
     exchange.status(204);
   }
 }

@@ -1,0 +1,51 @@
+package io.kittenfs.master.node;
+
+import io.kittenfs.master.membership.MemberDirectory;
+import io.kittenfs.master.membership.MemberFacts;
+import io.kittenfs.master.membership.Registrar;
+import io.kittenfs.master.registry.Registry;
+import io.kittenfs.master.registry.RegistrySnapshot;
+import io.kittenfs.master.standby.Election;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds out whether workers or other masters may have a newer state than this master. */
+record RegistryFreshness(
+    Registry registry,
+    Registrar registrar,
+    MemberDirectory directory,
+    MasterDirectory files,
+    Election election) {
+  /**
+   * Whether a newer state may arrive in a moment. An emptied master may be about to copy the
+   * registry of another one. One that decides alone may be from a backup, which only workers can
+   * tell it.
+   */
+  boolean mayLearnMore() {
+    RegistrySnapshot now = registry.snapshot();
+    return now.isEmpty()
+        ? registrar.settledFor().isEmpty()
+        : decidesAlone(now)
+            && directory.facts().members().values().stream().anyMatch(MemberFacts::isPending);
+  }
+
+  /** Why a master that has lost its registry has not heard enough workers yet; else empty. */
+  Optional<String> whyOutdated() {
+    RegistrySnapshot now = registry.snapshot();
+    if (files.hasLost(now)) {
+      return Optional.of("This master has lost its registry. Start a worker of its cluster first.");
+    }
+    List<Integer> silent = now.unreportedWorkers();
+    return decidesAlone(now) && !silent.isEmpty() && 2 * silent.size() >= now.workers().size()
+        ? Optional.of(
+            ("This master has learned its cluster from too few workers, so it may lack the latest"
+                    + " tokens and settings. Start the workers %s, or remove those that are gone for"
+                    + " good with `kittenfs cluster rm INDEX`.")
+                .formatted(silent))
+        : Optional.empty();
+  }
+
+  private boolean decidesAlone(RegistrySnapshot now) {
+    return now.registryGroup().isEmpty() && election.isActing();
+  }
+}
