@@ -3,7 +3,7 @@ package io.kittenfs.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
-import io.kittenfs.http.access.GuardedRoutes;
+import io.kittenfs.access.http.GuardedRoutes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.kittenfs.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.app.disks.ConfirmTime;
 import io.kittenfs.cluster.RemoteRules;
 import io.kittenfs.http.RawClient;
-import io.kittenfs.http.access.GuardedRoutes;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.model.Removal;
 import io.kittenfs.model.VersionId;

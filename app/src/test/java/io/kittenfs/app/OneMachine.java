@@ -3,12 +3,12 @@ package io.kittenfs.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ObjectArrays;
+import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.app.serve.KittenServer;
 import io.kittenfs.app.serve.ServerSettings;
 import io.kittenfs.fixture.LeasedPorts;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
-import io.kittenfs.http.access.GuardedRoutes;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintWriter;

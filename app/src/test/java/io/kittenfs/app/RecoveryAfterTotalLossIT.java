@@ -3,7 +3,7 @@ package io.kittenfs.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kittenfs.model.AccessToken;
+import io.kittenfs.access.AccessToken;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

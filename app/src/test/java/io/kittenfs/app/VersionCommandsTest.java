@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ImmutableList;
+import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.api.VersionEntry;
 import io.kittenfs.client.KittenClient;
-import io.kittenfs.http.access.GuardedRoutes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.kittenfs.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.e2e.dev.SharedCluster;
-import io.kittenfs.http.access.GuardedRoutes;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

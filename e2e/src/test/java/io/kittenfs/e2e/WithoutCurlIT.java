@@ -2,10 +2,10 @@ package io.kittenfs.e2e;
 
 import static org.awaitility.Awaitility.await;
 
+import io.kittenfs.access.routes.ClientSetup;
 import io.kittenfs.e2e.cluster.Cluster;
 import io.kittenfs.e2e.doors.Programs;
 import io.kittenfs.fixture.LeasedPorts;
-import io.kittenfs.master.routes.ClientSetup;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.kittenfs.kv;
 
 import com.google.common.io.Resources;
+import io.kittenfs.access.http.Access;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.http.access.Access;
 import io.kittenfs.http.server.Routes;
 import java.io.IOException;
 

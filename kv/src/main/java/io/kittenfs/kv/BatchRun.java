@@ -1,11 +1,11 @@
 package io.kittenfs.kv;
 
 import com.google.common.collect.Streams;
+import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Failures;
 import io.kittenfs.http.Problem;
-import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.KeyCall;

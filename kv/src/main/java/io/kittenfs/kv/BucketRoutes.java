@@ -1,21 +1,21 @@
 package io.kittenfs.kv;
 
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.AccessToken.Right;
+import io.kittenfs.access.Action;
+import io.kittenfs.access.http.Access;
+import io.kittenfs.access.http.AccessControl;
+import io.kittenfs.access.http.KeyActions;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.Query;
-import io.kittenfs.http.access.Access;
-import io.kittenfs.http.access.AccessControl;
-import io.kittenfs.http.access.KeyActions;
 import io.kittenfs.http.server.Route;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.BucketDirectory;
 import io.kittenfs.keys.DueRemovals;
-import io.kittenfs.model.AccessToken;
-import io.kittenfs.model.AccessToken.Right;
-import io.kittenfs.model.Action;
 import io.kittenfs.model.BucketName;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.LockRule;

@@ -17,7 +17,7 @@ import io.kittenfs.model.Gap;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Removal;
 import io.kittenfs.model.VersionId;
-import io.kittenfs.model.WireName;
+import io.kittenfs.text.WireName;
 import io.kittenfs.wire.FolderTotals;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;

@@ -3,11 +3,11 @@ package io.kittenfs.kv;
 import static io.kittenfs.error.KittenException.invalid;
 
 import com.google.common.collect.Iterables;
+import io.kittenfs.access.http.AccessControl;
+import io.kittenfs.access.http.KeyActions;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.http.access.AccessControl;
-import io.kittenfs.http.access.KeyActions;
 import io.kittenfs.http.request.Conditions;
 import io.kittenfs.http.request.EntityTags;
 import io.kittenfs.http.request.KeyPath;

@@ -3,6 +3,7 @@ package io.kittenfs.kv;
 import static io.kittenfs.error.KittenException.invalid;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
@@ -10,7 +11,6 @@ import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.JsonBodies;
-import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.PutOptions;

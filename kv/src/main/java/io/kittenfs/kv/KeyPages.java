@@ -2,12 +2,12 @@ package io.kittenfs.kv;
 
 import com.google.common.escape.Escaper;
 import com.google.common.html.HtmlEscapers;
+import io.kittenfs.access.http.UrlSignature;
 import io.kittenfs.api.ListingEntry;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.http.access.UrlSignature;
 import io.kittenfs.http.request.Accept;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.KeyListing;

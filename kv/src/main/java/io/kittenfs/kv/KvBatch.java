@@ -2,12 +2,12 @@ package io.kittenfs.kv;
 
 import static io.kittenfs.error.KittenException.invalid;
 
+import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Documents;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.keys.ClusterKeys;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package io.kittenfs.kv;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.kittenfs.access.http.Access;
+import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
-import io.kittenfs.http.access.Access;
-import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.request.Accept;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.KeyListing;

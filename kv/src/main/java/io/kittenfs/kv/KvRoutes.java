@@ -1,5 +1,8 @@
 package io.kittenfs.kv;
 
+import io.kittenfs.access.http.Access;
+import io.kittenfs.access.http.AccessControl;
+import io.kittenfs.access.http.KeyActions;
 import io.kittenfs.feed.Subscriptions;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Bulkheads;
@@ -7,9 +10,6 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.Query;
-import io.kittenfs.http.access.Access;
-import io.kittenfs.http.access.AccessControl;
-import io.kittenfs.http.access.KeyActions;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;

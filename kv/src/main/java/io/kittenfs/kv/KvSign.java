@@ -1,17 +1,17 @@
 package io.kittenfs.kv;
 
+import io.kittenfs.access.http.AccessControl;
+import io.kittenfs.access.http.UrlSignature;
 import io.kittenfs.api.SignedUrl;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.JsonBodies;
-import io.kittenfs.http.access.AccessControl;
-import io.kittenfs.http.access.UrlSignature;
 import io.kittenfs.http.request.KeyPath;
 import io.kittenfs.kv.zip.ZipRoute;
-import io.kittenfs.model.DurationText;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.PercentEncoding;
+import io.kittenfs.text.DurationText;
+import io.kittenfs.text.PercentEncoding;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,14 +1,14 @@
 package io.kittenfs.kv;
 
 import com.google.common.collect.Iterators;
+import io.kittenfs.access.http.AccessControl;
+import io.kittenfs.access.http.KeyActions;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.Query;
-import io.kittenfs.http.access.AccessControl;
-import io.kittenfs.http.access.KeyActions;
 import io.kittenfs.http.request.Conditions;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;

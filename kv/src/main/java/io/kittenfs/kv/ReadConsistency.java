@@ -7,7 +7,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Query;
 import io.kittenfs.keys.ReadSource;
-import io.kittenfs.model.DurationText;
+import io.kittenfs.text.DurationText;
 import io.kittenfs.wire.KvProtocol;
 import java.math.RoundingMode;
 import java.time.Duration;

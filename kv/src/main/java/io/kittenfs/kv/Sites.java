@@ -1,9 +1,9 @@
 package io.kittenfs.kv;
 
+import io.kittenfs.access.http.AccessControl;
+import io.kittenfs.access.http.UrlSignature;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.http.access.AccessControl;
-import io.kittenfs.http.access.UrlSignature;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.keys.Value;

@@ -2,7 +2,7 @@ package io.kittenfs.kv;
 
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.model.DurationText;
+import io.kittenfs.text.DurationText;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,18 +1,18 @@
 package io.kittenfs.kv;
 
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.http.Access;
+import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.api.VersionEntry;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Bulkheads;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
-import io.kittenfs.http.access.Access;
-import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.PutOptions;
 import io.kittenfs.keys.ReadSource;
 import io.kittenfs.keys.VersionListing;
-import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.Gap;
 import io.kittenfs.model.GivenVersion;
 import io.kittenfs.model.InternalKeys;

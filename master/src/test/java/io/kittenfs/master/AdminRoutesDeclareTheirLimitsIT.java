@@ -1,7 +1,7 @@
 package io.kittenfs.master;
 
-import static io.kittenfs.http.access.GuardedRoutes.SECRET;
-import static io.kittenfs.http.access.GuardedRoutes.bearer;
+import static io.kittenfs.access.http.GuardedRoutes.SECRET;
+import static io.kittenfs.access.http.GuardedRoutes.bearer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.cluster.RemoteRules;

@@ -1,13 +1,13 @@
 package io.kittenfs.master;
 
-import static io.kittenfs.http.access.GuardedRoutes.SECRET;
-import static io.kittenfs.http.access.GuardedRoutes.bearer;
+import static io.kittenfs.access.http.GuardedRoutes.SECRET;
+import static io.kittenfs.access.http.GuardedRoutes.bearer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.cluster.TokenUses;
-import io.kittenfs.http.access.GuardedRoutes;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;

@@ -1,8 +1,9 @@
 package io.kittenfs.master;
 
+import io.kittenfs.access.ClusterSecret;
+import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
-import io.kittenfs.http.access.GuardedRoutes;
 import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.http.server.LoopbackSettings;
 import io.kittenfs.leveldb.TestEngine;
@@ -10,7 +11,6 @@ import io.kittenfs.log.Fsync;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.master.standby.JoinSettings;
-import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.SlotTable;
 import java.io.IOException;
 import java.net.URI;

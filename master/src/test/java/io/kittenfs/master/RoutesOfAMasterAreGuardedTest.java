@@ -1,12 +1,12 @@
 package io.kittenfs.master;
 
-import static io.kittenfs.http.access.GuardedRoutes.SECRET;
-import static io.kittenfs.http.access.GuardedRoutes.bearer;
+import static io.kittenfs.access.http.GuardedRoutes.SECRET;
+import static io.kittenfs.access.http.GuardedRoutes.bearer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ObjectArrays;
-import io.kittenfs.http.access.GuardedRoutes;
+import io.kittenfs.access.http.GuardedRoutes;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,6 @@
 package io.kittenfs.master;
 
-import io.kittenfs.http.access.GuardedRoutes;
+import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.http.server.LoggedRoutes;
 import io.kittenfs.master.node.MasterSettings;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package io.kittenfs.master;
 
-import static io.kittenfs.http.access.GuardedRoutes.SECRET;
-import static io.kittenfs.http.access.GuardedRoutes.bearer;
+import static io.kittenfs.access.http.GuardedRoutes.SECRET;
+import static io.kittenfs.access.http.GuardedRoutes.bearer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.http.Reply;
-import io.kittenfs.http.access.GuardedRoutes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -2,10 +2,10 @@ package io.kittenfs.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.access.AccessToken;
 import io.kittenfs.fixture.Samples;
 import io.kittenfs.fixture.Seeds;
 import io.kittenfs.master.node.ViewChanges;
-import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.PeerId;

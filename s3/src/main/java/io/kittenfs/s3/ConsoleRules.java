@@ -1,9 +1,9 @@
 package io.kittenfs.s3;
 
+import io.kittenfs.access.http.Access;
+import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Problem;
-import io.kittenfs.http.access.Access;
-import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.Route;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.model.BucketName;

@@ -2,11 +2,11 @@ package io.kittenfs.s3;
 
 import com.google.common.base.Ascii;
 import com.google.common.primitives.Longs;
+import io.kittenfs.access.http.Access;
+import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.http.access.Access;
-import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.PartKey;

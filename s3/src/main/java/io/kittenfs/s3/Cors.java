@@ -1,11 +1,11 @@
 package io.kittenfs.s3;
 
 import com.google.common.net.HttpHeaders;
+import io.kittenfs.access.http.AccessControl;
+import io.kittenfs.access.http.BrowserGuard;
+import io.kittenfs.access.http.CrossOrigin;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.http.access.AccessControl;
-import io.kittenfs.http.access.BrowserGuard;
-import io.kittenfs.http.access.CrossOrigin;
 import io.kittenfs.http.server.HostNames;
 import io.kittenfs.model.CorsRule;
 import io.kittenfs.model.PrefixRules;

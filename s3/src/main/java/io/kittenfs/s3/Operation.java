@@ -8,7 +8,7 @@ import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Multimaps;
 import com.google.errorprone.annotations.Immutable;
-import io.kittenfs.model.Action;
+import io.kittenfs.access.Action;
 import io.kittenfs.s3.events.BucketListener;
 import io.kittenfs.s3.operations.FixedSettings;
 import io.kittenfs.s3.operations.ObjectRoutes;

@@ -1,11 +1,11 @@
 package io.kittenfs.s3;
 
-import io.kittenfs.http.access.AccessControl;
-import io.kittenfs.http.access.CrossOrigin;
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Action;
+import io.kittenfs.access.http.AccessControl;
+import io.kittenfs.access.http.CrossOrigin;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.ClusterKeys;
-import io.kittenfs.model.AccessToken;
-import io.kittenfs.model.Action;
 import io.kittenfs.model.PastBucket;
 import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.s3.operations.BucketList;

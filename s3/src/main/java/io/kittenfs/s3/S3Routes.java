@@ -1,5 +1,8 @@
 package io.kittenfs.s3;
 
+import io.kittenfs.access.http.Access;
+import io.kittenfs.access.http.AccessControl;
+import io.kittenfs.access.signon.SecurityTokenService;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.feed.Subscriptions;
@@ -8,8 +11,6 @@ import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Bulkheads;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.NonBlockingRoute;
-import io.kittenfs.http.access.Access;
-import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.HostNames;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.http.server.S3Settings;
@@ -26,7 +27,6 @@ import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Signer;
 import io.kittenfs.s3.protocol.Target;
-import io.kittenfs.s3.sessions.SecurityTokenService;
 import io.kittenfs.s3.signature.Signatures;
 import io.kittenfs.s3.uploads.FormUploads;
 import io.kittenfs.tasks.Scheduler;

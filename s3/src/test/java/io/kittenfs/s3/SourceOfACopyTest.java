@@ -3,7 +3,7 @@ package io.kittenfs.s3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.http.Reply;
-import io.kittenfs.model.PercentEncoding;
+import io.kittenfs.text.PercentEncoding;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
-import io.kittenfs.model.WireName;
 import io.kittenfs.simulation.checks.Reply;
+import io.kittenfs.text.WireName;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

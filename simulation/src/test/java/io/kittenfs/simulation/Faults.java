@@ -2,8 +2,8 @@ package io.kittenfs.simulation;
 
 import io.kittenfs.fixture.BitRot;
 import io.kittenfs.fixture.FilesBelow;
-import io.kittenfs.model.WireName;
 import io.kittenfs.simulation.checks.Reply;
+import io.kittenfs.text.WireName;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.kittenfs.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.files.FileSystems;
-import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.ExchangeInMemory;
 import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.http.server.Port;

@@ -3,7 +3,7 @@ package io.kittenfs.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kittenfs.http.access.GuardedRoutes;
+import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.model.PastBucket;
 import io.kittenfs.simulation.checks.Reply;
 import java.io.IOException;

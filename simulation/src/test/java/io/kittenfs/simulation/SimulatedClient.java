@@ -2,7 +2,7 @@ package io.kittenfs.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.http.access.GuardedRoutes;
+import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.machine.Machine;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeUrl;

@@ -1,5 +1,6 @@
 package io.kittenfs.worker;
 
+import io.kittenfs.access.http.Access;
 import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.cluster.ClusterClient;
 import io.kittenfs.cluster.Jitter;
@@ -14,7 +15,6 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.ProgressReports;
-import io.kittenfs.http.access.Access;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.RuleChanges;

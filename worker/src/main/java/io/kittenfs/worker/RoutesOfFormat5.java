@@ -1,8 +1,8 @@
 package io.kittenfs.worker;
 
+import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.KeyRoute;
-import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.kv.ValueHandler;
 import io.kittenfs.model.Key;

@@ -4,7 +4,7 @@ import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.model.ClockSkew;
 import io.kittenfs.model.MemberState;
 import io.kittenfs.model.NodeUrl;
-import io.kittenfs.model.WireName;
+import io.kittenfs.text.WireName;
 import io.kittenfs.wire.EntriesPage;
 import io.kittenfs.wire.UsageStats;
 import io.kittenfs.wire.WorkerEntries;

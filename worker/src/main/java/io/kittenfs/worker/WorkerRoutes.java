@@ -1,21 +1,21 @@
 package io.kittenfs.worker;
 
+import io.kittenfs.access.http.Access;
 import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
-import io.kittenfs.http.access.Access;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.ReadSource;
 import io.kittenfs.kv.NamedIds;
 import io.kittenfs.kv.ValueHandler;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.SlotTable;
-import io.kittenfs.model.WireName;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.keys.BodyRules;
 import io.kittenfs.store.keys.StoreKeys;
+import io.kittenfs.text.WireName;
 import io.kittenfs.transport.NodeClient;
 import io.kittenfs.wire.ClusterMap;
 import io.kittenfs.wire.KvProtocol;

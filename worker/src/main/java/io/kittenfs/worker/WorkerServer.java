@@ -1,6 +1,8 @@
 package io.kittenfs.worker;
 
 import com.google.common.io.Closer;
+import io.kittenfs.access.http.AccessControl;
+import io.kittenfs.access.http.AdmittedTokens;
 import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.cluster.ClusterClient;
 import io.kittenfs.cluster.Jitter;
@@ -9,15 +11,13 @@ import io.kittenfs.cluster.TokenUses;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.PrivateDirectory;
 import io.kittenfs.files.SpaceGuard;
-import io.kittenfs.http.access.AccessControl;
-import io.kittenfs.http.access.AdmittedTokens;
 import io.kittenfs.http.server.Port;
 import io.kittenfs.kv.ApiDescription;
 import io.kittenfs.leveldb.Engine;
-import io.kittenfs.model.WireName;
 import io.kittenfs.store.runtime.ClusterBuckets;
 import io.kittenfs.tasks.Openable;
 import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.text.WireName;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.transport.NodeClient;
 import io.kittenfs.wire.ClusterView;

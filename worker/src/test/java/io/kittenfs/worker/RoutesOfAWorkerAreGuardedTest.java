@@ -1,14 +1,14 @@
 package io.kittenfs.worker;
 
-import static io.kittenfs.http.access.GuardedRoutes.SECRET;
-import static io.kittenfs.http.access.GuardedRoutes.bearer;
+import static io.kittenfs.access.http.GuardedRoutes.SECRET;
+import static io.kittenfs.access.http.GuardedRoutes.bearer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.common.collect.ObjectArrays;
-import io.kittenfs.http.access.GuardedRoutes;
-import io.kittenfs.model.AccessToken;
-import io.kittenfs.model.AccessToken.Right;
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.AccessToken.Right;
+import io.kittenfs.access.http.GuardedRoutes;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.kittenfs.worker;
 
-import io.kittenfs.http.access.GuardedRoutes;
+import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.http.server.LoggedRoutes;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.kittenfs.worker;
 
+import io.kittenfs.access.AccessToken;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.fixture.Samples;
@@ -7,7 +8,6 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.server.HttpService;
 import io.kittenfs.http.server.LoopbackSettings;
-import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.MemberState;
 import io.kittenfs.model.NodeIdentity;

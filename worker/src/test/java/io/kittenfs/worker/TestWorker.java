@@ -1,12 +1,12 @@
 package io.kittenfs.worker;
 
+import io.kittenfs.access.ClusterSecret;
+import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
-import io.kittenfs.http.access.GuardedRoutes;
 import io.kittenfs.http.server.LoopbackSettings;
 import io.kittenfs.leveldb.TestEngine;
 import io.kittenfs.log.Fsync;
-import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.keys.BodyRules;

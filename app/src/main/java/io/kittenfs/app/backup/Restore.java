@@ -19,7 +19,7 @@ import io.kittenfs.app.minio.MinioDrives;
 import io.kittenfs.app.minio.MinioImport;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.GivenVersion;
-import io.kittenfs.wire.SavedSettings;
+import io.kittenfs.wire.backup.SavedSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

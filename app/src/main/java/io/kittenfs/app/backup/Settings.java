@@ -12,7 +12,7 @@ import io.kittenfs.master.registry.RestoreSettings;
 import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.Gap;
 import io.kittenfs.model.PublicPrefixes;
-import io.kittenfs.wire.SavedSettings;
+import io.kittenfs.wire.backup.SavedSettings;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;

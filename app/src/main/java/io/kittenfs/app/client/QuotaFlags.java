@@ -4,7 +4,7 @@ import com.google.common.base.Ascii;
 import io.kittenfs.cli.ByteSize;
 import io.kittenfs.cli.Readings;
 import io.kittenfs.client.internal.Call;
-import io.kittenfs.model.SizeText;
+import io.kittenfs.text.SizeText;
 import java.util.Optional;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;

@@ -2,12 +2,12 @@ package io.kittenfs.app.client;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Action;
 import io.kittenfs.api.Token;
 import io.kittenfs.client.Body;
 import io.kittenfs.client.internal.Call;
-import io.kittenfs.model.AccessToken;
-import io.kittenfs.model.Action;
-import io.kittenfs.model.WireName;
+import io.kittenfs.text.WireName;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.kittenfs.app.client;
 
 import io.kittenfs.cli.Readings;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.DurationText;
-import io.kittenfs.model.TimeText;
+import io.kittenfs.text.DurationText;
+import io.kittenfs.text.TimeText;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;

@@ -2,13 +2,13 @@ package io.kittenfs.app.client;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
+import io.kittenfs.access.Account;
+import io.kittenfs.access.routes.ClientSetup;
 import io.kittenfs.api.Token;
 import io.kittenfs.cli.TimeSpan;
 import io.kittenfs.client.internal.Call;
-import io.kittenfs.master.routes.ClientSetup;
-import io.kittenfs.model.Account;
 import io.kittenfs.model.BucketName;
-import io.kittenfs.model.WireName;
+import io.kittenfs.text.WireName;
 import io.kittenfs.wire.TokenInfo;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;

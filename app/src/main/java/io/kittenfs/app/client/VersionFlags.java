@@ -2,7 +2,7 @@ package io.kittenfs.app.client;
 
 import io.kittenfs.cli.Readings;
 import io.kittenfs.client.internal.Call;
-import io.kittenfs.model.DurationText;
+import io.kittenfs.text.DurationText;
 import java.util.Optional;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;

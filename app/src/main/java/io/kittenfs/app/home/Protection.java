@@ -1,8 +1,8 @@
 package io.kittenfs.app.home;
 
 import com.google.common.io.BaseEncoding;
+import io.kittenfs.access.ClusterSecret;
 import io.kittenfs.files.TextFile;
-import io.kittenfs.model.ClusterSecret;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

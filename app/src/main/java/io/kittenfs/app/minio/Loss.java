@@ -2,7 +2,7 @@ package io.kittenfs.app.minio;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.Enums;
-import io.kittenfs.model.WireName;
+import io.kittenfs.text.WireName;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.Set;

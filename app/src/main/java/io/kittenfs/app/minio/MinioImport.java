@@ -17,7 +17,7 @@ import io.kittenfs.master.registry.RestoreSettings;
 import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.wire.KvProtocol;
-import io.kittenfs.wire.SavedSettings;
+import io.kittenfs.wire.backup.SavedSettings;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;

@@ -3,7 +3,7 @@ package io.kittenfs.app.minio;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import io.kittenfs.wire.PolicyStatement;
+import io.kittenfs.access.policy.PolicyStatement;
 import io.kittenfs.wire.WireJson;
 import java.util.List;
 

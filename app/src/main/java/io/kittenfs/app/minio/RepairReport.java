@@ -6,7 +6,7 @@ import io.kittenfs.app.client.ClientCommand;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.FailureLog;
 import io.kittenfs.error.ErrorCode;
-import io.kittenfs.model.WireName;
+import io.kittenfs.text.WireName;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.concurrent.atomic.AtomicReference;

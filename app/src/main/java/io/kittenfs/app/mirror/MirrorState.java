@@ -2,7 +2,7 @@ package io.kittenfs.app.mirror;
 
 import com.google.common.base.Preconditions;
 import io.kittenfs.model.InternalKeys;
-import io.kittenfs.model.WireName;
+import io.kittenfs.text.WireName;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

@@ -2,7 +2,7 @@ package io.kittenfs.app.serve;
 
 import io.kittenfs.cli.Readings;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.SizeText;
+import io.kittenfs.text.SizeText;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.kittenfs.app.serve;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.cli.S3Options;
 import io.kittenfs.client.internal.Call;
-import io.kittenfs.model.PercentEncoding;
+import io.kittenfs.text.PercentEncoding;
 import io.kittenfs.wire.KvProtocol;
 import java.io.Closeable;
 import java.io.IOException;

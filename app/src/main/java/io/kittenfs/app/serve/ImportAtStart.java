@@ -2,6 +2,7 @@ package io.kittenfs.app.serve;
 
 import com.google.common.base.Joiner;
 import com.google.common.collect.Lists;
+import io.kittenfs.access.ChosenKeys;
 import io.kittenfs.api.ClusterProblem;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
@@ -11,7 +12,6 @@ import io.kittenfs.app.minio.MinioDrives;
 import io.kittenfs.app.minio.MinioImport;
 import io.kittenfs.http.server.ImportState;
 import io.kittenfs.http.server.S3Settings;
-import io.kittenfs.model.ChosenKeys;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

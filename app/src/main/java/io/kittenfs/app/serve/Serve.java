@@ -1,5 +1,6 @@
 package io.kittenfs.app.serve;
 
+import io.kittenfs.access.ChosenKeys;
 import io.kittenfs.app.client.ClientCommand;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.disks.ServerDisks;
@@ -18,7 +19,6 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.http.server.AccessLogFile;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.machine.SystemMachine;
-import io.kittenfs.model.ChosenKeys;
 import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.worker.WorkerMachine;
 import io.kittenfs.worker.groups.storage.ClassArchiveWarmUp;

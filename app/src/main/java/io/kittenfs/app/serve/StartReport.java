@@ -1,5 +1,6 @@
 package io.kittenfs.app.serve;
 
+import io.kittenfs.access.ChosenKeys;
 import io.kittenfs.app.home.Home;
 import io.kittenfs.app.home.NodeFlags;
 import io.kittenfs.app.home.ThisProgram;
@@ -7,7 +8,6 @@ import io.kittenfs.cli.S3Options;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.master.standby.Role;
-import io.kittenfs.model.ChosenKeys;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.wire.DiskFault;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package io.kittenfs.app.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.http.RawClient;
-import io.kittenfs.http.access.GuardedRoutes;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.nio.file.Path;

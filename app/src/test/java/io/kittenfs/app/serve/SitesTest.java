@@ -2,9 +2,9 @@ package io.kittenfs.app.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
-import io.kittenfs.http.access.GuardedRoutes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

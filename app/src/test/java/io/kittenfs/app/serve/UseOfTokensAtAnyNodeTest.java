@@ -1,13 +1,13 @@
 package io.kittenfs.app.serve;
 
-import static io.kittenfs.http.access.GuardedRoutes.SECRET;
+import static io.kittenfs.access.http.GuardedRoutes.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.api.Token;
 import io.kittenfs.client.KittenClient;
 import io.kittenfs.http.RawClient;
-import io.kittenfs.http.access.GuardedRoutes;
 import io.kittenfs.model.NodeUrl;
 import java.io.IOException;
 import java.nio.file.Path;

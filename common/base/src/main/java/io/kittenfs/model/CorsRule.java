@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.text.Stars;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,6 +1,7 @@
 package io.kittenfs.model;
 
 import com.google.common.collect.ImmutableList;
+import io.kittenfs.text.WireName;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;

@@ -1,5 +1,7 @@
 package io.kittenfs.model;
 
+import io.kittenfs.text.WireName;
+
 /** The state of a worker, by the heartbeats that the master receives. */
 public enum MemberState implements WireName {
   /** Its heartbeats arrive. */

@@ -3,6 +3,7 @@ package io.kittenfs.model;
 import com.google.common.base.Ascii;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.text.WireName;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;

@@ -10,6 +10,8 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multimaps;
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.FormerOwners;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.google.common.base.CharMatcher;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.text.Stars;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

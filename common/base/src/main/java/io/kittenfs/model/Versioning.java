@@ -1,5 +1,7 @@
 package io.kittenfs.model;
 
+import io.kittenfs.text.WireName;
+
 /** Whether a bucket keeps versions. */
 public enum Versioning implements WireName {
   /** It never did. */

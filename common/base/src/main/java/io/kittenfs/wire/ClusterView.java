@@ -1,7 +1,7 @@
 package io.kittenfs.wire;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.kittenfs.model.AccessToken;
+import io.kittenfs.access.AccessToken;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.PrefixRules;

@@ -1,6 +1,6 @@
 package io.kittenfs.wire;
 
-import io.kittenfs.model.WireName;
+import io.kittenfs.text.WireName;
 import java.util.Objects;
 
 /**

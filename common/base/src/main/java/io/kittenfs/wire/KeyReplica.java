@@ -1,7 +1,7 @@
 package io.kittenfs.wire;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.kittenfs.model.WireName;
+import io.kittenfs.text.WireName;
 
 /**
  * A worker's copy of a key: the response to {@code GET /local/explain/{key}}.

@@ -2,8 +2,8 @@ package io.kittenfs.wire;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.kittenfs.access.Account;
 import io.kittenfs.api.Token;
-import io.kittenfs.model.Account;
 
 /**
  * A token as {@code /tokens} shows it.

@@ -2,8 +2,8 @@ package io.kittenfs.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.model.AccessToken;
-import io.kittenfs.model.AccessToken.Right;
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.AccessToken.Right;
 import io.kittenfs.model.SlotTable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

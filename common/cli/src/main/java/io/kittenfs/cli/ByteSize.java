@@ -1,6 +1,6 @@
 package io.kittenfs.cli;
 
-import io.kittenfs.model.SizeText;
+import io.kittenfs.text.SizeText;
 import java.util.Optional;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;

@@ -1,5 +1,6 @@
 package io.kittenfs.cli;
 
+import io.kittenfs.access.ClusterSecret;
 import io.kittenfs.cli.NodeProtection.Fact;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -9,7 +10,6 @@ import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.log.Fsync;
-import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.tls.TlsFiles;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.kittenfs.cli;
 
+import io.kittenfs.access.ClusterSecret;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.ClusterSecret;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.EnumSet;

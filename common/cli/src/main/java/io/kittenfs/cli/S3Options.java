@@ -1,10 +1,10 @@
 package io.kittenfs.cli;
 
 import com.google.common.net.InternetDomainName;
+import io.kittenfs.access.ChosenKeys;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.model.BucketName;
-import io.kittenfs.model.ChosenKeys;
 import io.kittenfs.model.LockRule;
 import java.time.Duration;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.kittenfs.cli;
 
 import static io.kittenfs.error.KittenException.invalid;
 
+import io.kittenfs.access.ClusterSecret;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.Directories;
 import io.kittenfs.files.TextFile;
-import io.kittenfs.model.ClusterSecret;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.kittenfs.cli;
 
-import io.kittenfs.model.DurationText;
+import io.kittenfs.text.DurationText;
 import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.ITypeConverter;

@@ -3,9 +3,9 @@ package io.kittenfs.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.http.access.GuardedRoutes;
 import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.log.Fsync;

@@ -1,9 +1,9 @@
 package io.kittenfs.cluster;
 
+import io.kittenfs.access.AccountChange;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.keys.RuleChanges;
-import io.kittenfs.model.AccountChange;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.model.SettingsChange;

@@ -1,6 +1,6 @@
 package io.kittenfs.cluster;
 
-import io.kittenfs.model.AccessToken;
+import io.kittenfs.access.AccessToken;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.tasks.Scheduler;

@@ -1,12 +1,12 @@
 package io.kittenfs.keys;
 
 import com.google.common.collect.Iterators;
+import io.kittenfs.access.AccessToken;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.error.Remedies;
 import io.kittenfs.http.request.MediaTypes;
-import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Key;

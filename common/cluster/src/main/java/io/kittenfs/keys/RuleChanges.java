@@ -1,6 +1,6 @@
 package io.kittenfs.keys;
 
-import io.kittenfs.model.AccountChange;
+import io.kittenfs.access.AccountChange;
 import io.kittenfs.model.SettingsChange;
 import java.util.Optional;
 import java.util.function.Consumer;

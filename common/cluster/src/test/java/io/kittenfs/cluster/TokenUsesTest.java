@@ -2,9 +2,9 @@ package io.kittenfs.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.access.AccessToken;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.AccessToken;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.transport.AdjustableClock;
 import java.time.Duration;

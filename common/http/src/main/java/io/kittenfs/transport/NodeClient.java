@@ -1,7 +1,7 @@
 package io.kittenfs.transport;
 
+import io.kittenfs.access.ClusterSecret;
 import io.kittenfs.error.ErrorCode;
-import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.NodeAddress;

@@ -1,6 +1,6 @@
 package io.kittenfs.transport;
 
-import io.kittenfs.model.PercentEncoding;
+import io.kittenfs.text.PercentEncoding;
 
 /** Path and query of a request, percent-encoded. Used by one thread. */
 public final class RequestTarget {

@@ -2,9 +2,9 @@ package io.kittenfs.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.access.Person;
 import io.kittenfs.fixture.Seeds;
 import io.kittenfs.http.RequestNotes.Sender;
-import io.kittenfs.model.Person;
 import org.junit.jupiter.api.Test;
 
 /** The history has only ASCII, and still gives back the name and the id of anybody. */

@@ -3,7 +3,7 @@ package io.kittenfs.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import io.kittenfs.http.access.GuardedRoutes;
+import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.tasks.SystemScheduler;

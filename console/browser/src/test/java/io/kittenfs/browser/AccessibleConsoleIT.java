@@ -1,6 +1,6 @@
 package io.kittenfs.browser;
 
-import io.kittenfs.http.access.GuardedRoutes;
+import io.kittenfs.access.http.GuardedRoutes;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.extension.RegisterExtension;

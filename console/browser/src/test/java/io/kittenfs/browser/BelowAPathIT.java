@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
+import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.fixture.LeasedPorts;
 import io.kittenfs.fixture.Nginx;
-import io.kittenfs.http.access.GuardedRoutes;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

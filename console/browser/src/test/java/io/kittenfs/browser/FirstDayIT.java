@@ -3,8 +3,8 @@ package io.kittenfs.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.fixture.LeasedPorts;
-import io.kittenfs.http.access.GuardedRoutes;
 import java.io.IOException;
 import java.nio.ByteOrder;
 import java.nio.file.Files;

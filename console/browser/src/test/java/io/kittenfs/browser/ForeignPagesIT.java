@@ -1,6 +1,6 @@
 package io.kittenfs.browser;
 
-import static io.kittenfs.http.access.GuardedRoutes.bearer;
+import static io.kittenfs.access.http.GuardedRoutes.bearer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;

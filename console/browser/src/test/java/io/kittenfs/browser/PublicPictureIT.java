@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.hash.Hashing;
 import com.sun.net.httpserver.HttpServer;
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.http.RawClient;
-import io.kittenfs.http.access.GuardedRoutes;
-import io.kittenfs.model.AccessToken;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.fixture.LeasedPorts;
-import io.kittenfs.http.access.GuardedRoutes;
 import io.kittenfs.wire.WireJson;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.hash.Hashing;
-import io.kittenfs.model.AccessToken;
+import io.kittenfs.access.AccessToken;
 import java.net.URLEncoder;
 import java.util.Base64;
 

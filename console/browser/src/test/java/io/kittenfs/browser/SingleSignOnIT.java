@@ -5,11 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Maps;
+import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.fixture.LeasedPorts;
 import io.kittenfs.fixture.Nginx;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
-import io.kittenfs.http.access.GuardedRoutes;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -3,10 +3,10 @@ package io.kittenfs.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.app.serve.KittenServer;
 import io.kittenfs.app.serve.ServerSettings;
 import io.kittenfs.http.RawClient;
-import io.kittenfs.http.access.GuardedRoutes;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;

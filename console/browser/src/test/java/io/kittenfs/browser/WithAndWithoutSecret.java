@@ -2,8 +2,8 @@ package io.kittenfs.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.http.Reply;
-import io.kittenfs.http.access.GuardedRoutes;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInfo;

@@ -2,6 +2,7 @@ package io.kittenfs.e2e.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.app.serve.KittenServer;
 import io.kittenfs.app.serve.ServerSettings;
 import io.kittenfs.client.ClientBuilder;
@@ -9,7 +10,6 @@ import io.kittenfs.client.KittenClient;
 import io.kittenfs.fixture.LeasedPorts;
 import io.kittenfs.fixture.Nginx;
 import io.kittenfs.http.RawClient;
-import io.kittenfs.http.access.GuardedRoutes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;

@@ -1,6 +1,6 @@
 package io.kittenfs.e2e.cluster;
 
-import static io.kittenfs.http.access.GuardedRoutes.bearer;
+import static io.kittenfs.access.http.GuardedRoutes.bearer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

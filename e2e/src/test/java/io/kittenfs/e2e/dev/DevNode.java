@@ -1,8 +1,8 @@
 package io.kittenfs.e2e.dev;
 
+import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
-import io.kittenfs.http.access.GuardedRoutes;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;

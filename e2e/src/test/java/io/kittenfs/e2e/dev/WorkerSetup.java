@@ -1,5 +1,6 @@
 package io.kittenfs.e2e.dev;
 
+import io.kittenfs.access.ClusterSecret;
 import io.kittenfs.app.serve.KittenServer;
 import io.kittenfs.app.serve.ServerSettings;
 import io.kittenfs.cluster.LocalWorkers;
@@ -8,7 +9,6 @@ import io.kittenfs.leveldb.TestEngine;
 import io.kittenfs.log.Fsync;
 import io.kittenfs.machine.SystemMachine;
 import io.kittenfs.master.node.MasterSettings;
-import io.kittenfs.model.ClusterSecret;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.store.keys.BodyRules;
 import io.kittenfs.tls.TlsFiles;

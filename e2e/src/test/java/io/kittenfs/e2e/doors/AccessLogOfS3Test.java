@@ -1,6 +1,6 @@
 package io.kittenfs.e2e.doors;
 
-import static io.kittenfs.http.access.GuardedRoutes.SECRET;
+import static io.kittenfs.access.http.GuardedRoutes.SECRET;
 import static io.kittenfs.http.server.AccessLogReader.values;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

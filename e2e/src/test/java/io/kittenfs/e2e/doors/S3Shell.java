@@ -1,7 +1,7 @@
 package io.kittenfs.e2e.doors;
 
+import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.e2e.dev.SharedCluster;
-import io.kittenfs.http.access.GuardedRoutes;
 import java.nio.file.Path;
 
 /** Runs programs for S3 in a directory that has some files. */

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.common.io.Closer;
+import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.http.OneConnection;
 import io.kittenfs.http.RawClient;
-import io.kittenfs.http.access.GuardedRoutes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

@@ -9,7 +9,7 @@ import com.google.common.collect.Streams;
 import io.kittenfs.fixture.Effort;
 import io.kittenfs.http.Reply;
 import io.kittenfs.model.InternalKeys;
-import io.kittenfs.model.PercentEncoding;
+import io.kittenfs.text.PercentEncoding;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.kittenfs.e2e.minio;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.hash.Hashing;
 import io.kittenfs.e2e.minio.S3Request.Way;
-import io.kittenfs.model.PercentEncoding;
+import io.kittenfs.text.PercentEncoding;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Each history of {@link GeneratedImportsIT} has every write of S3 and of the admin API. */
 class EveryWriteIsDrawnTest {
   private static final Path ADMIN_CALLS =
-      Path.of("../s3/src/main/java/io/kittenfs/s3/admin/MinioAdmin.java");
+      Path.of("../s3/src/main/java/io/kittenfs/access/admin/MinioAdmin.java");
 
   private static List<String> drawn() {
     DrivePlan plan = new DrivePlan(1, List.of(), List.of());

@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.hash.HashCode;
+import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.e2e.dev.DevCluster;
 import io.kittenfs.e2e.minio.DescribedRequests.Parameter;
 import io.kittenfs.e2e.minio.DescribedRequests.Route;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
-import io.kittenfs.http.access.GuardedRoutes;
 import io.kittenfs.model.Digests;
 import io.kittenfs.s3.Operation;
 import io.kittenfs.simulation.checks.S3Sample;

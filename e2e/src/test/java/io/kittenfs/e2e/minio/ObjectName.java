@@ -1,6 +1,6 @@
 package io.kittenfs.e2e.minio;
 
-import io.kittenfs.model.PercentEncoding;
+import io.kittenfs.text.PercentEncoding;
 
 /**
  * An object, or one of its versions.

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.io.Closer;
+import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.cluster.RemoteRules;
 import io.kittenfs.e2e.dev.DevNode;
 import io.kittenfs.e2e.dev.SharedCluster;
 import io.kittenfs.http.Reply;
-import io.kittenfs.http.access.GuardedRoutes;
 import io.kittenfs.kv.DescribedRoutes;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.e2e.dev.DevCluster;
 import io.kittenfs.e2e.dev.DevNode;
 import io.kittenfs.files.SyncedFile;
 import io.kittenfs.fixture.Choices;
 import io.kittenfs.fixture.Seeds;
 import io.kittenfs.http.Reply;
-import io.kittenfs.http.access.GuardedRoutes;
 import io.kittenfs.kv.DescribedRoutes;
 import io.kittenfs.worker.registration.CautiousClock;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kittenfs.http.access.GuardedRoutes;
+import io.kittenfs.access.http.GuardedRoutes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,11 +2,11 @@ package io.kittenfs.e2e.minio;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.e2e.dev.SharedCluster;
 import io.kittenfs.e2e.minio.DescribedRequests.Parameter;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
-import io.kittenfs.http.access.GuardedRoutes;
 import java.io.IOException;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;

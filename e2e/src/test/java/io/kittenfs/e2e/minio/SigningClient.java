@@ -7,7 +7,7 @@ import com.google.common.collect.ObjectArrays;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
 import io.kittenfs.model.Digests;
-import io.kittenfs.model.PercentEncoding;
+import io.kittenfs.text.PercentEncoding;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;

@@ -15,7 +15,7 @@ import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.PlainJWT;
 import com.nimbusds.jwt.SignedJWT;
-import io.kittenfs.http.access.GuardedRoutes;
+import io.kittenfs.access.http.GuardedRoutes;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.kittenfs.e2e.requests;
 
 import static io.kittenfs.e2e.requests.Pieces.any;
 
-import io.kittenfs.http.access.GuardedRoutes;
+import io.kittenfs.access.http.GuardedRoutes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,13 +3,13 @@ package io.kittenfs.e2e.torture;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.app.home.Home;
 import io.kittenfs.app.home.Protection;
 import io.kittenfs.e2e.ClientSecurity;
 import io.kittenfs.e2e.Node;
 import io.kittenfs.e2e.NodeSetup;
 import io.kittenfs.e2e.cluster.RunningCluster;
-import io.kittenfs.http.access.GuardedRoutes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

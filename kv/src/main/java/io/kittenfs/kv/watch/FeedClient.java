@@ -1,11 +1,11 @@
 package io.kittenfs.kv.watch;
 
+import io.kittenfs.access.http.Access;
+import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.feed.FeedReader;
 import io.kittenfs.feed.Subscriber;
 import io.kittenfs.http.AsyncExchange;
 import io.kittenfs.http.Json;
-import io.kittenfs.http.access.Access;
-import io.kittenfs.http.access.AccessControl;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;

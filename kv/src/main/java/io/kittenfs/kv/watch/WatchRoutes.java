@@ -1,5 +1,7 @@
 package io.kittenfs.kv.watch;
 
+import io.kittenfs.access.http.Access;
+import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.feed.FeedReader;
 import io.kittenfs.feed.Subscriptions;
@@ -9,14 +11,12 @@ import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.Problem;
 import io.kittenfs.http.Query;
 import io.kittenfs.http.WaitLimit;
-import io.kittenfs.http.access.Access;
-import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.ReadOptions;
-import io.kittenfs.model.DurationText;
 import io.kittenfs.model.Key;
 import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.text.DurationText;
 import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
 import java.time.Duration;

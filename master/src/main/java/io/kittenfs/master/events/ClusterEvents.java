@@ -15,7 +15,7 @@ import io.kittenfs.model.GivenUp;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.PeerId;
 import io.kittenfs.model.SlotTable;
-import io.kittenfs.model.WireName;
+import io.kittenfs.text.WireName;
 import io.kittenfs.wire.DiskSpace;
 import io.kittenfs.wire.WorkerStatus;
 import java.time.Duration;

@@ -1,6 +1,7 @@
 package io.kittenfs.master.health;
 
 import com.google.common.base.Joiner;
+import io.kittenfs.access.Account;
 import io.kittenfs.api.ClusterProblem;
 import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.error.Remedies;
@@ -8,7 +9,6 @@ import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.master.rebalance.MissingReplicas;
 import io.kittenfs.master.registry.RegistrySnapshot;
-import io.kittenfs.model.Account;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.MemberState;
 import io.kittenfs.tls.CertificateDates;

@@ -1,7 +1,7 @@
 package io.kittenfs.master.health;
 
+import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.Liveness;
 import io.kittenfs.master.standby.MasterPeers;

@@ -8,7 +8,7 @@ import io.kittenfs.master.registry.MemberRecord;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.master.standby.Election;
 import io.kittenfs.model.MemberState;
-import io.kittenfs.model.WireName;
+import io.kittenfs.text.WireName;
 import io.kittenfs.wire.Masters;
 import io.kittenfs.wire.WorkerStatus;
 import java.time.Duration;

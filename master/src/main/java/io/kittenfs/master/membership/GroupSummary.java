@@ -3,7 +3,7 @@ package io.kittenfs.master.membership;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.MemberState;
-import io.kittenfs.model.WireName;
+import io.kittenfs.text.WireName;
 import io.kittenfs.wire.GroupReport;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package io.kittenfs.master.node;
 
+import io.kittenfs.access.AccessToken;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
@@ -7,7 +8,6 @@ import io.kittenfs.http.Json;
 import io.kittenfs.master.registry.Registry;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.master.standby.Election;
-import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.model.PrefixRules;

@@ -1,8 +1,8 @@
 package io.kittenfs.master.node;
 
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.AccountChange;
 import io.kittenfs.master.registry.ChangeAccounts;
-import io.kittenfs.model.AccessToken;
-import io.kittenfs.model.AccountChange;
 import io.kittenfs.tasks.Job;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;

@@ -1,16 +1,16 @@
 package io.kittenfs.master.registry;
 
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Account;
+import io.kittenfs.access.AccountChange;
+import io.kittenfs.access.Grants;
+import io.kittenfs.access.Person;
+import io.kittenfs.access.Session;
+import io.kittenfs.access.policy.TokenResolver;
+import io.kittenfs.access.policy.UserPolicy;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
-import io.kittenfs.model.AccessToken;
-import io.kittenfs.model.Account;
-import io.kittenfs.model.AccountChange;
-import io.kittenfs.model.Grants;
-import io.kittenfs.model.Person;
 import io.kittenfs.model.PrefixRules;
-import io.kittenfs.model.Session;
-import io.kittenfs.wire.TokenResolver;
-import io.kittenfs.wire.UserPolicy;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;

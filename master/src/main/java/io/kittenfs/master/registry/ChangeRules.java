@@ -1,15 +1,15 @@
 package io.kittenfs.master.registry;
 
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.ChosenKeys;
+import io.kittenfs.access.policy.TokenResolver;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
-import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.BucketSettings;
-import io.kittenfs.model.ChosenKeys;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.model.SettingsChange;
 import io.kittenfs.model.Versioning;
-import io.kittenfs.wire.TokenResolver;
 import io.kittenfs.wire.WireJson;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.kittenfs.master.registry;
 
-import io.kittenfs.model.AccessToken;
+import io.kittenfs.access.AccessToken;
 
 /** Adds a token. Refused with CONFLICT when there are too many. */
 public record CreateToken(AccessToken token) implements RegistryCommand<Void> {

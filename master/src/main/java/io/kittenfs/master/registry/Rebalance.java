@@ -7,7 +7,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.kittenfs.master.plan.Move;
 import io.kittenfs.model.SlotTable;
-import io.kittenfs.model.WireName;
+import io.kittenfs.text.WireName;
 import java.time.Instant;
 import java.util.List;
 import java.util.SortedSet;

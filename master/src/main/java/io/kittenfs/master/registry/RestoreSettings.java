@@ -2,8 +2,8 @@ package io.kittenfs.master.registry;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.kittenfs.access.AccessToken;
 import io.kittenfs.error.Refusal;
-import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.LockRule;
 import io.kittenfs.model.PrefixRules;

@@ -1,9 +1,9 @@
 package io.kittenfs.master.registry;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kittenfs.access.AccessToken;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
-import io.kittenfs.model.AccessToken;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;

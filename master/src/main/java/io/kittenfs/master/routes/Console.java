@@ -1,6 +1,6 @@
 package io.kittenfs.master.routes;
 
-import io.kittenfs.http.access.Access;
+import io.kittenfs.access.http.Access;
 import io.kittenfs.http.server.PageFiles;
 import io.kittenfs.http.server.Routes;
 import java.time.InstantSource;

@@ -2,10 +2,10 @@ package io.kittenfs.master.routes;
 
 import static io.kittenfs.error.KittenException.invalid;
 
+import io.kittenfs.access.http.Access;
+import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
-import io.kittenfs.http.access.Access;
-import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.master.events.EventHistory;
 import java.io.IOException;

@@ -2,11 +2,11 @@ package io.kittenfs.master.routes;
 
 import static io.kittenfs.error.KittenException.invalid;
 
+import io.kittenfs.access.http.Access;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
-import io.kittenfs.http.access.Access;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.kv.NamedIds;
 import io.kittenfs.master.membership.ClusterFacts;

@@ -1,12 +1,12 @@
 package io.kittenfs.master.routes;
 
+import io.kittenfs.access.http.Access;
+import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.Problem;
-import io.kittenfs.http.access.Access;
-import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.request.Conditions;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.master.node.MasterNode;

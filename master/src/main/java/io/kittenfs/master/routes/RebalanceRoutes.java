@@ -2,10 +2,10 @@ package io.kittenfs.master.routes;
 
 import static io.kittenfs.error.KittenException.invalid;
 
+import io.kittenfs.access.http.Access;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
-import io.kittenfs.http.access.Access;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.master.node.MasterNode;
 import io.kittenfs.master.node.MasterStore;

@@ -1,5 +1,6 @@
 package io.kittenfs.master.routes;
 
+import io.kittenfs.access.AccountChange;
 import io.kittenfs.cluster.RemoteRules;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
@@ -13,7 +14,6 @@ import io.kittenfs.master.node.ViewPropagation;
 import io.kittenfs.master.notify.Notifier;
 import io.kittenfs.master.registry.ChangeAccounts;
 import io.kittenfs.master.registry.ChangeRules;
-import io.kittenfs.model.AccountChange;
 import io.kittenfs.model.LockRule;
 import io.kittenfs.model.SettingsChange;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.kittenfs.master.routes;
 
+import io.kittenfs.access.http.Access;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.JsonBodies;
-import io.kittenfs.http.access.Access;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.master.events.StatsHistory;
 import io.kittenfs.master.node.MasterNode;

@@ -2,6 +2,7 @@ package io.kittenfs.master.routes;
 
 import static io.kittenfs.error.KittenException.invalid;
 
+import io.kittenfs.access.http.Access;
 import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -11,7 +12,6 @@ import io.kittenfs.http.Json;
 import io.kittenfs.http.JsonBodies;
 import io.kittenfs.http.Problem;
 import io.kittenfs.http.Query;
-import io.kittenfs.http.access.Access;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.kv.NamedIds;
 import io.kittenfs.master.events.StatsHistory;

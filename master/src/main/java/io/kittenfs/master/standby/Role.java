@@ -1,6 +1,6 @@
 package io.kittenfs.master.standby;
 
-import io.kittenfs.model.WireName;
+import io.kittenfs.text.WireName;
 
 /**
  * What a master does with requests about the cluster.

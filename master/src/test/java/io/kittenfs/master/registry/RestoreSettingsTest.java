@@ -2,7 +2,7 @@ package io.kittenfs.master.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.model.AccessToken;
+import io.kittenfs.access.AccessToken;
 import io.kittenfs.model.PublicPrefixes;
 import java.time.Duration;
 import java.time.Instant;

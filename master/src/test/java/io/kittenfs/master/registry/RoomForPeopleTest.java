@@ -3,10 +3,10 @@ package io.kittenfs.master.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kittenfs.model.AccessToken;
-import io.kittenfs.model.Account;
-import io.kittenfs.model.AccountChange;
-import io.kittenfs.model.Person;
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Account;
+import io.kittenfs.access.AccountChange;
+import io.kittenfs.access.Person;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.hash.Hashing;
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.AccessToken.Right;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.fixture.Effort;
-import io.kittenfs.model.AccessToken;
-import io.kittenfs.model.AccessToken.Right;
 import io.kittenfs.wire.ClusterView;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,14 +1,14 @@
 package io.kittenfs.s3.events;
 
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Action;
+import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.feed.FeedReader;
 import io.kittenfs.feed.Subscriber;
 import io.kittenfs.feed.Subscriptions;
 import io.kittenfs.http.AsyncExchange;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.http.access.AccessControl;
-import io.kittenfs.model.AccessToken;
-import io.kittenfs.model.Action;
 import io.kittenfs.model.EventRule;
 import io.kittenfs.s3.protocol.Parameters;
 import io.kittenfs.s3.protocol.S3Error;

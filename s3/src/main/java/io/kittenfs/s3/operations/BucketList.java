@@ -1,8 +1,8 @@
 package io.kittenfs.s3.operations;
 
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Action;
 import io.kittenfs.keys.BucketDirectory;
-import io.kittenfs.model.AccessToken;
-import io.kittenfs.model.Action;
 import io.kittenfs.s3.protocol.Parameters;
 import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Target;

@@ -1,13 +1,13 @@
 package io.kittenfs.s3.operations;
 
 import com.google.common.collect.ImmutableBiMap;
-import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.AccessToken.Right;
+import io.kittenfs.access.Action;
+import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.http.server.HostNames;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.BucketDirectory;
-import io.kittenfs.model.AccessToken;
-import io.kittenfs.model.AccessToken.Right;
-import io.kittenfs.model.Action;
 import io.kittenfs.model.LockRule;
 import io.kittenfs.model.SettingsChange;
 import io.kittenfs.model.VersionId;

@@ -1,10 +1,11 @@
 package io.kittenfs.s3.operations;
 
 import com.google.common.collect.Streams;
+import io.kittenfs.access.Action;
+import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.http.RequestHeaders;
-import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.request.Conditions;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
@@ -13,7 +14,6 @@ import io.kittenfs.keys.KeyOperations;
 import io.kittenfs.keys.KeyOutcome;
 import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.keys.ValueInfo;
-import io.kittenfs.model.Action;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;

@@ -1,6 +1,7 @@
 package io.kittenfs.s3.operations;
 
 import com.google.common.base.Throwables;
+import io.kittenfs.access.Action;
 import io.kittenfs.http.AsyncExchange;
 import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.request.ByteRange;
@@ -12,7 +13,6 @@ import io.kittenfs.keys.ReadSource;
 import io.kittenfs.keys.Value;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.keys.ValueReceiver;
-import io.kittenfs.model.Action;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.RequestId;
 import io.kittenfs.model.VersionId;

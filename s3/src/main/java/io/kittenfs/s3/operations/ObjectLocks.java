@@ -1,11 +1,11 @@
 package io.kittenfs.s3.operations;
 
-import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.access.Action;
+import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.keys.ValueInfo;
-import io.kittenfs.model.Action;
 import io.kittenfs.model.LockRule;
 import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.VersionId;

@@ -1,13 +1,13 @@
 package io.kittenfs.s3.operations;
 
+import io.kittenfs.access.Action;
+import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.KeyOperations;
 import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.keys.ReadSource;
 import io.kittenfs.keys.ValueInfo;
-import io.kittenfs.model.Action;
 import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.Versioning;

@@ -1,10 +1,11 @@
 package io.kittenfs.s3.operations;
 
+import io.kittenfs.access.Action;
+import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.NonBlockingRoute;
-import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.CopiedValues;
@@ -15,7 +16,6 @@ import io.kittenfs.keys.ReadSource;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.keys.ValueTags;
 import io.kittenfs.keys.WriteResult;
-import io.kittenfs.model.Action;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;

@@ -2,7 +2,7 @@ package io.kittenfs.s3.operations;
 
 import com.google.common.hash.Hashing;
 import com.google.common.io.BaseEncoding;
-import io.kittenfs.model.AccessToken;
+import io.kittenfs.access.AccessToken;
 import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Signer;
 import java.nio.charset.StandardCharsets;

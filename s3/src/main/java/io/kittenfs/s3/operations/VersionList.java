@@ -1,8 +1,8 @@
 package io.kittenfs.s3.operations;
 
+import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.api.ListingEntry;
 import io.kittenfs.api.VersionEntry;
-import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.KeyOutcome;
 import io.kittenfs.keys.ValueInfo;
@@ -10,13 +10,13 @@ import io.kittenfs.keys.VersionListing;
 import io.kittenfs.keys.VersionListing.Item;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
-import io.kittenfs.model.PercentEncoding;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.s3.protocol.Parameters;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Target;
 import io.kittenfs.s3.protocol.Xml;
+import io.kittenfs.text.PercentEncoding;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;

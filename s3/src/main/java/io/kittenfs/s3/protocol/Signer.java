@@ -2,10 +2,10 @@ package io.kittenfs.s3.protocol;
 
 import com.google.common.hash.HashFunction;
 import com.google.common.hash.Hashing;
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Action;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.RequestNotes;
-import io.kittenfs.model.AccessToken;
-import io.kittenfs.model.Action;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package io.kittenfs.s3.protocol;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Query;
 import io.kittenfs.keys.ValueInfo;
-import io.kittenfs.model.PercentEncoding;
+import io.kittenfs.text.PercentEncoding;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -6,7 +6,7 @@ import io.kittenfs.http.server.HostNames;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.model.BucketName;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.PercentEncoding;
+import io.kittenfs.text.PercentEncoding;
 import java.util.Optional;
 
 /**

@@ -1,12 +1,12 @@
 package io.kittenfs.s3.rules;
 
 import com.google.common.collect.Maps;
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Json;
-import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.keys.RuleChanges;
-import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.CorsRule;
 import io.kittenfs.model.EventRule;

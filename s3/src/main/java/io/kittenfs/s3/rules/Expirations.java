@@ -1,11 +1,11 @@
 package io.kittenfs.s3.rules;
 
+import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.request.Conditions;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.PercentEncoding;
 import io.kittenfs.model.PrefixRules;
+import io.kittenfs.text.PercentEncoding;
 import java.time.Instant;
 import java.util.Comparator;
 

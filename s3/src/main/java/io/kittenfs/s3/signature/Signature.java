@@ -1,6 +1,6 @@
 package io.kittenfs.s3.signature;
 
-import io.kittenfs.model.AccessToken;
+import io.kittenfs.access.AccessToken;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Signer;
 import java.time.Duration;

@@ -7,7 +7,7 @@ import com.google.common.collect.Sets;
 import com.google.common.hash.HashFunction;
 import com.google.common.hash.Hashing;
 import com.google.common.io.BaseEncoding;
-import io.kittenfs.model.AccessToken;
+import io.kittenfs.access.AccessToken;
 import io.kittenfs.s3.body.Form;
 import io.kittenfs.s3.protocol.Parameters;
 import io.kittenfs.s3.protocol.S3Error;

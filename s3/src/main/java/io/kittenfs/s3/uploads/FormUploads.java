@@ -1,11 +1,10 @@
 package io.kittenfs.s3.uploads;
 
 import com.google.common.base.Ascii;
+import io.kittenfs.access.Action;
+import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.http.Bulkhead;
-import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.http.request.MediaTypes;
-import io.kittenfs.model.Action;
-import io.kittenfs.model.PercentEncoding;
 import io.kittenfs.s3.body.Form;
 import io.kittenfs.s3.operations.Buckets;
 import io.kittenfs.s3.operations.Encryption;
@@ -20,6 +19,7 @@ import io.kittenfs.s3.protocol.Signer;
 import io.kittenfs.s3.protocol.Target;
 import io.kittenfs.s3.protocol.Xml;
 import io.kittenfs.s3.signature.Signatures;
+import io.kittenfs.text.PercentEncoding;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Map;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.fixture.Choices;
 import io.kittenfs.fixture.Seeds;
-import io.kittenfs.model.PercentEncoding;
 import io.kittenfs.s3.S3Server;
+import io.kittenfs.text.PercentEncoding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,11 +1,11 @@
 package io.kittenfs.http.server;
 
 import com.google.common.base.Splitter;
+import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Failures;
-import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.model.NodeIdentity;
 import java.util.ArrayList;
 import java.util.HashMap;

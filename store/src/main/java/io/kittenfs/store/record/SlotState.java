@@ -5,8 +5,8 @@ import com.google.common.primitives.Longs;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.NotOwnerException;
 import io.kittenfs.error.Refusal;
-import io.kittenfs.model.WireName;
 import io.kittenfs.store.database.SlotStatus;
+import io.kittenfs.text.WireName;
 import java.nio.ByteBuffer;
 import java.util.OptionalInt;
 

@@ -1,8 +1,8 @@
 package io.kittenfs.worker.registration;
 
+import io.kittenfs.access.AccessToken;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.PublicPrefixes;
 import java.time.Duration;

@@ -2,9 +2,9 @@ package io.kittenfs.worker.registration;
 
 import static io.kittenfs.error.KittenException.invalid;
 
+import io.kittenfs.access.AccessToken;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeIdentity;

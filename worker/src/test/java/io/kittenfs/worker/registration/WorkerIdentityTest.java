@@ -3,10 +3,10 @@ package io.kittenfs.worker.registration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kittenfs.access.AccessToken;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.fixture.Samples;
-import io.kittenfs.model.AccessToken;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.wire.ClusterView;

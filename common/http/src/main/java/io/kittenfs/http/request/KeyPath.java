@@ -8,7 +8,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.PercentDecoding;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.PercentEncoding;
+import io.kittenfs.text.PercentEncoding;
 import java.util.Optional;
 import java.util.regex.Pattern;
 

@@ -2,8 +2,8 @@ package io.kittenfs.http.server;
 
 import com.google.common.base.Splitter;
 import com.google.common.base.Strings;
+import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.model.BucketName;
 import io.kittenfs.model.PublicPrefixes;
 import java.util.HashSet;

@@ -2,10 +2,10 @@ package io.kittenfs.http.server;
 
 import static io.kittenfs.error.KittenException.invalid;
 
+import io.kittenfs.access.http.BrowserGuard;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.http.access.BrowserGuard;
 import io.kittenfs.http.request.TransferCodings;
 import io.kittenfs.model.NodeIdentity;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.kittenfs.http.server;
 
-import io.kittenfs.model.ClusterSecret;
+import io.kittenfs.access.ClusterSecret;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.tls.TlsFiles;
 import java.nio.file.Path;

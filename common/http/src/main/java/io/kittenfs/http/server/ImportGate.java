@@ -1,7 +1,7 @@
 package io.kittenfs.http.server;
 
 import com.google.common.base.Strings;
-import io.kittenfs.model.AccessToken;
+import io.kittenfs.access.AccessToken;
 import java.util.Set;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Handler;

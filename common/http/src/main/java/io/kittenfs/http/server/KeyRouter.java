@@ -1,5 +1,6 @@
 package io.kittenfs.http.server;
 
+import io.kittenfs.access.http.AdminLog;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.AsyncRoute;
@@ -9,7 +10,6 @@ import io.kittenfs.http.KeyRoute;
 import io.kittenfs.http.MemoryRead;
 import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.Problem;
-import io.kittenfs.http.access.AdminLog;
 import io.kittenfs.http.request.KeyPath;
 import io.kittenfs.model.ThreadBudget;
 import io.kittenfs.tasks.RequestThread;

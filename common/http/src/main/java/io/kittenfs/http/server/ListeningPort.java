@@ -1,8 +1,8 @@
 package io.kittenfs.http.server;
 
+import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.tls.NodeTls;

@@ -1,8 +1,8 @@
 package io.kittenfs.http.server;
 
 import com.google.common.base.Strings;
+import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.http.RequestNotes;
-import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.tasks.SystemScheduler;
 import java.nio.file.Path;

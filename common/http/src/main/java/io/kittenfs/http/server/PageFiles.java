@@ -2,10 +2,10 @@ package io.kittenfs.http.server;
 
 import com.google.common.hash.Hashing;
 import com.google.common.io.Resources;
+import io.kittenfs.access.http.Access;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.http.access.Access;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;

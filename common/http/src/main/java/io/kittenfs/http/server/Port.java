@@ -1,6 +1,6 @@
 package io.kittenfs.http.server;
 
-import io.kittenfs.http.access.AccessControl;
+import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.tls.NodeTls;

@@ -1,8 +1,8 @@
 package io.kittenfs.http.server;
 
 import com.google.common.collect.ImmutableSortedMap;
-import io.kittenfs.http.access.OpenIdSettings;
-import io.kittenfs.model.ChosenKeys;
+import io.kittenfs.access.ChosenKeys;
+import io.kittenfs.access.http.OpenIdSettings;
 import io.kittenfs.model.LockRule;
 import io.kittenfs.model.WebhookTarget;
 import java.time.Duration;

@@ -3,10 +3,10 @@ package io.kittenfs.http.server;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kittenfs.access.http.Access;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.http.access.Access;
 import io.kittenfs.tls.TlsFiles;
 import java.io.IOException;
 import java.net.InetAddress;

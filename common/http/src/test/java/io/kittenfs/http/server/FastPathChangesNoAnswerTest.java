@@ -2,15 +2,15 @@ package io.kittenfs.http.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.access.http.Access;
+import io.kittenfs.access.http.AccessControl;
+import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.fixture.Choices;
 import io.kittenfs.fixture.Effort;
 import io.kittenfs.fixture.Seeds;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.OneConnection;
-import io.kittenfs.http.access.Access;
-import io.kittenfs.http.access.AccessControl;
-import io.kittenfs.http.access.GuardedRoutes;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.tls.NodeTls;

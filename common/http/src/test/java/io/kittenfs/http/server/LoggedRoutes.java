@@ -3,7 +3,7 @@ package io.kittenfs.http.server;
 import static io.kittenfs.http.server.AccessLogReader.values;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.http.access.GuardedRoutes;
+import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.model.NodeIdentity;
 import java.io.Closeable;
 import java.io.IOException;

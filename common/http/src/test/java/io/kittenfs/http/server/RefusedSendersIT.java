@@ -2,8 +2,8 @@ package io.kittenfs.http.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.access.http.Access;
 import io.kittenfs.http.RawClient;
-import io.kittenfs.http.access.Access;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.model.ThreadBudget;
 import io.kittenfs.tls.TlsFiles;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
-import io.kittenfs.http.access.AccessControl;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.tls.TlsFiles;

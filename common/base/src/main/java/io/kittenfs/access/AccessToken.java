@@ -1,0 +1,368 @@
+package io.kittenfs.access;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.google.common.hash.HashCode;
+import com.google.common.hash.Hashing;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.text.WireName;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/**
+ * The part of a token that the nodes store. The token, which identifies a client, cannot be derived
+ * from this, but its hash is enough to sign URLs. Immutable.
+ *
+ * @param id the first digits of its SHA-256, by which users refer to it
+ * @param name what it is for
+ * @param sha256 the SHA-256 of the token, in hex; null, and not written, once it is deleted: the
+ *     rest stays as a tombstone, so that nodes that missed the deletion cannot bring the token back
+ * @param rights what its owner may do
+ * @param prefixes its owner may use only keys that start with one of these; empty, and not written,
+ *     for all keys
+ * @param createdAt when it was made
+ * @param expiresAt when it expires; null, and not written, for never
+ * @param keys for S3; null, and not written, if those are the id and the SHA-256
+ * @param grants not stored. Those of its rights and prefixes, until a node has resolved its account
+ * @param session not stored; null unless a request has a session in place of this token
+ */
+public record AccessToken(
+    String id,
+    String name,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String sha256,
+    List<Right> rights,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> prefixes,
+    Instant createdAt,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Instant expiresAt,
+    @JsonInclude(JsonInclude.Include.NON_NULL) ChosenKeys keys,
+    @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = NoAccount.class) Account account,
+    @JsonIgnore Grants grants,
+    @JsonIgnore Session.Keys session) {
+  private static final int ID_DIGITS = 12;
+
+  /** The id of the root user. */
+  public static final String ROOT = "0".repeat(ID_DIGITS);
+
+  /** Keeps the JSON of a token without an account as it is in format 5. */
+  static final class NoAccount {
+    @Override
+    public boolean equals(Object account) {
+      return Account.NONE.equals(account);
+    }
+
+    @Override
+    public int hashCode() {
+      return 0;
+    }
+  }
+
+  /** One without an account. */
+  public AccessToken(
+      String id,
+      String name,
+      String sha256,
+      List<Right> rights,
+      List<String> prefixes,
+      Instant createdAt,
+      Instant expiresAt,
+      ChosenKeys keys) {
+    this(id, name, sha256, rights, prefixes, createdAt, expiresAt, keys, null, null, null);
+  }
+
+  /** A permission of a token. */
+  public enum Right implements WireName {
+    /** Read values, the metadata of keys, and the state of the cluster. */
+    READ,
+    /** Store and delete values. */
+    WRITE,
+    /** The same, but only in ways that can be undone. */
+    SAFE_WRITE,
+    /** Everything. */
+    ADMIN;
+  }
+
+  /** Copies the lists, and checks what arrives from other nodes. */
+  public AccessToken {
+    Objects.requireNonNull(id, "id");
+    Objects.requireNonNull(name, "name");
+    Objects.requireNonNull(createdAt, "created_at");
+    rights = List.copyOf(rights);
+    prefixes = prefixes == null ? List.of() : List.copyOf(prefixes);
+    account = Objects.requireNonNullElse(account, Account.NONE);
+    grants = grants == null ? Grants.of(rights, prefixes) : grants;
+  }
+
+  /** The SHA-256 by which nodes know a token, or the secret that is sent in place of one. */
+  public static HashCode hashOf(String token) {
+    return Hashing.sha256().hashString(token, StandardCharsets.UTF_8);
+  }
+
+  /** The stored part of a new token with this hash. */
+  public static AccessToken of(
+      HashCode sha256,
+      String name,
+      List<Right> rights,
+      List<String> prefixes,
+      Instant createdAt,
+      Optional<Instant> expiresAt) {
+    String hex = sha256.toString();
+    return new AccessToken(
+        hex.substring(0, ID_DIGITS),
+        name,
+        hex,
+        rights,
+        prefixes,
+        createdAt,
+        expiresAt.orElse(null),
+        null);
+  }
+
+  /** One without any rights, whose text nobody knows. */
+  public static AccessToken blank(String name, Instant createdAt, RandomGenerator random) {
+    return of(hashOf(newText(random)), name, List.of(), List.of(), createdAt, Optional.empty());
+  }
+
+  /** One without any rights, of which only these keys are ever shown. */
+  public static AccessToken ofKeys(ChosenKeys keys, Instant createdAt, RandomGenerator random) {
+    return blank(asName(keys.accessKey()), createdAt, random).with(keys);
+  }
+
+  /**
+   * The tombstone that stays when it is deleted.
+   *
+   * @param until when the tombstone may be forgotten
+   */
+  public AccessToken tombstone(Instant until) {
+    Instant end = isExpired(until) ? expiresAt : until;
+    return new AccessToken(id, name, null, List.of(), List.of(), createdAt, end, null)
+        .with(account.person().map(Account.NONE::withPerson).orElse(Account.NONE));
+  }
+
+  /** Whether it was deleted. */
+  public boolean wasDeleted() {
+    return sha256 == null;
+  }
+
+  /** Whether it has expired at this time. */
+  public boolean isExpired(Instant now) {
+    return expiresAt != null && !now.isBefore(expiresAt);
+  }
+
+  /** Whether its owner has this right for some keys. */
+  public boolean has(Right right) {
+    return switch (right) {
+      case ADMIN -> grants.isAdmin();
+      case SAFE_WRITE -> grants.holds();
+      default ->
+          !grants.prefixes(action -> action.verb().reads() == (right == Right.READ)).isEmpty();
+    };
+  }
+
+  /** Whether its writes, if it may write, need not hold what they delete or replace. */
+  public boolean mayDestroy() {
+    return !grants.holds();
+  }
+
+  /** The same with keys that its owner has chosen. */
+  public AccessToken with(ChosenKeys chosen) {
+    return new AccessToken(
+        id, name, sha256, rights, prefixes, createdAt, expiresAt, chosen, account, null, session);
+  }
+
+  /** The same with another name. */
+  public AccessToken named(String other) {
+    return new AccessToken(
+        id, other, sha256, rights, prefixes, createdAt, expiresAt, keys, account, null, session);
+  }
+
+  /** The same with another account. */
+  public AccessToken with(Account other) {
+    return new AccessToken(
+        id, name, sha256, rights, prefixes, createdAt, expiresAt, keys, other, null, session);
+  }
+
+  /** The same with another end; null for none. */
+  public AccessToken until(Instant end) {
+    return new AccessToken(
+        id, name, sha256, rights, prefixes, createdAt, end, keys, account, null, session);
+  }
+
+  /** The same as a node sees it, with all that its account adds and its parent takes away. */
+  public AccessToken resolved(Grants effective, Instant end) {
+    return new AccessToken(
+        id, name, sha256, rights, prefixes, createdAt, end, keys, account, effective, session);
+  }
+
+  /** The same for the holder of a session, who signs with its secret key. */
+  public AccessToken as(Session.Keys held) {
+    return new AccessToken(
+        id,
+        name,
+        held.secretKey(),
+        rights,
+        prefixes,
+        createdAt,
+        expiresAt,
+        keys,
+        account,
+        grants,
+        held);
+  }
+
+  /** Refuses a session what could give credentials that outlast it. */
+  public void requireNoSession() {
+    if (session != null) {
+      throw new KittenException(
+          ErrorCode.FORBIDDEN,
+          "A session cannot do this. Send a password, a token or the cluster's secret. Nothing was changed.");
+    }
+  }
+
+  /**
+   * Refuses to let a session create or delete keys, since those would outlast it. A person from a
+   * provider has no other way to log in, so their session may, unless a policy narrows it.
+   */
+  public void requireMayChangeKeys() {
+    if (session != null && (session.hasPolicy() || account.person().isEmpty())) {
+      requireNoSession();
+    }
+  }
+
+  /** Refuses to let anybody but an admin touch a key that an admin has disabled. */
+  public void requireMayChange(AccessToken key) {
+    if (key.account.wasDisabledByAdmin() && !has(Right.ADMIN)) {
+      throw new KittenException(
+          ErrorCode.FORBIDDEN,
+          "An admin has disabled this key, so only an admin can change or delete it. Nothing was changed.");
+    }
+  }
+
+  /** An access key as the name of a token. */
+  private static String asName(String text) {
+    return shortened(text.replaceAll("[^\\w.@-]", "_"));
+  }
+
+  /** The first 64 characters of a name. */
+  static String shortened(String name) {
+    return name.substring(
+        0, name.offsetByCodePoints(0, Math.min(64, name.codePointCount(0, name.length()))));
+  }
+
+  /** The name of a key that its owner makes, which shows in the history whose it is. */
+  public String nameOfKey(String keyName) {
+    return name + "/" + keyName;
+  }
+
+  /**
+   * Sets a password that is also the secret key. If it is another one, the token itself, its
+   * sessions and its signed URLs stop working, too.
+   */
+  public AccessToken withPassword(String password, RandomGenerator random) {
+    ChosenKeys next = new ChosenKeys(accessKey(), password);
+    return next.equals(keys) ? this : renewed(random).with(next);
+  }
+
+  /** The same with a new text that nobody knows, so that its signed URLs stop working. */
+  public AccessToken renewed(RandomGenerator random) {
+    return new AccessToken(
+        id,
+        name,
+        hashOf(newText(random)).toString(),
+        rights,
+        prefixes,
+        createdAt,
+        expiresAt,
+        keys,
+        account,
+        null,
+        session);
+  }
+
+  /** The secret text of a new token, from an unpredictable source. */
+  public static String newText(RandomGenerator random) {
+    byte[] bytes = new byte[32];
+    random.nextBytes(bytes);
+    return "kfs_" + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+  }
+
+  /** Whether it is a user: it has a name and a password, and no parent. */
+  public boolean belongsToUser() {
+    return keys != null && account.parent() == null && !id.equals(ROOT);
+  }
+
+  /** Whether it is a user or a person who has signed on. Those make their own keys. */
+  public boolean ownsKeys() {
+    return belongsToUser() || account.person().isPresent();
+  }
+
+  /** Its grants as the rights that earlier clients know. */
+  public List<Right> shownRights() {
+    return grants.equals(Grants.of(rights, prefixes))
+        ? rights
+        : has(Right.ADMIN)
+            ? List.of(Right.ADMIN)
+            : Stream.of(Right.READ, Right.WRITE)
+                .filter(this::has)
+                .map(it -> it == Right.WRITE && !mayDestroy() ? Right.SAFE_WRITE : it)
+                .toList();
+  }
+
+  /** The prefixes for which it has such an action; empty if that is all keys, or none. */
+  public List<String> prefixesFor(Predicate<Action> wanted) {
+    List<String> all = grants.prefixes(wanted);
+    return all.contains("") ? List.of() : all;
+  }
+
+  /** The token of a node's root user. Its id tells nothing of the password. */
+  public static AccessToken ofRoot(ChosenKeys root) {
+    return new AccessToken(
+        ROOT,
+        root.accessKey(),
+        root.hash().toString(),
+        List.of(Right.ADMIN),
+        List.of(),
+        Instant.EPOCH,
+        null,
+        root);
+  }
+
+  /** The name by which S3 clients refer to it. */
+  public String accessKey() {
+    return keys == null ? id : keys.accessKey();
+  }
+
+  /** The secret with which S3 clients sign. */
+  public String secretKey() {
+    return hasPassword() ? keys.secretKey() : sha256;
+  }
+
+  /** Whether somebody has chosen that secret. */
+  public boolean hasPassword() {
+    return keys != null && session == null;
+  }
+
+  /** Whether its owner may do something with all keys that have a prefix. */
+  public boolean mayForAll(Action action, String prefix) {
+    return grants.allow(action, prefix, false);
+  }
+
+  /** Whether its owner may use any key with this prefix. */
+  public boolean isForAnyOf(String start) {
+    return grants.all().stream()
+        .anyMatch(it -> it.covers(start, false) || it.prefix().startsWith(start));
+  }
+
+  /** Whether policies say what it may do. They also say whether it may look at a bucket. */
+  public boolean followsPolicies() {
+    return (rights.isEmpty() && account.grants().isEmpty())
+        || (session != null && session.hasPolicy());
+  }
+}

@@ -1,0 +1,123 @@
+package io.kittenfs.access;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Sets;
+import io.kittenfs.text.WireName;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * What format 6 adds to a token. Immutable.
+ *
+ * @param revision rises with each change; also its time in milliseconds. 0 if there was none
+ * @param parent the id of the token that it never exceeds, and with which it ends; null for none
+ * @param policies by name
+ * @param policy a document of its own; null for none
+ * @param notes what {@code mc} calls its name and its description, and the fields of a {@link
+ *     Person}
+ */
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+public record Account(
+    long revision,
+    String parent,
+    List<Grant.Given> grants,
+    List<String> policies,
+    String policy,
+    Set<Flag> flags,
+    Map<String, String> notes) {
+  /** The note on a key that its owner has disabled, and so may enable again. */
+  private static final String OWNER_DISABLED = "disabledByOwner";
+
+  /** That of a token with only rights and prefixes. */
+  public static final Account NONE = new Account(0, null, null, null, null, null, null);
+
+  /** What a token may be. */
+  public enum Flag implements WireName {
+    /** It may do all that its parent may. */
+    INHERITS,
+    /** Its grants have the limits of the right safe_write. */
+    HOLDS,
+    /** It and its children are refused for now. */
+    DISABLED,
+    /** Its parent has replaced it, and it expires. */
+    ROTATED
+  }
+
+  /** Copies the collections; null stands for an empty one. */
+  public Account {
+    grants = grants == null ? List.of() : List.copyOf(grants);
+    policies = policies == null ? List.of() : policies.stream().distinct().sorted().toList();
+    flags = flags == null ? Set.of() : Sets.immutableEnumSet(flags);
+    notes = notes == null ? Map.of() : ImmutableSortedMap.copyOf(notes);
+  }
+
+  /** Whether it has this flag. */
+  public boolean is(Flag flag) {
+    return flags.contains(flag);
+  }
+
+  /** Sets or clears a flag. */
+  public Account with(Flag flag, boolean isSet) {
+    return new Account(
+        revision,
+        parent,
+        grants,
+        policies,
+        policy,
+        isSet ? Sets.union(flags, Set.of(flag)) : Sets.difference(flags, Set.of(flag)),
+        notes);
+  }
+
+  /** Sets the revision. */
+  public Account withRevision(long next) {
+    return new Account(next, parent, grants, policies, policy, flags, notes);
+  }
+
+  /** Sets the parent. */
+  public Account withParent(String id) {
+    return new Account(revision, id, grants, policies, policy, flags, notes);
+  }
+
+  /** Replaces the named policies. */
+  public Account withPolicies(Collection<String> names) {
+    return new Account(revision, parent, grants, List.copyOf(names), policy, flags, notes);
+  }
+
+  /** Replaces its own document. Without one, it inherits. */
+  public Account withPolicy(String document) {
+    return new Account(revision, parent, grants, policies, document, flags, notes)
+        .with(Flag.INHERITS, document == null);
+  }
+
+  /** Disables or enables it, and remembers whether an admin has disabled it. */
+  public Account withStatus(boolean isDisabled, boolean byAdmin) {
+    Map<String, String> all = new TreeMap<>(notes);
+    all.compute(OWNER_DISABLED, (name, old) -> isDisabled && !byAdmin ? "true" : null);
+    return with(Flag.DISABLED, isDisabled).withNotes(all);
+  }
+
+  /** Whether only an admin may enable, change or delete it. */
+  public boolean wasDisabledByAdmin() {
+    return is(Flag.DISABLED) && !notes.containsKey(OWNER_DISABLED);
+  }
+
+  /** The person for whom it stands; empty for any other token. */
+  public Optional<Person> person() {
+    return Person.in(notes);
+  }
+
+  /** Makes it stand for a person. */
+  public Account withPerson(Person person) {
+    return withNotes(person.notes());
+  }
+
+  /** Replaces the notes. */
+  public Account withNotes(Map<String, String> all) {
+    return new Account(revision, parent, grants, policies, policy, flags, all);
+  }
+}

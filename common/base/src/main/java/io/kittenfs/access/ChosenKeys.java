@@ -1,0 +1,57 @@
+package io.kittenfs.access;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.google.common.hash.HashCode;
+import io.kittenfs.error.KittenException;
+import java.util.random.RandomGenerator;
+
+/**
+ * An access key and a secret key that an operator has chosen.
+ *
+ * @param login a password that only logs in to the console, since format 7; nobody then knows the
+ *     secret key. Null, and not written, if the secret key is the password
+ */
+public record ChosenKeys(
+    String accessKey,
+    String secretKey,
+    @JsonInclude(JsonInclude.Include.NON_NULL) PasswordHash login) {
+  /** Keys whose secret key is also the password. */
+  public ChosenKeys(String accessKey, String secretKey) {
+    this(accessKey, secretKey, null);
+  }
+
+  /** A name with a password that only logs in. Takes as long as {@link PasswordHash} says. */
+  public static ChosenKeys forLogin(String name, String password, RandomGenerator random) {
+    return new ChosenKeys(name, AccessToken.newText(random), PasswordHash.of(password, random));
+  }
+
+  /** Throws a {@link KittenException} with INVALID_REQUEST for keys that clients could not send. */
+  public ChosenKeys {
+    if (!canBeAccessKey(accessKey)) {
+      throw KittenException.invalid(
+          "An access key has 3 to 128 ASCII characters, without spaces and without / : , or =.");
+    }
+    if (!canBeSecretKey(secretKey)) {
+      throw KittenException.invalid("A secret key has 8 to 256 characters, in one line.");
+    }
+  }
+
+  /** The hash of both as a user name and a password. */
+  public HashCode hash() {
+    return AccessToken.hashOf(accessKey + ":" + secretKey);
+  }
+
+  @Override
+  public String toString() {
+    return accessKey;
+  }
+
+  static boolean canBeSecretKey(String text) {
+    return text != null && text.matches("\\P{Cntrl}{8,256}");
+  }
+
+  /** Whether clients could send this access key. */
+  public static boolean canBeAccessKey(String text) {
+    return text != null && text.matches("[!-~&&[^/:,=]]{3,128}");
+  }
+}

@@ -1,0 +1,78 @@
+package io.kittenfs.access;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Sets;
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The tokens that had rights in a bucket when it was deleted. A token is among them only while its
+ * rights there are the same, so it does not matter in which way it might gain others. Immutable.
+ *
+ * @param digests each of the id of a token and its rights. They are short, since every node gets
+ *     all of them
+ */
+public record FormerOwners(@JsonValue Set<String> digests) {
+  /** Nobody. */
+  public static final FormerOwners NONE = new FormerOwners(Set.of());
+
+  private static final Set<Action> ON_KEYS = Action.all(it -> it.isOfObject() || it.isList());
+
+  /** Copies the set. */
+  @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+  public FormerOwners {
+    digests = ImmutableSortedSet.copyOf(digests);
+  }
+
+  /**
+   * Those of a bucket that is deleted now.
+   *
+   * @param tokens all valid ones, with what their policies and parents allow
+   */
+  public static FormerOwners of(String bucket, Stream<AccessToken> tokens) {
+    return new FormerOwners(
+        tokens
+            .filter(token -> !token.grants().isAdmin())
+            .flatMap(token -> digest(token, bucket).stream())
+            .collect(Collectors.toSet()));
+  }
+
+  /** Whether a token had the rights in the bucket that it has now. */
+  public boolean include(AccessToken token, String bucket) {
+    return digest(token, bucket).filter(digests::contains).isPresent();
+  }
+
+  /** Those that are also among the others. */
+  public FormerOwners within(FormerOwners others) {
+    return new FormerOwners(Sets.intersection(digests, others.digests));
+  }
+
+  /** Empty for a token without rights in the bucket. */
+  private static Optional<String> digest(AccessToken token, String bucket) {
+    Grant whole = new Grant(bucket + "/", false, ON_KEYS);
+    List<String> rights =
+        token.grants().all().stream()
+            .flatMap(grant -> grant.within(whole).stream())
+            .flatMap(
+                grant ->
+                    grant.actions().stream()
+                        .map(action -> action + " " + grant.isExact() + " " + grant.prefix()))
+            .distinct()
+            .sorted()
+            .toList();
+    Hasher hasher = Hashing.sha256().newHasher().putBoolean(token.mayDestroy());
+    Stream.concat(Stream.of(token.id()), rights.stream())
+        .forEach(text -> hasher.putInt(text.length()).putString(text, StandardCharsets.UTF_8));
+    return rights.isEmpty()
+        ? Optional.empty()
+        : Optional.of(hasher.hash().toString().substring(0, 16));
+  }
+}

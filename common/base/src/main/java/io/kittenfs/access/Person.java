@@ -1,0 +1,79 @@
+package io.kittenfs.access;
+
+import com.google.common.base.Splitter;
+import com.google.common.primitives.Longs;
+import java.text.Normalizer;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Somebody who has signed on through the OpenID provider. A person is stored as a token whose
+ * secret nobody knows, and is the parent of their sessions and keys. These fields are in the notes
+ * of its account, so that 1.2.0 keeps them. Immutable.
+ *
+ * @param provider a hash of the issuer and of the store's id there
+ * @param subject a hash of the provider's id for this person
+ * @param claim the one in which the provider named the groups
+ * @param groups those that gave a policy
+ * @param since when the provider said this, or when an admin removed the person, in seconds since
+ *     1970. The provider's earlier tokens are outdated
+ */
+public record Person(
+    String provider, String subject, String claim, List<String> groups, long since) {
+  /** How the name of each begins. Other names cannot have a colon. */
+  public static final String PREFIX = "sso:";
+
+  static Optional<Person> in(Map<String, String> notes) {
+    return Optional.ofNullable(notes.get("subject"))
+        .map(
+            subject ->
+                new Person(
+                    notes.getOrDefault("provider", ""),
+                    subject,
+                    notes.getOrDefault("claim", ""),
+                    Splitter.on('\n')
+                        .omitEmptyStrings()
+                        .splitToList(notes.getOrDefault("groups", "")),
+                    Objects.requireNonNullElse(
+                        Longs.tryParse(notes.getOrDefault("since", "")), 0L)));
+  }
+
+  Map<String, String> notes() {
+    return Map.of(
+        "provider",
+        provider,
+        "subject",
+        subject,
+        "claim",
+        claim,
+        "groups",
+        String.join("\n", groups),
+        "since",
+        Long.toString(since));
+  }
+
+  /** The name of the token, for a name in any script. */
+  public static String tokenName(String name) {
+    return PREFIX
+        + AccessToken.shortened(
+            Normalizer.normalize(name, Normalizer.Form.NFC)
+                .replaceAll("[^\\p{L}\\p{M}\\p{N}.@+-]", "_"));
+  }
+
+  /** Whether a token, which may be deleted, stands for this person. */
+  public boolean owns(AccessToken token) {
+    return token
+        .account()
+        .person()
+        .filter(it -> it.provider.equals(provider) && it.subject.equals(subject))
+        .isPresent();
+  }
+
+  /** What is remembered of a person whom an admin removes at this time. */
+  public Person removedAt(Instant time) {
+    return new Person(provider, subject, "", List.of(), Math.max(since, time.getEpochSecond()));
+  }
+}

@@ -1,0 +1,74 @@
+package io.kittenfs.access.policy;
+
+import com.google.common.collect.Comparators;
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Account;
+import io.kittenfs.access.Grants;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.model.PrefixRules;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * Works out what the tokens of one moment may do, from their accounts and their parents.
+ * Thread-safe.
+ */
+public final class TokenResolver {
+  /** The longest line of parents. A rotation may add one. */
+  public static final int MAX_PARENTS = 4;
+
+  private final Map<String, AccessToken> byId = new HashMap<>();
+  private final PrefixRules rules;
+  private final Map<String, Optional<AccessToken>> resolved = new ConcurrentHashMap<>();
+
+  /**
+   * @param tokens as they are stored, with that of the root user
+   */
+  public TokenResolver(Stream<AccessToken> tokens, PrefixRules rules) {
+    tokens
+        .filter(token -> !token.wasDeleted())
+        .forEach(token -> byId.putIfAbsent(token.id(), token));
+    this.rules = rules;
+  }
+
+  /** Empty if the token or a parent is deleted or disabled. It may have expired. */
+  public Optional<AccessToken> withId(String id) {
+    return byId.containsKey(id)
+        ? resolved.computeIfAbsent(id, any -> resolve(id, MAX_PARENTS + 1))
+        : Optional.empty();
+  }
+
+  private Optional<AccessToken> resolve(String id, int parents) {
+    AccessToken token = byId.get(id);
+    if (token == null || parents < 0 || token.account().is(Account.Flag.DISABLED)) {
+      return Optional.empty();
+    }
+    if (token.account().parent() == null) {
+      return Optional.of(token.resolved(own(token), token.expiresAt()));
+    }
+    return resolve(token.account().parent(), parents - 1)
+        .map(
+            parent ->
+                token.resolved(
+                    own(token).within(parent.grants()),
+                    Comparators.min(
+                        token.expiresAt(),
+                        parent.expiresAt(),
+                        Comparator.nullsLast(Comparator.naturalOrder()))));
+  }
+
+  private Grants own(AccessToken token) {
+    try {
+      return token.account().equals(Account.NONE)
+          ? token.grants()
+          : UserPolicy.grantsOf(token, rules);
+    } catch (KittenException e) {
+      // A restore has brought a token without its policy, for example.
+      return Grants.NONE;
+    }
+  }
+}

@@ -1,0 +1,114 @@
+package io.kittenfs.text;
+
+import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableSet;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The reader of durations: {@code 500ms}, {@code 10min}, {@code 1h30m}, {@code 1.5 days}, {@code
+ * 1y}. A month has no fixed length, so it is refused.
+ */
+public final class DurationText {
+  /** For messages. */
+  public static final String EXAMPLES = "10min, 12h, 30d or 1y";
+
+  private static final int MAX_LENGTH = 64;
+  private static final Pattern PART =
+      Pattern.compile("\\G([0-9]{1,9}(?:[.,][0-9]{1,2})?)\\s*([a-z]+)\\s*");
+  private static final BigDecimal MAX_MILLIS =
+      BigDecimal.valueOf(Duration.ofDays(999_999_999).toMillis());
+
+  /** The largest first. */
+  private enum Unit {
+    YEAR(Duration.ofDays(365), "y", "yr"),
+    WEEK(Duration.ofDays(7), "w"),
+    DAY(Duration.ofDays(1), "d"),
+    HOUR(Duration.ofHours(1), "h", "hr", "hrs"),
+    MINUTE(Duration.ofMinutes(1), "m", "min", "mins"),
+    SECOND(Duration.ofSeconds(1), "s", "sec", "secs"),
+    MILLISECOND(Duration.ofMillis(1), "ms");
+
+    private final long millis;
+    private final String word = Ascii.toLowerCase(name());
+    private final ImmutableSet<String> names;
+
+    Unit(Duration length, String... shorter) {
+      this.millis = length.toMillis();
+      this.names = ImmutableSet.<String>builder().add(word, word + "s").add(shorter).build();
+    }
+  }
+
+  private DurationText() {}
+
+  /** Parses a duration; empty when the text is not one. */
+  public static Optional<Duration> parse(String text) {
+    String lower = Ascii.toLowerCase(text.strip());
+    Matcher part = PART.matcher(lower);
+    BigDecimal millis = BigDecimal.ZERO;
+    long above = Long.MAX_VALUE;
+    while (lower.length() <= MAX_LENGTH && part.find()) {
+      Optional<Unit> unit =
+          Stream.of(Unit.values()).filter(it -> it.names.contains(part.group(2))).findAny();
+      // In 1y6m and 6m2d, the m would be meant as months.
+      if (unit.isEmpty()
+          || unit.get().millis >= above
+          || (above == Unit.YEAR.millis && part.group(2).equals("m"))) {
+        break;
+      }
+      above = unit.get().millis;
+      millis =
+          millis.add(
+              new BigDecimal(part.group(1).replace(',', '.')).multiply(BigDecimal.valueOf(above)));
+      if (part.end() == lower.length() && millis.compareTo(MAX_MILLIS) <= 0) {
+        return Optional.of(Duration.ofMillis(millis.longValue()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Parses a positive number of whole days, with or without a unit. */
+  public static Optional<Long> parseDays(String text) {
+    return parse(text.strip().matches("[0-9]+") ? text + "d" : text)
+        .filter(
+            time ->
+                !time.isZero()
+                    && time.equals(Duration.ofDays(time.toDays()))
+                    && time.toDays() < 1_000_000)
+        .map(Duration::toDays);
+  }
+
+  /** Such as {@code 365 days}, in the largest unit up to days that is exact. */
+  public static String describe(Duration time) {
+    Unit unit =
+        EnumSet.range(Unit.DAY, Unit.MILLISECOND).stream()
+            .filter(it -> time.toMillis() % it.millis == 0)
+            .findFirst()
+            .orElseThrow();
+    long count = time.toMillis() / unit.millis;
+    return count + " " + unit.word + (count == 1 ? "" : "s");
+  }
+
+  /** Whether a text has the unit M, which means minutes here, and months elsewhere. */
+  public static boolean mayMeanMonths(String text) {
+    return text.matches("(?s).*[0-9]\\s*M\\b.*");
+  }
+
+  /** Says how a valid text was read, unless it is a whole number with a short unit up to days. */
+  public static Optional<String> remark(String text) {
+    return parse(text)
+        .filter(
+            any -> mayMeanMonths(text) || !text.strip().matches("(?i)[0-9]+\\s*(ms|s|m|min|h|d)"))
+        .map(
+            time ->
+                (mayMeanMonths(text)
+                        ? "Warning: %s is %s, not months. For those, give days."
+                        : "%s is %s.")
+                    .formatted(text, describe(time)));
+  }
+}

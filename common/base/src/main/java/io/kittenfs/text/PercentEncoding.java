@@ -1,0 +1,21 @@
+package io.kittenfs.text;
+
+import com.google.common.net.PercentEscaper;
+
+/** Percent-encodes text for URLs: all but the unreserved characters of RFC 3986. */
+public final class PercentEncoding {
+  private static final PercentEscaper ALL = new PercentEscaper("-._~", false);
+  private static final PercentEscaper BUT_SLASHES = new PercentEscaper("-._~/", false);
+
+  private PercentEncoding() {}
+
+  /** Encodes slashes, too. */
+  public static String encode(String text) {
+    return ALL.escape(text);
+  }
+
+  /** Keeps slashes. */
+  public static String encodePath(String text) {
+    return BUT_SLASHES.escape(text);
+  }
+}

@@ -1,0 +1,140 @@
+package io.kittenfs.text;
+
+import com.google.common.base.Ascii;
+import com.google.common.base.CharMatcher;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import java.time.DateTimeException;
+import java.time.DayOfWeek;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.format.ResolverStyle;
+import java.time.temporal.TemporalAdjusters;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The reader of times: {@code yesterday}, {@code Tuesday 14:00}, {@code 2026-12-30 14:00}, {@code
+ * 2d ago}, or RFC 3339. A day alone means its start, and a weekday the latest one.
+ *
+ * @param now its zone is that of a time which names none
+ */
+public record TimeText(ZonedDateTime now) {
+  /** For messages. */
+  public static final String EXAMPLES = "yesterday, Tuesday, '2026-12-30 14:00' or '2d ago'";
+
+  private static final int MAX_LENGTH = 64;
+  private static final Pattern WITH_CLOCK =
+      Pattern.compile(
+          "(?:(.+?)(?:,? (?:at )?|(?<=[0-9])t))?([0-9]{1,2}(?::[0-9:.]+)? ?[ap]m|[0-9]{1,2}:[0-9:.]+) ?(z|utc|[+-][0-9:]{2,5})?");
+  private static final DateTimeFormatter DAY =
+      format("[EEEE ][uuuu-M-d][d MMMM uuuu][d MMM uuuu][MMMM d[,] uuuu][MMM d[,] uuuu]");
+  private static final DateTimeFormatter OF_TWELVE_HOURS = format("h[:mm[:ss]][ ]a");
+  private static final DateTimeFormatter IN_FULL = format("EEEE uuuu-MM-dd HH:mm:ss xxx");
+
+  private static DateTimeFormatter format(String pattern) {
+    return new DateTimeFormatterBuilder()
+        .parseCaseInsensitive()
+        .appendPattern(pattern)
+        .toFormatter(Locale.US)
+        .withResolverStyle(ResolverStyle.STRICT);
+  }
+
+  /** How long ago a text says. A plain number is seconds. */
+  public static Optional<Duration> ago(String text) {
+    String span = text.strip().replaceFirst("(?i)\\s+ago$", "");
+    return DurationText.parse(span.matches("[0-9]+") ? span + "s" : span);
+  }
+
+  /** Refuses with INVALID_REQUEST what is no time, or could be several. */
+  public Instant parse(String text) {
+    try {
+      return ago(text).map(now.toInstant()::minus).orElseGet(() -> exact(text));
+    } catch (DateTimeException e) {
+      throw new KittenException(
+          ErrorCode.INVALID_REQUEST, "'" + text + "' is not a time such as " + EXAMPLES, e);
+    }
+  }
+
+  private Instant exact(String text) {
+    try {
+      return Instant.parse(text);
+    } catch (DateTimeException e) {
+      if (text.length() > MAX_LENGTH) {
+        throw e;
+      }
+      return inWords(CharMatcher.whitespace().trimAndCollapseFrom(Ascii.toLowerCase(text), ' '));
+    }
+  }
+
+  private Instant inWords(String text) {
+    Matcher parts = WITH_CLOCK.matcher(text);
+    if (!parts.matches()) {
+      return text.equals("now")
+          ? now.toInstant()
+          : past(text, day(text).atStartOfDay(now.getZone()).toInstant());
+    }
+    String clock = parts.group(2);
+    LocalDateTime time =
+        day(Objects.requireNonNullElse(parts.group(1), "today"))
+            .atTime(
+                clock.endsWith("m")
+                    ? LocalTime.parse(clock, OF_TWELVE_HOURS)
+                    : LocalTime.parse(clock.charAt(1) == ':' ? "0" + clock : clock));
+    List<ZoneOffset> offsets =
+        (parts.group(3) == null ? now.getZone() : ZoneId.of(Ascii.toUpperCase(parts.group(3))))
+            .getRules()
+            .getValidOffsets(time);
+    if (offsets.size() != 1) {
+      throw KittenException.invalid(
+          "The clocks were changed at '"
+              + text
+              + "'. Add its offset, as in '2026-10-25 02:30 +02:00'");
+    }
+    return past(text, time.toInstant(offsets.get(0)));
+  }
+
+  /** Who writes a time that is still to come means another day. */
+  private Instant past(String text, Instant time) {
+    if (time.isAfter(now.toInstant())) {
+      throw KittenException.invalid(
+          "'" + text + "' would be " + describe(time) + ", which is still to come");
+    }
+    return time;
+  }
+
+  private LocalDate day(String text) {
+    LocalDate today = now.toLocalDate();
+    for (DayOfWeek weekday : DayOfWeek.values()) {
+      String name = Ascii.toLowerCase(weekday.name());
+      if (text.matches("(last )?(" + name + "|" + name.substring(0, 3) + ")")) {
+        return today.with(
+            text.startsWith("last")
+                ? TemporalAdjusters.previous(weekday)
+                : TemporalAdjusters.previousOrSame(weekday));
+      }
+    }
+    return switch (text) {
+      case "today" -> today;
+      case "yesterday" -> today.minusDays(1);
+      default -> LocalDate.parse(text.replace("sept ", "sep "), DAY);
+    };
+  }
+
+  /** In a form that leaves no doubt, and that {@link #parse} reads. */
+  public String describe(Instant time) {
+    return IN_FULL.format(time.atZone(now.getZone()));
+  }
+}

@@ -1,0 +1,96 @@
+package io.kittenfs.wire.backup;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.google.common.collect.ImmutableSortedMap;
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.policy.UserPolicy;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.model.BucketName;
+import io.kittenfs.model.BucketSettings;
+import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.PublicPrefixes;
+import io.kittenfs.model.Quota;
+import io.kittenfs.model.Versioning;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * The settings of a cluster. Backups contain this, so every later release must read it.
+ *
+ * @param sealedTokens the tokens as JSON, sealed by the secret; omitted without tokens
+ * @param buckets as {@link PrefixRules#further}; omitted without any
+ */
+public record SavedSettings(
+    @JsonInclude(JsonInclude.Include.NON_NULL) byte[] sealedTokens,
+    PublicPrefixes publicFolders,
+    List<PrefixRules.Expiry> lifecycleRules,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, BucketSettings> buckets,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Users users) {
+  /** Users and policies in clear, which only an import sends. */
+  public record Users(List<AccessToken> tokens, Map<String, String> policies) {
+    /** Refuses what {@code mc admin} could not have made. */
+    public Users {
+      policies
+          .values()
+          .forEach(
+              document -> {
+                UserPolicy unused = UserPolicy.of(document);
+              });
+      if (!tokens.stream()
+          .allMatch(
+              it ->
+                  it.keys() != null
+                      && it.followsPolicies()
+                      && it.account().revision() == 0
+                      && !it.id().equals(AccessToken.ROOT)
+                      && (it.id() + " " + it.sha256() + " " + it.name())
+                          .matches("[0-9a-f]{12} [0-9a-f]{64} [\\w.@-]{1,64}"))) {
+        throw KittenException.invalid("Each user needs an id, a hash, a name and keys.");
+      }
+    }
+  }
+
+  /** Those of a backup. */
+  public SavedSettings(
+      byte[] sealedTokens,
+      PublicPrefixes publicFolders,
+      List<PrefixRules.Expiry> lifecycleRules,
+      Map<String, BucketSettings> buckets) {
+    this(sealedTokens, publicFolders, lifecycleRules, buckets, null);
+  }
+
+  /** Whether it has tokens in either form. */
+  public boolean hasTokens() {
+    return sealedTokens != null || (users != null && !users.tokens().isEmpty());
+  }
+
+  public SavedSettings {
+    Objects.requireNonNull(publicFolders, "public_folders");
+    for (PrefixRules.Expiry rule : lifecycleRules) {
+      if (rule.prefix() == null || !rule.prefix().contains("/") || rule.days() < 1) {
+        throw KittenException.invalid("A lifecycle rule needs a folder, and at least one day.");
+      }
+    }
+    buckets = buckets == null ? Map.of() : ImmutableSortedMap.copyOf(buckets);
+    buckets.forEach(
+        (name, settings) -> {
+          String folder = BucketName.require(name) + "/";
+          if (!settings.expiries().stream()
+              .allMatch(rule -> rule.prefix() != null && rule.prefix().startsWith(folder))) {
+            throw KittenException.invalid("A lifecycle rule of a bucket needs a folder in it.");
+          }
+        });
+  }
+
+  /** Whether any bucket has a setting that each write must obey. */
+  public boolean hasWriteRules() {
+    return hasQuotas()
+        || buckets.values().stream().anyMatch(it -> it.versioning() != Versioning.OFF);
+  }
+
+  /** Whether any bucket has a quota. */
+  public boolean hasQuotas() {
+    return buckets.values().stream().anyMatch(it -> !it.quota().equals(Quota.NONE));
+  }
+}

@@ -1,0 +1,74 @@
+package io.kittenfs.access.http;
+
+/**
+ * Who may use a route if the cluster has a secret. Each route declares one of these, and its path
+ * plays no part in the decision. {@link KeyActions} says which actions a request for keys needs.
+ */
+public enum Access {
+  /** None: the route is open without credentials. */
+  EVERYBODY,
+  /** The right to read any keys: the route shows the state of the cluster, but no key. */
+  READERS,
+  /** Any token: the route itself checks its rights. */
+  KNOWN,
+  /**
+   * The right for the keys that the request names: to read them for GET and HEAD, to write them for
+   * every other method.
+   */
+  PER_KEY,
+  /**
+   * The same for one key, or a URL that was signed for it: {@link UrlSignature}. None for reading a
+   * public key.
+   */
+  PER_KEY_OR_SIGNED,
+  /**
+   * As {@link #PER_KEY}, for storing what no quota counts. Below a bucket with a quota, it needs
+   * the right for all keys.
+   */
+  PER_UNCOUNTED_KEY,
+  /** As {@link #PER_KEY}, but not for the past of a bucket. */
+  PER_PRESENT_KEY,
+  /** As {@link #PER_PRESENT_KEY} for former values, which {@link HistoryAccess} guards too. */
+  PER_HISTORY,
+  /** As {@link #PER_KEY} for a list; none for a prefix that anybody may list. */
+  PER_LIST,
+  /**
+   * The right to read all keys with the prefix, or a URL signed for that. None if anybody may both
+   * list and read them.
+   */
+  PER_FOLDER,
+  /** The right to list and read all keys with the prefix, for following their changes. */
+  PER_FEED,
+  /** The right to delete all keys with the prefix. */
+  PER_FOLDER_DELETION,
+  /** The right to put the key, for each step of an upload in parts. */
+  PER_UPLOAD,
+  /** All rights, but no session: the route may give credentials that would outlast one. */
+  ADMINS,
+  /** All rights, also in a session. */
+  ADMINS_AND_THEIR_SESSIONS,
+  /**
+   * As {@link #ADMINS}, for a route with which a sender could pose as a node, or make the master
+   * forget where data is. While any bucket has object lock, its changes without a key need the
+   * secret.
+   */
+  NODES;
+
+  /** Whether only admins may use the route. */
+  public boolean needsAdmin() {
+    return this == ADMINS || this == ADMINS_AND_THEIR_SESSIONS || this == NODES;
+  }
+
+  /** Whether the route refuses the past of a bucket, whose feed and versions would be empty. */
+  boolean refusesPast() {
+    return this == PER_PRESENT_KEY
+        || this == PER_HISTORY
+        || this == PER_FEED
+        || this == PER_FOLDER_DELETION;
+  }
+
+  /** Whether the route can hold what it deletes or replaces, as the right safe_write demands. */
+  boolean canHold() {
+    return this == PER_KEY_OR_SIGNED || this == PER_FOLDER_DELETION || this == PER_UPLOAD;
+  }
+}

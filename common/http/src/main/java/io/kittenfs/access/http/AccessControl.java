@@ -1,0 +1,538 @@
+package io.kittenfs.access.http;
+
+import static io.kittenfs.error.KittenException.invalid;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.AccessToken.Right;
+import io.kittenfs.access.Action;
+import io.kittenfs.access.ChosenKeys;
+import io.kittenfs.access.ClusterSecret;
+import io.kittenfs.access.Session;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.RequestNotes;
+import io.kittenfs.http.request.KeyPath;
+import io.kittenfs.model.PastBucket;
+import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.Quota;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/**
+ * Decides whether a request is allowed; no other code does. Without a secret, every request is
+ * allowed. Safe for use by many threads.
+ */
+public final class AccessControl {
+  private static final Set<String> READING = Set.of("GET", "HEAD");
+  private static final String DRY_RUN = "dry_run";
+
+  /** Null without a secret. */
+  private final Callers callers;
+
+  /** Null without a secret. */
+  private final SignedUrls signed;
+
+  private final HistoryAccess history;
+  private final FailedAttempts failed;
+  private final InstantSource clock;
+  private final Supplier<PrefixRules> rules;
+  private final Consumer<AccessToken> uses;
+
+  /** That of a node without a root user and without rules. */
+  public AccessControl(
+      Optional<ClusterSecret> secret, Supplier<List<AccessToken>> tokens, InstantSource clock) {
+    this(secret, Optional.empty(), tokens, () -> PrefixRules.NONE, clock);
+  }
+
+  /** That of a node that tells nobody which tokens are used. */
+  public AccessControl(
+      Optional<ClusterSecret> secret,
+      Optional<ChosenKeys> root,
+      Supplier<List<AccessToken>> tokens,
+      Supplier<PrefixRules> rules,
+      InstantSource clock) {
+    this(secret, root, tokens, rules, token -> {}, clock);
+  }
+
+  /**
+   * @param secret the secret of the cluster; empty when it has none
+   * @param tokens the current tokens, in an immutable list
+   * @param uses learns of each use of a token; must not wait
+   */
+  public AccessControl(
+      Optional<ClusterSecret> secret,
+      Optional<ChosenKeys> root,
+      Supplier<List<AccessToken>> tokens,
+      Supplier<PrefixRules> rules,
+      Consumer<AccessToken> uses,
+      InstantSource clock) {
+    this.rules = rules;
+    this.uses = uses;
+    this.clock = clock;
+    this.callers =
+        secret
+            .map(known -> new Callers(known, root.map(AccessToken::ofRoot), tokens, rules, clock))
+            .orElse(null);
+    this.signed = callers == null ? null : new SignedUrls(callers, clock);
+    this.history = new HistoryAccess(rules, clock);
+    this.failed = new FailedAttempts(clock);
+  }
+
+  /** The access control of a cluster without a secret. */
+  public static AccessControl none() {
+    return new AccessControl(Optional.empty(), List::of, InstantSource.system());
+  }
+
+  /**
+   * Checks that a request may use a route. Returns it as the route must see it.
+   *
+   * @param access who may use the route
+   * @param start the key that the request names, or the prefix of all keys that it asks for; empty
+   *     for all keys, and for a route without keys
+   * @throws KittenException UNAUTHENTICATED without valid credentials, FORBIDDEN when these do not
+   *     allow the request
+   */
+  @CanIgnoreReturnValue
+  public Exchange require(Exchange exchange, Access access, String start) {
+    Exchange admitted = admit(exchange, access, start);
+    if (access.refusesPast()) {
+      history.refusePast(start);
+    }
+    return admitted;
+  }
+
+  private Exchange admit(Exchange exchange, Access access, String start) {
+    Optional<Exchange> ofAnybody =
+        (access == Access.PER_KEY_OR_SIGNED
+                    || access == Access.PER_LIST
+                    || access == Access.PER_FOLDER)
+                && READING.contains(exchange.method())
+            ? PublicReads.admit(exchange, rules().of(start), access, start)
+            : Optional.empty();
+    if (callers == null || access == Access.EVERYBODY) {
+      return exchange;
+    }
+    if ((access == Access.PER_KEY_OR_SIGNED || access == Access.PER_FOLDER)
+        && UrlSignature.isIn(exchange.query())) {
+      return restricted(
+          exchange,
+          access,
+          requireSigned(
+              exchange,
+              access,
+              access == Access.PER_FOLDER ? UrlSignature.ZIP : exchange.method(),
+              start));
+    }
+    if (ofAnybody.isPresent() && exchange.header("Authorization").isEmpty()) {
+      return ofAnybody.get();
+    }
+    Caller caller = callerOf(exchange);
+    if (ofAnybody.isPresent()
+        && countsAsAnybody(caller, KeyActions.of(exchange, access, start), start)) {
+      return ofAnybody.get();
+    }
+    require(exchange, caller, access, start);
+    if (!rules().deletions().isEmpty()
+        && (access == Access.PER_HISTORY || exchange.query().get("deleted").isPresent())) {
+      if (READING.contains(exchange.method())) {
+        requireOwnNames(exchange, start);
+      } else {
+        requireOwnHistory(exchange, start);
+      }
+    }
+    return restricted(exchange, access, caller);
+  }
+
+  /** A token that lacks a right may still read what is public, unless its policy denies that. */
+  private static boolean countsAsAnybody(Caller caller, KeyActions actions, String start) {
+    return !caller.may(actions, start)
+        && actions.all().stream()
+            .noneMatch(
+                action ->
+                    caller.token().orElseThrow().grants().deny(action, start, actions.isForKey()));
+  }
+
+  /** Keeps the next owner of a deleted bucket from the objects that undo still has of it. */
+  public void requireOwnHistory(Exchange exchange, String start) {
+    tokenOf(exchange).ifPresent(token -> history.requireOwn(token, start));
+  }
+
+  /** The same for a request that only lists those objects. */
+  public void requireOwnNames(Exchange exchange, String start) {
+    tokenOf(exchange).ifPresent(token -> history.requireOwnNames(token, start));
+  }
+
+  /** Its part for the past of buckets. */
+  public HistoryAccess history() {
+    return history;
+  }
+
+  private static Exchange restricted(Exchange exchange, Access access, Caller caller) {
+    if (caller.mayDestroy() || READING.contains(exchange.method())) {
+      return exchange;
+    }
+    return access == Access.KNOWN
+        ? new SafeWriteExchange(exchange)
+        : SafeWriteExchange.ofChange(exchange, access);
+  }
+
+  /**
+   * Refuses a token while any bucket has object lock. A lock must hold against a stolen admin
+   * token, so what could give up data needs the secret, which only the machines have.
+   */
+  public void requireSecretBesideLocks(Exchange exchange) {
+    if (callers != null
+        && identified(exchange)
+            .token()
+            .filter(it -> it.session() == null || it.session().kind() != Session.Kind.SECRET)
+            .isPresent()
+        && rules().haveLocks()) {
+      throw new KittenException(
+          ErrorCode.FORBIDDEN,
+          "This could affect locked versions, so no token may do it. Send the cluster's secret, from the file cluster-secret, as the token. Nothing was changed.");
+    }
+  }
+
+  /** The current rules for prefixes. */
+  public PrefixRules rules() {
+    return rules.get();
+  }
+
+  private void require(Exchange exchange, Caller caller, Access access, String start) {
+    switch (access) {
+      case KNOWN -> {}
+      case READERS -> caller.require(Right.READ);
+      case ADMINS, ADMINS_AND_THEIR_SESSIONS, NODES -> {
+        caller.require(Right.ADMIN);
+        if (!caller.equals(Caller.NODE)) {
+          exchange.notes().administers();
+        }
+        if (access != Access.ADMINS_AND_THEIR_SESSIONS) {
+          caller.token().ifPresent(AccessToken::requireNoSession);
+        }
+      }
+      default -> {
+        require(caller, KeyActions.of(exchange, access, start), start);
+        if (access == Access.PER_UNCOUNTED_KEY) {
+          requireNoQuota(caller, start);
+        }
+        if (exchange.query().get(DRY_RUN).isPresent()) {
+          // A dry run reveals which keys there are.
+          require(caller, KeyActions.forAll(Action.LIST_BUCKET), start);
+        }
+        for (String source : exchange.headers(KeyPath.COPY_FROM)) {
+          require(caller, KeyActions.GET, KeyPath.ofCopy(source).text());
+        }
+      }
+    }
+  }
+
+  /** A token for all keys needs no way around a quota: it can store outside the bucket. */
+  private void requireNoQuota(Caller caller, String key) {
+    if (!rules().of(key).quota().equals(Quota.NONE)
+        && !caller.may(KeyActions.forAll(Action.PUT_OBJECT), "")) {
+      throw new KittenException(
+          ErrorCode.FORBIDDEN,
+          "This bucket has a quota, which cannot count node-local keys. Store the value with PUT /kv/KEY. Nothing was stored.");
+    }
+  }
+
+  /**
+   * Checks that the sender of a request may also do this with a key or a prefix.
+   *
+   * @throws KittenException UNAUTHENTICATED or FORBIDDEN when it may not
+   */
+  public void requireForKey(Exchange exchange, KeyActions actions, String key) {
+    if (callers != null) {
+      require(callerOf(exchange), actions, key);
+    }
+  }
+
+  /**
+   * Whether the sender of a request, which has been allowed, may also list and read what begins so.
+   */
+  public boolean mayRead(Exchange exchange, String key) {
+    return callers == null || identified(exchange).may(KeyActions.of(UrlSignature.ZIP), key);
+  }
+
+  /**
+   * Whether the sender of a request for {@code /kv}, who may read a key, may also see its tags.
+   * Waits only for a key in the past.
+   */
+  public boolean showsTags(Exchange exchange, String key) {
+    if (callers == null || rules().of(key).open().mayRead(key)) {
+      return true;
+    }
+    try {
+      Caller caller =
+          UrlSignature.isIn(exchange.query())
+              ? signed.signerOf(exchange, UrlSignature.of(exchange.query()), "GET", key)
+              : identified(exchange);
+      return caller.token().map(token -> showsTags(token, key)).orElse(true);
+    } catch (KittenException e) {
+      // The credentials have just ended.
+      return false;
+    }
+  }
+
+  /** The same for the owner of a token. */
+  public boolean showsTags(AccessToken token, String key) {
+    return token
+        .grants()
+        .allow(
+            Action.GET_OBJECT_TAGGING,
+            history.pastOf(key).map(past -> past.source(key)).orElse(key),
+            true);
+  }
+
+  /** Whether a request has the credentials of a node, as far as the cluster has any. */
+  public boolean isOfNode(Exchange exchange) {
+    return callers == null || areOfNode(exchange.header("Authorization").orElse(null));
+  }
+
+  /**
+   * Whether these are the credentials of a node, in a cluster with a secret.
+   *
+   * @param credentials null for none
+   */
+  public boolean areOfNode(String credentials) {
+    return callers != null && credentials != null && callers.areOfNode(credentials);
+  }
+
+  /** Whether a request lacks a valid token in a cluster with a secret. A signed URL is no token. */
+  public boolean isAnonymous(Exchange exchange) {
+    if (callers == null) {
+      return false;
+    }
+    try {
+      Caller unused = identified(exchange);
+      return false;
+    } catch (KittenException e) {
+      return true;
+    }
+  }
+
+  /** Whether every request is allowed, because the cluster has no secret. */
+  public boolean isOpen() {
+    return callers == null;
+  }
+
+  /**
+   * The valid token with this access key.
+   *
+   * @return empty when there is none, or it expired
+   */
+  public Optional<AccessToken> signer(String accessKey) {
+    return callers.withAccessKey(accessKey);
+  }
+
+  /**
+   * Checks that the owner of a token may send a request.
+   *
+   * @param start the key of an object, the prefix of a list, or a bucket with its slash
+   * @throws KittenException FORBIDDEN when the token does not allow it
+   */
+  public void require(AccessToken token, Action action, String start) {
+    require(token, action, start, action.isOfObject());
+  }
+
+  /** The same for one key, or for all with a prefix. */
+  public void require(AccessToken token, Action action, String start, boolean isKey) {
+    Optional<PastBucket> past = history.pastOf(start);
+    if (past.isPresent()) {
+      history.require(token, action, past.get(), start, isKey);
+    } else if (!token.grants().allow(action, start, isKey)) {
+      throw Caller.of(token).refusal(action, start);
+    }
+  }
+
+  /**
+   * What a token is now, for a request that lasts. Refuses with FORBIDDEN if its keys are no longer
+   * valid.
+   */
+  public AccessToken current(AccessToken token) {
+    return (token.session() == null ? signer(token.accessKey()) : session(token.session().token()))
+        .filter(now -> now.secretKey().equals(token.secretKey()) && !now.isExpired(clock.instant()))
+        .orElseThrow(() -> new KittenException(ErrorCode.FORBIDDEN, "This token has ended."));
+  }
+
+  /**
+   * The session with this token, which may have expired. Its holder has yet to prove its secret
+   * key.
+   */
+  public Optional<AccessToken> session(String token) {
+    return callers.sessions().open(token);
+  }
+
+  /**
+   * Begins a session for the sender of a request, whom the caller has identified.
+   *
+   * @param policy narrows it; null for none
+   */
+  public AccessToken beginSession(
+      Exchange exchange,
+      Session.Owner owner,
+      String policy,
+      Duration length,
+      RandomGenerator random) {
+    if (callers == null) {
+      throw new KittenException(
+          ErrorCode.CONFLICT,
+          "This store has no secret, and needs no login. Start it with --plain-http.");
+    }
+    AccessToken made = callers.sessions().begin(owner, policy, clock.instant(), length, random);
+    noteUse(exchange, made);
+    return made;
+  }
+
+  /** Compares a signature with the keys of a token, unless somebody seems to guess them. */
+  public <T> Optional<T> verify(
+      Exchange exchange, AccessToken token, Supplier<Optional<T>> comparison) {
+    return callers.guesses().check(exchange, token, comparison);
+  }
+
+  /** All tokens as they are stored, and that of the root user. */
+  public List<AccessToken> storedTokens() {
+    return callers == null ? List.of() : callers.stored();
+  }
+
+  /**
+   * Checks that the owner of a token has a right for some keys.
+   *
+   * @throws KittenException FORBIDDEN when the token does not have it
+   */
+  public void require(AccessToken token, Right right) {
+    Caller.of(token).require(right);
+  }
+
+  /** Checks that a token, which has sent this request, has the admin right, and notes its use. */
+  public void requireAdmin(Exchange exchange, AccessToken token) {
+    require(token, Right.ADMIN);
+    exchange.notes().administers();
+  }
+
+  /** The token of a request that has been allowed; empty if it has the secret, or needs nothing. */
+  public Optional<AccessToken> tokenOf(Exchange exchange) {
+    return callers == null ? Optional.empty() : identified(exchange).token();
+  }
+
+  /** Whether the sender of a request, which has been allowed, has the admin right or needs none. */
+  public boolean isAdmin(Exchange exchange) {
+    return callers == null || identified(exchange).has(Right.ADMIN);
+  }
+
+  /** Counts a request with an invalid signature. */
+  public void countFailure(Exchange exchange) {
+    failed.add(exchange.remoteAddress());
+  }
+
+  /** Whether the sender of a request, which has been allowed, may do the same with all keys. */
+  public boolean isForAllKeys(Exchange exchange) {
+    return callers == null
+        || identified(exchange).may(KeyActions.of(exchange, Access.PER_KEY, ""), "");
+  }
+
+  /** Checks a signed URL, which gives every sender the same access. */
+  private Caller requireSigned(Exchange exchange, Access access, String used, String key) {
+    String method = used.equals("HEAD") ? "GET" : used;
+    Caller signer;
+    try {
+      signer = signed.signerOf(exchange, UrlSignature.of(exchange.query()), method, key);
+    } catch (KittenException e) {
+      if (e.code() == ErrorCode.FORBIDDEN) {
+        failed.add(exchange.remoteAddress());
+      }
+      throw e;
+    }
+    signer.token().ifPresent(token -> noteUse(exchange, token));
+    requirePresent(key);
+    require(signer, KeyActions.of(exchange, access, key), key);
+    SignedRequests.requireAsSigned(exchange);
+    return signer;
+  }
+
+  /**
+   * Signs a URL with the token of a request.
+   *
+   * @param method GET, which includes HEAD, PUT, DELETE or ZIP
+   * @param ttl how long the URL is valid
+   * @throws KittenException CONFLICT in a cluster without a secret, UNAUTHENTICATED without valid
+   *     credentials, FORBIDDEN when the sender may not do this itself, INVALID_REQUEST when it has
+   *     no token, or the time is too long
+   */
+  public UrlSignature sign(Exchange exchange, String method, String key, Duration ttl) {
+    if (callers == null) {
+      throw new KittenException(
+          ErrorCode.CONFLICT,
+          "This cluster has no authentication, so /kv/KEY needs no signature. To use signed URLs,"
+              + " start all nodes with --cluster-secret-file.");
+    }
+    Caller caller = callerOf(exchange);
+    requirePresent(key);
+    require(caller, KeyActions.of(method), key);
+    AccessToken token = caller.token().orElseThrow(AccessControl::nothingToSignWith);
+    return signed.sign(token, method, key, ttl);
+  }
+
+  /** Also checked when a URL is used, since programs can sign without asking a node. */
+  private void requirePresent(String key) {
+    if (history.pastOf(key).isPresent()) {
+      throw new KittenException(
+          ErrorCode.FORBIDDEN,
+          "A signed URL of /kv does not open the past of a bucket. Copy the object to a bucket first.");
+    }
+  }
+
+  private static KittenException nothingToSignWith() {
+    return invalid(
+        "Signing needs a token; the cluster secret cannot sign. Create a token with POST /tokens on"
+            + " the master, and send that.");
+  }
+
+  /** As {@link Callers#of}. */
+  private Caller identified(Exchange exchange) {
+    Caller caller = callers.of(exchange);
+    if (caller.token().isPresent()) {
+      noteUse(exchange, caller.token().get());
+    } else {
+      exchange.notes().sentBy(RequestNotes.Sender.SECRET);
+    }
+    return caller;
+  }
+
+  /** Notes that a request has a token, or a valid signature by it. */
+  public void noteUse(Exchange exchange, AccessToken token) {
+    exchange.notes().sentBy(new RequestNotes.Sender(token.id(), token.name()));
+    if (token.session() == null || token.session().kind() == Session.Kind.TOKEN) {
+      uses.accept(token);
+    }
+  }
+
+  private Caller callerOf(Exchange exchange) {
+    try {
+      return identified(exchange);
+    } catch (KittenException e) {
+      // A request without credentials is no attempt: browsers begin with one.
+      if (e.code() == ErrorCode.UNAUTHENTICATED && exchange.header("Authorization").isPresent()) {
+        failed.add(exchange.remoteAddress());
+      }
+      throw e;
+    }
+  }
+
+  private void require(Caller caller, KeyActions actions, String start) {
+    if (caller.token().isPresent()) {
+      for (Action action : actions.all()) {
+        require(caller.token().get(), action, start, actions.isForKey());
+      }
+    }
+  }
+}

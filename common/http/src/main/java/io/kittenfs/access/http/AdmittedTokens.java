@@ -1,0 +1,62 @@
+package io.kittenfs.access.http;
+
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Account;
+import io.kittenfs.access.Person;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * The stored tokens that count with a node's settings for single sign-on. The people of any other
+ * provider are left out, so their sessions and keys are refused. A person whose groups no longer
+ * give their policies has none until the next login. The acting master then stores that their
+ * rights have ended. Does not wait. Thread-safe.
+ */
+public final class AdmittedTokens implements Supplier<List<AccessToken>> {
+  private final Supplier<List<AccessToken>> stored;
+  private final Optional<OpenIdSettings> provider;
+  private volatile Result last = new Result(List.of(), List.of());
+
+  private record Result(List<AccessToken> stored, List<AccessToken> admitted) {}
+
+  /** The stored tokens are an immutable list. */
+  public AdmittedTokens(Supplier<List<AccessToken>> stored, Optional<OpenIdSettings> provider) {
+    this.stored = stored;
+    this.provider = provider;
+  }
+
+  /** Returns the same list until the stored one is replaced. */
+  @Override
+  @SuppressWarnings("ReferenceEquality") // Comparing the content of the lists would take long.
+  public List<AccessToken> get() {
+    List<AccessToken> now = stored.get();
+    Result known = last;
+    if (known.stored() != now) {
+      known = new Result(now, now.stream().flatMap(token -> admitted(token).stream()).toList());
+      last = known;
+    }
+    return known.admitted();
+  }
+
+  /** Whether a token counts as it is stored. */
+  public boolean leaves(AccessToken token) {
+    return admitted(token).filter(token::equals).isPresent();
+  }
+
+  private Optional<AccessToken> admitted(AccessToken token) {
+    Account account = token.account();
+    if (account.person().isEmpty()) {
+      return Optional.of(token);
+    }
+    Person person = account.person().get();
+    return provider
+        .filter(settings -> settings.id().equals(person.provider()))
+        .map(
+            settings ->
+                settings.claim().equals(person.claim())
+                        && settings.policiesOf(person.groups()).containsAll(account.policies())
+                    ? token
+                    : token.with(account.withPolicies(List.of())));
+  }
+}

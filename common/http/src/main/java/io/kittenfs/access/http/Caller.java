@@ -1,0 +1,73 @@
+package io.kittenfs.access.http;
+
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.AccessToken.Right;
+import io.kittenfs.access.Account;
+import io.kittenfs.access.Action;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import java.util.Optional;
+
+/**
+ * The sender of a request. Immutable.
+ *
+ * @param name human-readable; contains no line end
+ * @param token the token that was sent; empty for a sender with the cluster's secret, which gives
+ *     all rights
+ */
+record Caller(String name, Optional<AccessToken> token) {
+  /** Another node of the cluster. */
+  static final Caller NODE = new Caller("another node", Optional.empty());
+
+  /** A sender of the cluster's secret itself. */
+  static final Caller OPERATOR = new Caller("the cluster's secret", Optional.empty());
+
+  static Caller of(AccessToken token) {
+    return new Caller("token " + token.name() + " (" + token.id() + ")", Optional.of(token));
+  }
+
+  boolean mayDestroy() {
+    return token.map(AccessToken::mayDestroy).orElse(true);
+  }
+
+  boolean has(Right right) {
+    return token.map(known -> known.has(right)).orElse(true);
+  }
+
+  boolean may(KeyActions actions, String start) {
+    return token.isEmpty()
+        || actions.all().stream()
+            .allMatch(action -> token.get().grants().allow(action, start, actions.isForKey()));
+  }
+
+  void require(Right right) {
+    if (!has(right)) {
+      throw lacking(right);
+    }
+  }
+
+  private KittenException lacking(Right right) {
+    return forbidden(
+        "This needs the " + right.wireName() + " right, which " + name + " does not have.");
+  }
+
+  /** Explains why the token does not allow an action. */
+  KittenException refusal(Action action, String start) {
+    AccessToken own = token.orElseThrow();
+    if (!own.account().equals(Account.NONE) || own.session() != null) {
+      return forbidden(
+          "The %s has no grant to %s (%s) for \"%s\"."
+              .formatted(name, action.verb().wireName(), action.text(), start));
+    }
+    Right needed = action.verb().reads() ? Right.READ : Right.WRITE;
+    return has(needed)
+        ? forbidden(
+            "The %s may use only keys that start with one of %s. Name one: kv:PREFIX for a command, or ?prefix= in a request."
+                .formatted(name, own.prefixes()))
+        : lacking(needed);
+  }
+
+  private static KittenException forbidden(String reason) {
+    return new KittenException(ErrorCode.FORBIDDEN, reason + " Nothing was changed.");
+  }
+}

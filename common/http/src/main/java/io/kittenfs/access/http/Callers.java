@@ -1,0 +1,236 @@
+package io.kittenfs.access.http;
+
+import com.google.common.hash.HashCode;
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.ClusterSecret;
+import io.kittenfs.access.Session;
+import io.kittenfs.access.policy.TokenResolver;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.model.PrefixRules;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.time.InstantSource;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Identifies the senders of requests by {@code Authorization}. Called for every request, by threads
+ * that must not wait: it takes one SHA-256 and one look into a map. Safe for use by many threads.
+ */
+final class Callers {
+  private final ClusterSecret secret;
+  private final Supplier<List<AccessToken>> tokens;
+  private final InstantSource clock;
+  private final Optional<AccessToken> root;
+  private final Supplier<PrefixRules> rules;
+  private final PasswordGuesses guesses;
+  private volatile Known known;
+
+  /**
+   * @param tokens the current tokens, in an immutable list
+   */
+  Callers(
+      ClusterSecret secret,
+      Optional<AccessToken> root,
+      Supplier<List<AccessToken>> tokens,
+      Supplier<PrefixRules> rules,
+      InstantSource clock) {
+    this.rules = rules;
+    this.guesses = new PasswordGuesses(clock);
+    this.secret = secret;
+    this.tokens = tokens;
+    this.clock = clock;
+    this.root = root;
+    this.known = Known.of(List.of(), PrefixRules.NONE, root, secret);
+  }
+
+  /** The tokens of a list, and that of the root user, by everything that names them. */
+  private record Known(
+      List<AccessToken> list,
+      Map<HashCode, AccessToken> byHash,
+      long rulesVersion,
+      TokenResolver resolver,
+      Sessions sessions,
+      Map<String, AccessToken> byAccessKey) {
+    static Known of(
+        List<AccessToken> list,
+        PrefixRules rules,
+        Optional<AccessToken> root,
+        ClusterSecret secret) {
+      TokenResolver resolver =
+          new TokenResolver(Stream.concat(root.stream(), list.stream()), rules);
+      Known known =
+          new Known(
+              list,
+              new HashMap<>(),
+              rules.version(),
+              resolver,
+              new Sessions(secret, resolver),
+              new HashMap<>());
+      Stream.concat(root.stream(), list.stream())
+          .filter(token -> !token.wasDeleted())
+          .forEach(known::add);
+      return known;
+    }
+
+    private void add(AccessToken token) {
+      byHash.putIfAbsent(HashCode.fromString(token.sha256()), token);
+
+      byAccessKey.putIfAbsent(token.accessKey(), token);
+      byHash.putIfAbsent(AccessToken.hashOf(token.accessKey() + ":" + token.secretKey()), token);
+    }
+  }
+
+  /**
+   * Identifies the sender of a request.
+   *
+   * @throws KittenException UNAUTHENTICATED when it has no credentials, or invalid ones
+   */
+  Caller of(Exchange exchange) {
+    List<String> credentials = exchange.headers("Authorization");
+    if (credentials.isEmpty()) {
+      throw unauthenticated(
+          "Authentication required: send a token with -H 'Authorization: Bearer kfs_…', or as the"
+              + " password of -u. POST /tokens on the master creates one.");
+    }
+    if (credentials.size() > 1) {
+      throw unknown();
+    }
+    if (secret.isOfNode(credentials.get(0))) {
+      return Caller.NODE;
+    }
+    for (String password : passwords(credentials.get(0))) {
+      Optional<AccessToken> session =
+          password.startsWith(Sessions.PREFIX) ? ofSession(password) : Optional.empty();
+      if (session.isPresent()) {
+        AccessToken held = unexpired(session.get());
+        return Caller.of(
+            held.session().kind() == Session.Kind.PASSWORD
+                ? tokenOf(held.id()).orElseThrow(Callers::unknown)
+                : held);
+      }
+      HashCode sha256 = AccessToken.hashOf(password);
+      if (secret.hasHash(sha256)) {
+        return Caller.OPERATOR;
+      }
+      Known now = known();
+      Supplier<Optional<AccessToken>> lookup =
+          () ->
+              Optional.ofNullable(now.byHash().get(sha256))
+                  .flatMap(found -> now.resolver().withId(found.id()));
+      AccessToken user =
+          now.byAccessKey().get(password.substring(0, Math.max(0, password.indexOf(':'))));
+      Optional<AccessToken> token =
+          user == null ? lookup.get() : guesses.check(exchange, user, lookup);
+      if (token.isPresent()) {
+        return Caller.of(unexpired(token.get()));
+      }
+    }
+    throw unknown();
+  }
+
+  /** Its token and its secret key, joined by a colon. */
+  private Optional<AccessToken> ofSession(String pair) {
+    int colon = Math.max(0, pair.indexOf(':'));
+    return sessions()
+        .open(pair.substring(0, colon))
+        .filter(
+            it ->
+                MessageDigest.isEqual(
+                    it.secretKey().getBytes(StandardCharsets.UTF_8),
+                    pair.substring(colon + 1).getBytes(StandardCharsets.UTF_8)));
+  }
+
+  Sessions sessions() {
+    return known().sessions();
+  }
+
+  boolean areOfNode(String credentials) {
+    return secret.isOfNode(credentials);
+  }
+
+  /** The token with this access key, if it is valid now. */
+  Optional<AccessToken> withAccessKey(String accessKey) {
+    return Optional.ofNullable(known().byAccessKey().get(accessKey))
+        .flatMap(token -> tokenOf(token.id()))
+        .filter(token -> !token.isExpired(clock.instant()));
+  }
+
+  private AccessToken unexpired(AccessToken token) {
+    if (token.expiresAt() != null && token.isExpired(clock.instant())) {
+      throw unauthenticated(
+          "This token expired at "
+              + token.expiresAt()
+              + ". POST /tokens on the master creates another.");
+    }
+    return token;
+  }
+
+  /** The token with this id; empty when it was deleted, or there never was one. */
+  Optional<AccessToken> tokenOf(String id) {
+    return known().resolver().withId(id);
+  }
+
+  /** All tokens as they are stored, and that of the root user. */
+  List<AccessToken> stored() {
+    return List.copyOf(known().byAccessKey().values());
+  }
+
+  PasswordGuesses guesses() {
+    return guesses;
+  }
+
+  /**
+   * The maps for the current tokens. Two threads that see new tokens at once both make them, so
+   * that neither waits.
+   */
+  @SuppressWarnings("ReferenceEquality") // Comparing the content of the lists would take long.
+  private Known known() {
+    List<AccessToken> now = tokens.get();
+    Known before = known;
+    PrefixRules policies = rules.get();
+    if (before.list() == now && before.rulesVersion() == policies.version()) {
+      return before;
+    }
+    Known changed = Known.of(now, policies, root, secret);
+    known = changed;
+    return changed;
+  }
+
+  /** The candidates for a token: the password and, for S3 keys, "user:password". */
+  private static List<String> passwords(String credentials) {
+    int space = credentials.indexOf(' ');
+    String scheme = credentials.substring(0, Math.max(0, space));
+    String rest = credentials.substring(space + 1).strip();
+    if (scheme.equalsIgnoreCase("Bearer")) {
+      return List.of(rest);
+    }
+    return scheme.equalsIgnoreCase("Basic") ? passwordsOfBasic(rest) : List.of();
+  }
+
+  private static List<String> passwordsOfBasic(String base64) {
+    try {
+      String pair = new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8);
+      int colon = pair.indexOf(':');
+      return colon < 0 ? List.of() : List.of(pair.substring(colon + 1), pair);
+    } catch (IllegalArgumentException e) {
+      return List.of();
+    }
+  }
+
+  private static KittenException unknown() {
+    return unauthenticated(
+        "Unknown token: it was deleted or disabled, belongs to another cluster, or the password is wrong.");
+  }
+
+  private static KittenException unauthenticated(String detail) {
+    return new KittenException(ErrorCode.UNAUTHENTICATED, detail);
+  }
+}

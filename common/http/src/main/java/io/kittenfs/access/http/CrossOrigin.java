@@ -1,0 +1,70 @@
+package io.kittenfs.access.http;
+
+import com.google.common.base.Ascii;
+import com.google.common.base.Splitter;
+import com.google.common.net.HttpHeaders;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.model.CorsRule;
+import java.util.List;
+import java.util.Optional;
+
+/** Tells browsers which pages of other sites may read a response (CORS). */
+public final class CrossOrigin {
+  private static final String VARY =
+      "Origin, Access-Control-Request-Headers, Access-Control-Request-Method";
+
+  private CrossOrigin() {}
+
+  /**
+   * Lets the pages read a response that the rules of its bucket allow; without rules, those of any
+   * site. Never pages that sent the visitor's credentials.
+   */
+  public static void share(Exchange exchange, List<CorsRule> rules) {
+    if (rules.isEmpty()) {
+      // Also without an Origin: a browser uses the answer for a picture again when a script fetches
+      // it.
+      exchange.header(HttpHeaders.ACCESS_CONTROL_ALLOW_ORIGIN, "*");
+      exchange.header(HttpHeaders.ACCESS_CONTROL_EXPOSE_HEADERS, "*");
+    } else {
+      Optional<CorsRule> unused = apply(exchange, rules);
+    }
+  }
+
+  /**
+   * Sets the header fields of the first rule that allows a request or a preflight, and returns it.
+   */
+  public static Optional<CorsRule> apply(Exchange exchange, List<CorsRule> rules) {
+    exchange.header(HttpHeaders.VARY, VARY);
+    Optional<String> origin = exchange.header(HttpHeaders.ORIGIN);
+    String method =
+        exchange.header(HttpHeaders.ACCESS_CONTROL_REQUEST_METHOD).orElse(exchange.method());
+    List<String> names =
+        Splitter.on(',')
+            .trimResults()
+            .omitEmptyStrings()
+            .splitToList(
+                Ascii.toLowerCase(
+                    String.join(
+                        ",", exchange.headers(HttpHeaders.ACCESS_CONTROL_REQUEST_HEADERS))));
+    Optional<CorsRule> found = origin.flatMap(site -> CorsRule.find(rules, site, method, names));
+    found.ifPresent(
+        rule -> {
+          exchange.header(
+              HttpHeaders.ACCESS_CONTROL_ALLOW_ORIGIN,
+              rule.origins().contains("*") ? "*" : origin.orElseThrow());
+          setList(exchange, HttpHeaders.ACCESS_CONTROL_ALLOW_METHODS, rule.methods());
+          setList(exchange, HttpHeaders.ACCESS_CONTROL_ALLOW_HEADERS, names);
+          setList(exchange, HttpHeaders.ACCESS_CONTROL_EXPOSE_HEADERS, rule.exposed());
+          if (rule.maxAgeSeconds() != null) {
+            exchange.header(HttpHeaders.ACCESS_CONTROL_MAX_AGE, rule.maxAgeSeconds().toString());
+          }
+        });
+    return found;
+  }
+
+  private static void setList(Exchange exchange, String name, List<String> values) {
+    if (!values.isEmpty()) {
+      exchange.header(name, String.join(", ", values));
+    }
+  }
+}

@@ -1,0 +1,122 @@
+package io.kittenfs.access.http;
+
+import com.google.common.collect.Maps;
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Action;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.model.PastBucket;
+import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.Versioning;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** The part of {@link AccessControl} for what buckets had earlier. Thread-safe. */
+public final class HistoryAccess {
+  private final Supplier<PrefixRules> rules;
+  private final InstantSource clock;
+  private volatile Function<String, Optional<PastBucket>> pasts = any -> Optional.empty();
+
+  HistoryAccess(Supplier<PrefixRules> rules, InstantSource clock) {
+    this.rules = rules;
+    this.clock = clock;
+  }
+
+  /** Sets what answers {@link #pastOf}, before the node serves. */
+  public void findPastWith(Function<String, Optional<PastBucket>> finder) {
+    pasts = finder;
+  }
+
+  /**
+   * The past that a key or a prefix is in. May wait for other nodes if {@link PastBucket#namedIn}
+   * finds a name.
+   */
+  public Optional<PastBucket> pastOf(String start) {
+    return pasts.apply(start);
+  }
+
+  /** Refuses a key or a prefix in the past, for a route that serves only real buckets. */
+  public void refusePast(String start) {
+    Optional<PastBucket> past = pastOf(start);
+    if (past.isPresent()) {
+      throw past.get().readOnly();
+    }
+  }
+
+  /**
+   * Checks an action in the past. Only grants for the bucket itself count, and they must include
+   * old versions.
+   */
+  void require(AccessToken token, Action action, PastBucket past, String start, boolean isKey) {
+    if (!action.verb().reads()) {
+      throw past.readOnly();
+    }
+    String source = past.source(start);
+    Action ofVersions =
+        action.isOfObject()
+            ? Action.GET_OBJECT_VERSION
+            : action.isList() ? Action.LIST_BUCKET_VERSIONS : action;
+    if (!token.grants().allow(action, source, isKey)
+        || !token.grants().allow(ofVersions, source, isKey)) {
+      throw new KittenException(
+          ErrorCode.FORBIDDEN,
+          "The past of \"%s\" needs the right to read it and its old versions (%s)."
+              .formatted(source, ofVersions.text()));
+    }
+    if (rules.get().ofBucket(past.bucket()).versioning() == Versioning.OFF
+        && !token.has(AccessToken.Right.ADMIN)) {
+      throw new KittenException(
+          ErrorCode.FORBIDDEN,
+          "The bucket "
+              + past.bucket()
+              + " keeps no versions. Its past is what undo keeps, and reading that needs the admin right.");
+    }
+    requireOwn(token, source);
+  }
+
+  /** As {@link #requireOwn}, for a request that lists only the names of former values. */
+  void requireOwnNames(AccessToken token, String start) {
+    if (!seesAllNames(token)) {
+      requireOwn(token, start);
+    }
+  }
+
+  /** The time of each deletion of a bucket whose earlier keys a token must not learn of. */
+  public Map<String, Instant> closedNames(AccessToken token, String start) {
+    return seesAllNames(token)
+        ? Map.of()
+        : Map.copyOf(Maps.transformValues(closedTo(token, start), PrefixRules.Deletion::time));
+  }
+
+  /** Without this exception, a deleted bucket would stop the backups of a whole store. */
+  private static boolean seesAllNames(AccessToken token) {
+    return token.mayForAll(Action.LIST_BUCKET_VERSIONS, "");
+  }
+
+  /** Keeps the next owner of a deleted bucket from the objects that undo still has of it. */
+  void requireOwn(AccessToken token, String start) {
+    closedTo(token, start)
+        .forEach(
+            (bucket, deletion) -> {
+              throw new KittenException(
+                  ErrorCode.FORBIDDEN,
+                  "Undo keeps objects of an earlier bucket %s until %s. Until then, its history needs the admin right, or a token whose rights there are the same as at its deletion. Nothing was changed."
+                      .formatted(bucket, deletion.keptUntil().truncatedTo(ChronoUnit.SECONDS)));
+            });
+  }
+
+  private Map<String, PrefixRules.Deletion> closedTo(AccessToken token, String start) {
+    return Maps.filterEntries(
+        rules.get().deletions(),
+        bucket ->
+            !token.has(AccessToken.Right.ADMIN)
+                && (start.startsWith(bucket.getKey() + "/") || bucket.getKey().startsWith(start))
+                && clock.instant().isBefore(bucket.getValue().keptUntil())
+                && !bucket.getValue().owners().include(token, bucket.getKey()));
+  }
+}

@@ -1,0 +1,89 @@
+package io.kittenfs.access.http;
+
+import io.kittenfs.access.Action;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.wire.KvProtocol;
+import java.util.List;
+
+/**
+ * What a request for {@code /kv} needs. Whatever is no plain get, list, put or delete needs all
+ * actions of its kind, for all keys that begin like its own.
+ *
+ * @param isForKey whether it is about exactly one key
+ */
+public record KeyActions(List<Action> all, boolean isForKey) {
+  /** Reading one key. */
+  public static final KeyActions GET = new KeyActions(List.of(Action.GET_OBJECT), true);
+
+  /** Any read, also of old versions. */
+  public static final KeyActions READ =
+      new KeyActions(
+          List.of(
+              Action.GET_OBJECT,
+              Action.LIST_BUCKET,
+              Action.GET_OBJECT_VERSION,
+              Action.LIST_BUCKET_VERSIONS),
+          false);
+
+  /** Any change, also for good. */
+  public static final KeyActions WRITE =
+      new KeyActions(
+          List.of(Action.PUT_OBJECT, Action.DELETE_OBJECT, Action.DELETE_OBJECT_VERSION), false);
+
+  private static final KeyActions PUT = new KeyActions(List.of(Action.PUT_OBJECT), true);
+  private static final KeyActions DELETE = new KeyActions(List.of(Action.DELETE_OBJECT), true);
+  private static final KeyActions FOLDER =
+      new KeyActions(List.of(Action.GET_OBJECT, Action.LIST_BUCKET), false);
+
+  /** With these a change is no plain one. */
+  private static final List<String> DESTRUCTIVE =
+      List.of(KvProtocol.TTL, KvProtocol.EXPIRES_AT, KvProtocol.FOREVER, KvProtocol.HELD);
+
+  /** One action on all keys with a prefix, or on its bucket. */
+  public static KeyActions forAll(Action action) {
+    return new KeyActions(List.of(action), false);
+  }
+
+  /** Those of a plain request, by its method or that of a signed URL. */
+  public static KeyActions of(String method) {
+    return switch (method) {
+      case "GET", "HEAD" -> GET;
+      case "PUT" -> PUT;
+      case "DELETE" -> DELETE;
+      case UrlSignature.ZIP -> FOLDER;
+      default -> WRITE;
+    };
+  }
+
+  static KeyActions of(Exchange exchange, Access access, String start) {
+
+    KeyActions plain = of(exchange.method());
+    boolean isOfValue = access == Access.PER_KEY_OR_SIGNED;
+    if (plain.equals(GET)) {
+      if (access == Access.PER_LIST
+          && exchange.query().get("deleted").isEmpty()
+          && !exchange.query().raw().isEmpty()) {
+        return forAll(Action.LIST_BUCKET);
+      }
+      // The key of a folder may be answered with its page.
+      return isOfValue && !start.endsWith("/")
+          ? GET
+          : isOfValue || access == Access.PER_FOLDER || access == Access.PER_FEED ? FOLDER : READ;
+    }
+    if (exchange.header(RepresentationFields.LOCK).isPresent()) {
+      return new KeyActions(
+          Action.all(action -> action.isOfObject() && !action.verb().reads()).asList(), false);
+    }
+    if (!exchange.query().raw().isEmpty()
+        && DESTRUCTIVE.stream().anyMatch(name -> exchange.query().get(name).isPresent())) {
+      return WRITE;
+    }
+    return switch (access) {
+      case PER_KEY_OR_SIGNED -> plain;
+      case PER_UPLOAD -> PUT;
+      case PER_FOLDER_DELETION -> forAll(Action.DELETE_OBJECT);
+      default -> WRITE;
+    };
+  }
+}

@@ -1,0 +1,94 @@
+package io.kittenfs.access.http;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Exchange;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Slows down the guessing of one user's password from one address. Other addresses and other users
+ * are not affected, so a stranger locks nobody out. Thread-safe.
+ */
+final class PasswordGuesses {
+  /** So many wrong passwords pass at once; then one in each interval. */
+  private static final int BURST = 100;
+
+  private static final long INTERVAL_MILLIS = 2_000;
+
+  /** A client can make X-Forwarded-For up, so all behind one address share a higher limit. */
+  private static final int CLIENTS_OF_PROXY = 20;
+
+  private final InstantSource clock;
+
+  /** When the wrong passwords of a source are paid off. */
+  private final Cache<Source, Long> paidOff = CacheBuilder.newBuilder().maximumSize(10_000).build();
+
+  /**
+   * @param client what a proxy names; null for all clients at the address
+   */
+  private record Source(String user, String address, Integer client) {
+    long interval() {
+      return client == null ? INTERVAL_MILLIS / CLIENTS_OF_PROXY : INTERVAL_MILLIS;
+    }
+  }
+
+  PasswordGuesses(InstantSource clock) {
+    this.clock = clock;
+  }
+
+  private static List<Source> sources(Exchange exchange, AccessToken user) {
+    String forwarded = String.join(",", exchange.headers("X-Forwarded-For"));
+    return List.of(
+        new Source(user.id(), exchange.remoteAddress(), null),
+        new Source(
+            user.id(),
+            exchange.remoteAddress(),
+            forwarded.substring(forwarded.lastIndexOf(',') + 1).strip().hashCode()));
+  }
+
+  /**
+   * Compares a password, or a signature by it, unless its source has had too many wrong ones. Keys
+   * that nobody has chosen cannot be guessed.
+   *
+   * @param comparison empty for a wrong one
+   * @throws KittenException UNAVAILABLE, whether or not it is right
+   */
+  <T> Optional<T> check(Exchange exchange, AccessToken user, Supplier<Optional<T>> comparison) {
+    if (user.hasPassword() && paidOff.size() > 0) {
+      sources(exchange, user).forEach(this::requireTurn);
+    }
+    Optional<T> result = comparison.get();
+    if (user.hasPassword() && result.isEmpty()) {
+      long now = clock.millis();
+      sources(exchange, user)
+          .forEach(
+              source ->
+                  paidOff
+                      .asMap()
+                      .merge(
+                          source,
+                          now + source.interval(),
+                          (before, first) -> Math.max(before, now) + source.interval()));
+    }
+    return result;
+  }
+
+  private void requireTurn(Source source) {
+    Long end = paidOff.getIfPresent(source);
+    long left = end == null ? 0 : end - clock.millis();
+    if (left < 0
+        || left > 10 * BURST * INTERVAL_MILLIS) { // It is paid off, or the clock was set back.
+      paidOff.invalidate(source);
+    } else if (left >= BURST * INTERVAL_MILLIS) {
+      throw new KittenException(
+          ErrorCode.UNAVAILABLE,
+          "Too many wrong passwords for this user came from this address. Try again in some seconds.");
+    }
+  }
+}

@@ -1,0 +1,49 @@
+package io.kittenfs.access.http;
+
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.ForwardingExchange;
+import io.kittenfs.model.BucketSettings;
+import io.kittenfs.model.PublicPrefixes;
+import io.kittenfs.wire.KvProtocol;
+import java.util.List;
+import java.util.Optional;
+
+/** The requests for {@code /kv} that public prefixes allow. */
+final class PublicReads {
+  /** Parameters that could show a value that is deleted, or the name of one. */
+  static final List<String> PRIVATE = List.of("deleted", "salvage", KvProtocol.CONSISTENCY);
+
+  private PublicReads() {}
+
+  /**
+   * Returns the request as its route may answer it to anybody, whose pages may then read the
+   * answer. Empty if it is not public.
+   *
+   * @param start the key, or the prefix of a list
+   */
+  static Optional<Exchange> admit(
+      Exchange exchange, BucketSettings bucket, Access access, String start) {
+    PublicPrefixes open = bucket.open();
+    boolean isPublic =
+        switch (access) {
+          case PER_KEY_OR_SIGNED -> open.mayRead(start);
+          case PER_LIST -> open.mayList(start);
+          case PER_FOLDER -> open.mayList(start) && open.mayReadAll(start);
+          default -> false;
+        };
+    if (!isPublic || PRIVATE.stream().anyMatch(name -> exchange.query().get(name).isPresent())) {
+      return Optional.empty();
+    }
+    CrossOrigin.share(exchange, bucket.cors());
+    if (!start.endsWith("/") || open.mayList(start)) {
+      return Optional.of(exchange);
+    }
+    return Optional.of(
+        new ForwardingExchange(exchange) {
+          @Override
+          public boolean mayList() {
+            return false;
+          }
+        });
+  }
+}

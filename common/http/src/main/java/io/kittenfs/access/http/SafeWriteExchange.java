@@ -1,0 +1,39 @@
+package io.kittenfs.access.http;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.ForwardingExchange;
+import io.kittenfs.wire.KvProtocol;
+import java.util.List;
+
+/** A request of a token with the right safe_write. */
+final class SafeWriteExchange extends ForwardingExchange {
+  /** With a false time, a value would look like one from before the token was stolen. */
+  private static final List<String> REFUSED =
+      List.of(KvProtocol.FOREVER, KvProtocol.HELD, KvProtocol.MODIFIED_AT);
+
+  SafeWriteExchange(Exchange exchange) {
+    super(exchange);
+  }
+
+  /**
+   * Refuses a change of keys with FORBIDDEN, unless its route holds what it deletes or replaces.
+   */
+  static Exchange ofChange(Exchange exchange, Access access) {
+    if (!access.canHold()
+        || REFUSED.stream().anyMatch(name -> exchange.query().get(name).isPresent())) {
+      throw new KittenException(
+          ErrorCode.FORBIDDEN,
+          "The right safe_write allows only PUT and DELETE at /kv, without "
+              + String.join(", ", REFUSED)
+              + ". Nothing was changed.");
+    }
+    return new SafeWriteExchange(exchange);
+  }
+
+  @Override
+  public boolean mayDestroy() {
+    return false;
+  }
+}

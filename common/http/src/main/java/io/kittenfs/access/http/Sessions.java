@@ -1,0 +1,114 @@
+package io.kittenfs.access.http;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import com.google.common.io.BaseEncoding;
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.ClusterSecret;
+import io.kittenfs.access.Session;
+import io.kittenfs.access.policy.TokenResolver;
+import io.kittenfs.access.policy.UserPolicy;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.wire.WireJson;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/**
+ * Seals and opens sessions, for the tokens and policies of one moment. Does not wait. Thread-safe.
+ */
+final class Sessions {
+  /** How the token of each begins. */
+  static final String PREFIX = "kfss_";
+
+  private static final BaseEncoding BASE64 = BaseEncoding.base64Url().omitPadding();
+  private static final int KEPT = 1_000;
+
+  private final ClusterSecret key;
+  private final TokenResolver tokens;
+
+  private final Cache<String, AccessToken> opened =
+      CacheBuilder.newBuilder().maximumSize(KEPT).build();
+
+  Sessions(ClusterSecret secret, TokenResolver tokens) {
+    this.key = secret.forPurpose("session");
+    this.tokens = tokens;
+  }
+
+  /** Throws if its parent has just ended. */
+  AccessToken begin(
+      Session.Owner owner, String policy, Instant now, Duration length, RandomGenerator random) {
+    long start = now.getEpochSecond();
+    Session session = new Session(owner, policy, start, start + length.toSeconds());
+    return resolve(session, PREFIX + BASE64.encode(key.seal(WireJson.write(session), random)))
+        .orElseThrow(() -> new KittenException(ErrorCode.FORBIDDEN, "This token has just ended."));
+  }
+
+  /** Empty if it was changed, or its parent is gone. It may have expired. */
+  Optional<AccessToken> open(String token) {
+    AccessToken known = opened.getIfPresent(token);
+    if (known != null || !token.startsWith(PREFIX)) {
+      return Optional.ofNullable(known);
+    }
+    try {
+      Optional<byte[]> plain = key.unseal(BASE64.decode(token.substring(PREFIX.length())));
+      Optional<AccessToken> found =
+          plain.isEmpty()
+              ? Optional.empty()
+              : resolve(WireJson.read(plain.get(), Session.class), token);
+      found.ifPresent(it -> opened.put(token, it));
+      return found;
+    } catch (IOException | IllegalArgumentException | KittenException e) {
+      return Optional.empty();
+    }
+  }
+
+  private Optional<AccessToken> resolve(Session session, String token) {
+    Instant end = Instant.ofEpochSecond(session.end());
+    return parentOf(session)
+        .map(
+            parent -> {
+              String accessKey =
+                  "ASIA" + BaseEncoding.base32().encode(AccessToken.hashOf(token).asBytes(), 0, 10);
+              // Another password of the parent gives another secret key.
+              String secretKey = key.sign(token + "\n" + parent.secretKey());
+              return parent
+                  .resolved(
+                      session.policy() == null
+                          ? parent.grants()
+                          : UserPolicy.of(session.policy()).allowed().within(parent.grants()),
+                      parent.isExpired(end) ? parent.expiresAt() : end)
+                  .as(
+                      new Session.Keys(
+                          session.owner().kind(),
+                          accessKey,
+                          secretKey,
+                          token,
+                          session.policy() != null));
+            });
+  }
+
+  private Optional<AccessToken> parentOf(Session session) {
+    Session.Owner owner = session.owner();
+    Instant start = Instant.ofEpochSecond(session.start());
+    return switch (owner.kind()) {
+      case TOKEN, PASSWORD -> tokens.withId(owner.id());
+      case SECRET ->
+          Optional.of(
+              new AccessToken(
+                  owner.id(),
+                  "console",
+                  "",
+                  List.of(AccessToken.Right.ADMIN),
+                  List.of(),
+                  start,
+                  null,
+                  null));
+      case PERSON -> Optional.empty();
+    };
+  }
+}

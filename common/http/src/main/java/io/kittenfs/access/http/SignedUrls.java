@@ -1,0 +1,104 @@
+package io.kittenfs.access.http;
+
+import static io.kittenfs.error.KittenException.invalid;
+
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Exchange;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+
+/**
+ * Signs URLs with tokens, and checks signed URLs. Called by threads that must not wait. Safe for
+ * use by many threads.
+ */
+final class SignedUrls {
+  private static final Duration MAX_TTL = Duration.ofDays(90);
+
+  /** How far the clock of the signer may be ahead. */
+  private static final Duration CLOCKS_APART = Duration.ofMinutes(1);
+
+  private final Callers callers;
+  private final InstantSource clock;
+
+  /**
+   * @param callers knows the tokens
+   */
+  SignedUrls(Callers callers, InstantSource clock) {
+    this.callers = callers;
+    this.clock = clock;
+  }
+
+  /**
+   * Signs a URL that is valid for this time, or until the token expires when that is earlier.
+   *
+   * @throws KittenException INVALID_REQUEST when the time is zero or too long
+   */
+  UrlSignature sign(AccessToken token, String method, String key, Duration ttl) {
+    if (ttl.isZero() || ttl.compareTo(MAX_TTL) > 0) {
+      throw invalid(
+          "The ttl of a signed URL must be a time such as 1h or 7d, and at most "
+              + MAX_TTL.toDays()
+              + "d.");
+    }
+    return UrlSignature.make(token, method, key, end(token, clock.instant().plus(ttl)));
+  }
+
+  /** When a URL expires: not later than its token. */
+  private static Instant end(AccessToken token, Instant until) {
+    return token.isExpired(until) ? token.expiresAt() : until;
+  }
+
+  /**
+   * Finds out whose token signed a URL.
+   *
+   * @param method the method of the request
+   * @param key the key of the request
+   * @throws KittenException FORBIDDEN when the signature is invalid
+   */
+  Caller signerOf(Exchange exchange, UrlSignature signature, String method, String key) {
+    AccessToken signer =
+        callers
+            .tokenOf(signature.token())
+            .or(() -> callers.sessions().open(signature.token()))
+            .orElseThrow(
+                () ->
+                    refused(
+                        "The token that signed this URL is unknown: it was deleted, belongs to"
+                            + " another cluster, or is new. A new token is known on all nodes"
+                            + " within a second."));
+    if (callers
+        .guesses()
+        .check(
+            exchange,
+            signer,
+            () -> Optional.of(signer).filter(it -> signature.isOf(it, method, key)))
+        .isEmpty()) {
+      throw refused(
+          "This URL was signed for another method, key or time. Use it unchanged, with the method"
+              + " that it was signed for.");
+    }
+    Instant now = clock.instant();
+    Instant end = end(signer, signature.end());
+    if (!now.isBefore(end)) {
+      throw refused(
+          "This URL expired at " + end + ". Ask the person who gave it to you for another.");
+    }
+    if (signature.end().isAfter(now.plus(MAX_TTL).plus(CLOCKS_APART))) {
+      throw refused(
+          "This URL was signed until "
+              + signature.end()
+              + ", but at most "
+              + MAX_TTL.toDays()
+              + " days are allowed.");
+    }
+    return Caller.of(signer);
+  }
+
+  private static KittenException refused(String detail) {
+    return new KittenException(ErrorCode.FORBIDDEN, detail);
+  }
+}

@@ -1,0 +1,140 @@
+package io.kittenfs.access.routes;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Action;
+import io.kittenfs.access.Session;
+import io.kittenfs.access.http.Access;
+import io.kittenfs.access.http.AccessControl;
+import io.kittenfs.cli.NodeVersion;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.Json;
+import io.kittenfs.http.server.Routes;
+import io.kittenfs.http.server.S3Settings;
+import io.kittenfs.tls.NodeTls;
+import java.io.IOException;
+import java.io.OutputStreamWriter;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
+
+/** Tells a client what its credentials allow, and which authority to trust. */
+public final class CredentialRoutes {
+  private final AccessControl control;
+  private final NodeTls tls;
+  private final List<String> buckets;
+  private final Set<String> webhooks;
+
+  public CredentialRoutes(AccessControl control, NodeTls tls, S3Settings settings) {
+    this.buckets = settings.buckets();
+    this.webhooks = settings.webhooks().keySet();
+    this.control = control;
+    this.tls = tls;
+  }
+
+  /**
+   * The answer to {@code GET /whoami}.
+   *
+   * @param kind {@code token}, {@code secret}, or {@code anybody} in a cluster without a secret
+   * @param id of the token; omitted without one
+   * @param name of the token; omitted without one
+   * @param prefixes empty for all keys
+   * @param hasCa whether there is a {@code /ca.pem}
+   * @param buckets those of {@code --buckets} that the sender may read
+   * @param user its name; omitted unless the token is a user
+   * @param webhooks their names; omitted without any, and except for an admin
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record Sender(
+      String kind,
+      String id,
+      String name,
+      List<AccessToken.Right> rights,
+      List<String> prefixes,
+      boolean hasCa,
+      List<String> buckets,
+      String version,
+      String user,
+      Login session,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) Set<String> webhooks) {}
+
+  /**
+   * What a sender with a session also learns.
+   *
+   * @param accessKey that of its parent
+   */
+  record Login(Session.Kind kind, String accessKey, Instant expiresAt) {}
+
+  public void addTo(Routes routes) {
+    routes
+        .openTo(Access.KNOWN)
+        .get("/whoami", exchange -> Json.write(exchange, 200, sender(exchange)));
+    routes.openTo(Access.EVERYBODY).get("/ca.pem", this::sendAuthorities);
+  }
+
+  private Sender sender(Exchange exchange) {
+    return control
+        .tokenOf(exchange)
+        .map(
+            token ->
+                new Sender(
+                    "token",
+                    token.id(),
+                    token.name(),
+                    token.shownRights(),
+                    token.prefixesFor(any -> true),
+                    hasCa(),
+                    buckets.stream()
+                        .filter(it -> token.mayForAll(Action.LIST_BUCKET, it + "/"))
+                        .toList(),
+                    NodeVersion.text(),
+                    token.belongsToUser() ? token.accessKey() : null,
+                    token.session() == null
+                        ? null
+                        : new Login(
+                            token.account().person().isPresent()
+                                ? Session.Kind.PERSON
+                                : token.session().kind(),
+                            token.accessKey(),
+                            token.expiresAt()),
+                    token.has(AccessToken.Right.ADMIN) ? webhooks : Set.of()))
+        .orElseGet(
+            () ->
+                new Sender(
+                    control.isOpen() ? "anybody" : "secret",
+                    null,
+                    null,
+                    List.of(AccessToken.Right.ADMIN),
+                    List.of(),
+                    hasCa(),
+                    buckets,
+                    NodeVersion.text(),
+                    null,
+                    null,
+                    webhooks));
+  }
+
+  private boolean hasCa() {
+    return tls.isServed() && tls.hasOwnAuthorities();
+  }
+
+  /** Not the file of {@code --tls-ca} itself, which may also hold a private key. */
+  private void sendAuthorities(Exchange exchange) throws IOException {
+    if (!hasCa()) {
+      throw new KittenException(
+          ErrorCode.NOT_FOUND, "This node has no certificate authority of its own.");
+    }
+    exchange.begin(200, "application/x-pem-file");
+    JcaPEMWriter pem =
+        new JcaPEMWriter(new OutputStreamWriter(exchange.output(), StandardCharsets.US_ASCII));
+    for (X509Certificate authority : tls.authorities()) {
+      pem.writeObject(authority);
+    }
+    pem.flush();
+  }
+}

@@ -1,0 +1,235 @@
+package io.kittenfs.access.routes;
+
+import static io.kittenfs.error.KittenException.invalid;
+
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.AccessToken.Right;
+import io.kittenfs.access.Account;
+import io.kittenfs.access.ChosenKeys;
+import io.kittenfs.access.Grant;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Bulkhead;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.JsonBodies;
+import io.kittenfs.text.DurationText;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+
+/** Creates access tokens from requests. Safe for use by many threads. */
+public final class NewTokens {
+
+  /** Small, because every worker stores the description of each token. */
+  private static final int BODY_LIMIT = 8 << 10;
+
+  private static final Set<String> FIELDS =
+      Set.of(
+          "name",
+          "rights",
+          "prefixes",
+          "ttl",
+          "access_key",
+          "secret_key",
+          "password",
+          "grants",
+          "policies",
+          "parent");
+  private static final Set<String> FIELDS_OF_OWN_KEY = Set.of("name", "rights", "prefixes", "ttl");
+  private static final Duration MAX_TTL = Duration.ofDays(3650);
+  private static final String EXPLANATION =
+      "Send a JSON object of at most 4 KiB, such as {\"name\": \"ci\", \"rights\": [\"read\","
+          + " \"write\"], \"prefixes\": [\"photos/\"], \"ttl\": \"30d\"}. Rights are read, write,"
+          + " safe_write and admin. Without prefixes the token is for all keys; without ttl it never"
+          + " expires. With access_key and secret_key you choose its keys for S3. In place of rights and prefixes, give grants such as [{\"prefix\": \"inbox/\", \"actions\": [\"list\", \"put\"]}], policies, or the id of a parent.";
+
+  private final RandomGenerator random;
+  private final Bulkhead hashes;
+
+  /**
+   * @param random must be unpredictable
+   * @param hashes limits how many passwords are hashed at once
+   */
+  public NewTokens(RandomGenerator random, Bulkhead hashes) {
+    this.hashes = hashes;
+    this.random = random;
+  }
+
+  /**
+   * A new token.
+   *
+   * @param token the secret text, which is not stored
+   * @param known what the nodes store
+   */
+  record Made(String token, AccessToken known) {}
+
+  /** The body of a request. */
+  private record Wanted(
+      String name,
+      List<Right> rights,
+      List<String> prefixes,
+      String ttl,
+      String accessKey,
+      String secretKey,
+      String password,
+      List<Grant.Given> grants,
+      List<String> policies,
+      String parent) {
+    /** Whether these stand in place of its rights and prefixes. */
+    boolean hasGrants() {
+      return grants != null || policies != null;
+    }
+
+    Account account() {
+      return new Account(0, parent, grants, policies, null, null, null)
+          .with(Account.Flag.HOLDS, hasGrants() && rights != null)
+          .with(Account.Flag.INHERITS, parent != null && !hasGrants() && rights == null);
+    }
+
+    Wanted below(AccessToken owner) {
+      return new Wanted(name, rights, prefixes, ttl, null, null, null, null, null, owner.id());
+    }
+  }
+
+  /**
+   * Creates the token that the body of a request describes.
+   *
+   * @throws KittenException INVALID_REQUEST when the body is invalid
+   */
+  Made read(Exchange exchange, Instant now) throws IOException {
+    return make(wanted(exchange, FIELDS), now);
+  }
+
+  /** The same for a key that a user or a person makes, and that never exceeds them. */
+  Made readOwnKey(Exchange exchange, AccessToken owner, Instant now) throws IOException {
+    Made made = make(wanted(exchange, FIELDS_OF_OWN_KEY).below(owner), now);
+    return new Made(made.token(), made.known().named(owner.nameOfKey(made.known().name())));
+  }
+
+  private static Wanted wanted(Exchange exchange, Set<String> fields) throws IOException {
+    return JsonBodies.parseOnly(
+        JsonBodies.body(exchange, BODY_LIMIT, EXPLANATION), Wanted.class, fields, EXPLANATION);
+  }
+
+  private ChosenKeys keysOf(Wanted wanted) {
+    if (wanted.password() == null) {
+      return wanted.accessKey() == null && wanted.secretKey() == null
+          ? null
+          : new ChosenKeys(wanted.accessKey(), wanted.secretKey());
+    }
+    if (wanted.secretKey() != null || wanted.parent() != null) {
+      throw invalid(
+          "A password is for a user who logs in to the console. Omit secret_key and parent.");
+    }
+    return forLogin(wanted.accessKey(), wanted.password());
+  }
+
+  private ChosenKeys forLogin(String name, String password) {
+    try (Bulkhead.Place place = hashes.place()) {
+      place.take();
+      return ChosenKeys.forLogin(name, password, random);
+    }
+  }
+
+  private Made make(Wanted wanted, Instant now) {
+    check(wanted);
+    String token = AccessToken.newText(random);
+    return new Made(
+        token,
+        AccessToken.of(
+                AccessToken.hashOf(token),
+                wanted.name(),
+                wanted.hasGrants() || wanted.rights() == null ? List.of() : wanted.rights(),
+                Optional.ofNullable(wanted.prefixes()).orElse(List.of()),
+                now,
+                Optional.ofNullable(wanted.ttl()).map(ttl -> now.plus(time(ttl))))
+            .with(keysOf(wanted))
+            .with(wanted.account()));
+  }
+
+  /** A token with new keys and all else of another. */
+  Made successorOf(AccessToken old, Instant now) {
+    String token = AccessToken.newText(random);
+    return new Made(
+        token,
+        AccessToken.of(
+                AccessToken.hashOf(token),
+                old.name(),
+                old.rights(),
+                old.prefixes(),
+                now,
+                Optional.ofNullable(old.expiresAt()))
+            .with(old.account()));
+  }
+
+  /** The user with the password in the body of a request. */
+  AccessToken withPassword(AccessToken user, Exchange exchange) throws IOException {
+    record Body(String password, Boolean loginOnly) {}
+    String usage = "Send {\"password\": \"…\"}.";
+    Body body =
+        JsonBodies.parseOnly(
+            JsonBodies.body(exchange, BODY_LIMIT, usage),
+            Body.class,
+            Set.of("password", "login_only"),
+            usage);
+    return Objects.requireNonNullElse(body.loginOnly(), false)
+        ? user.renewed(random).with(forLogin(user.accessKey(), body.password()))
+        : user.withPassword(body.password(), random);
+  }
+
+  private static void check(Wanted wanted) {
+    // The name appears in the log.
+    if (wanted.name() == null || !wanted.name().matches("[A-Za-z0-9._@-]{1,64}")) {
+      throw invalid("A name has 1 to 64 letters, digits, dots, @, - and _. " + EXPLANATION);
+    }
+    if (wanted.hasGrants() || (wanted.parent() != null && wanted.rights() == null)) {
+      checkGrants(wanted);
+      return;
+    }
+    if (wanted.rights() == null || wanted.rights().isEmpty() || wanted.rights().contains(null)) {
+      throw invalid("A token needs at least one right. " + EXPLANATION);
+    }
+    if (wanted.rights().contains(Right.SAFE_WRITE)
+        && (wanted.rights().contains(Right.WRITE) || wanted.rights().contains(Right.ADMIN))) {
+      throw invalid(
+          "With write or admin, a token can destroy. Give safe_write alone, or with read.");
+    }
+    if (wanted.prefixes() == null) {
+      return;
+    }
+    if (wanted.rights().contains(Right.ADMIN)) {
+      throw invalid("A token with the admin right is for all keys. Omit prefixes.");
+    }
+    if (wanted.prefixes().isEmpty() || wanted.prefixes().contains(null)) {
+      throw invalid("Prefixes are empty or null. For a token for all keys, omit them.");
+    }
+    if (wanted.prefixes().contains("")) {
+      throw invalid("The empty prefix matches all keys. For a token for all keys, omit prefixes.");
+    }
+  }
+
+  private static void checkGrants(Wanted wanted) {
+    if (wanted.prefixes() != null
+        || (wanted.rights() != null && !wanted.rights().equals(List.of(Right.SAFE_WRITE)))) {
+      throw invalid(
+          "Give either rights and prefixes, or grants and policies. Only safe_write goes with both.");
+    }
+    if ((wanted.grants() != null
+            && wanted.grants().stream().anyMatch(it -> it == null || it.actions().isEmpty()))
+        || (wanted.policies() != null && wanted.policies().contains(null))) {
+      throw invalid(
+          "A grant needs some of the actions list, get, put and delete, and a policy its name.");
+    }
+  }
+
+  private static Duration time(String ttl) {
+    return DurationText.parse(ttl)
+        .filter(time -> !time.isZero() && time.compareTo(MAX_TTL) <= 0)
+        .orElseThrow(
+            () -> invalid("The ttl must be a time such as 12h or 30d, at most ten years (3650d)."));
+  }
+}

@@ -1,0 +1,335 @@
+package io.kittenfs.access.routes;
+
+import com.google.common.collect.Maps;
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Account;
+import io.kittenfs.access.AccountChange;
+import io.kittenfs.access.http.Access;
+import io.kittenfs.access.http.AccessControl;
+import io.kittenfs.access.http.AdmittedTokens;
+import io.kittenfs.access.policy.TokenResolver;
+import io.kittenfs.api.Token;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.Json;
+import io.kittenfs.http.Query;
+import io.kittenfs.http.server.Routes;
+import io.kittenfs.master.node.MasterNode;
+import io.kittenfs.master.node.MasterSettings;
+import io.kittenfs.master.node.ViewPropagation;
+import io.kittenfs.master.registry.ChangeAccounts;
+import io.kittenfs.master.registry.CreateToken;
+import io.kittenfs.master.registry.DeleteToken;
+import io.kittenfs.master.registry.RegistrySnapshot;
+import io.kittenfs.text.DurationText;
+import io.kittenfs.wire.TokenInfo;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The routes with which admins manage all access tokens, and people their own password and keys.
+ */
+public final class TokenRoutes {
+  private static final String OWN_KEYS = "/ui/own/keys";
+  private final MasterNode node;
+  private final AdmittedTokens admitted;
+  private final NewTokens newTokens;
+  private final ViewPropagation workers;
+  private final MasterSettings settings;
+
+  /**
+   * @param workers passes changes on
+   */
+  public TokenRoutes(
+      MasterNode node,
+      AdmittedTokens admitted,
+      NewTokens newTokens,
+      ViewPropagation workers,
+      MasterSettings settings) {
+    this.node = node;
+    this.admitted = admitted;
+    this.newTokens = newTokens;
+    this.workers = workers;
+    this.settings = settings;
+  }
+
+  public void addTo(Routes routes) {
+    routes
+        .openTo(Access.ADMINS_AND_THEIR_SESSIONS)
+        .get("/tokens", exchange -> list(exchange, any -> true));
+    routes.post("/tokens", this::create, "endpoint", "ca_file");
+    routes.openTo(Access.ADMINS_AND_THEIR_SESSIONS).delete("/tokens/{id}", this::delete);
+    routes.command("/tokens/{id}/rotate", this::rotate, "overlap");
+    AccessControl control = routes.control();
+    routes
+        .openTo(Access.KNOWN)
+        .put("/tokens/{id}/password", exchange -> setPassword(exchange, control))
+        .get(OWN_KEYS, exchange -> list(exchange, childOf(owner(exchange, control))))
+        .post(OWN_KEYS, exchange -> createOwnKey(exchange, control), "endpoint", "ca_file")
+        .delete(OWN_KEYS + "/{id}", exchange -> deleteOwnKey(exchange, control));
+  }
+
+  /** The rights and prefixes of a token with an account only sum up what it may do. */
+  private static TokenInfo document(
+      AccessToken known,
+      TokenResolver resolver,
+      String token,
+      Map<String, String> configurations,
+      LocalDate lastUsedOn) {
+    AccessToken shown = resolver.withId(known.id()).orElse(known);
+    List<String> prefixes =
+        known.account().equals(Account.NONE) ? known.prefixes() : shown.prefixesFor(any -> true);
+    return new TokenInfo(
+        new Token(
+            known.id(),
+            known.name(),
+            shown.shownRights().stream().map(AccessToken.Right::wireName).toList(),
+            prefixes.isEmpty() ? null : prefixes,
+            known.createdAt(),
+            shown.expiresAt(),
+            token,
+            token == null && known.keys() == null ? null : known.accessKey(),
+            token == null ? null : known.secretKey(),
+            configurations,
+            lastUsedOn),
+        known.account());
+  }
+
+  private TokenResolver resolver() {
+    return new TokenResolver(
+        Stream.concat(
+            settings.http().s3().root().map(AccessToken::ofRoot).stream(), admitted.get().stream()),
+        node.view().prefixRules());
+  }
+
+  private void list(Exchange exchange, Predicate<AccessToken> shown) throws IOException {
+    RegistrySnapshot now = node.use(store -> store.registry().snapshot());
+    TokenResolver resolver = resolver();
+    Json.write(
+        exchange,
+        200,
+        now.view().tokens().stream()
+            .filter(token -> !token.wasDeleted() && shown.test(token))
+            .map(
+                token ->
+                    document(token, resolver, null, null, now.lastUseOf(token.id()).orElse(null)))
+            .toList());
+  }
+
+  private void create(Exchange exchange) throws IOException {
+    if (settings.http().secret().isEmpty()) {
+      throw new KittenException(
+          ErrorCode.CONFLICT,
+          "This cluster has no secret, so tokens are not checked. Restart it with"
+              + " `kittenfs serve --plain-http`, or with `--host ADDRESS` if other machines need"
+              + " to reach it. Separate nodes need --cluster-secret-file.");
+    }
+    NewTokens.Made made = newTokens.read(exchange, node.now());
+    requireUsable(made.known(), settings);
+    AccessToken known = made.known();
+    requireFormatFor(known);
+    String parent = known.account().parent();
+    if (parent != null && resolver().withId(parent).isEmpty()) {
+      throw KittenException.invalid("The parent is the id of a token. GET /tokens lists all.");
+    }
+    // CreateToken names the token that has its access key.
+    boolean isTaken =
+        node.tokens().stream()
+            .anyMatch(it -> !it.wasDeleted() && it.accessKey().equals(known.accessKey()));
+    if (known.account().equals(Account.NONE) || isTaken) {
+      workers.change(node, new CreateToken(known));
+    } else {
+      change(known);
+    }
+    answerNew(exchange, made);
+  }
+
+  /** A node of 1.2.0 would drop the hash of a password. */
+  private void requireFormatFor(AccessToken token) {
+    if (token.keys() != null && token.keys().login() != null) {
+      node.requireFormat7();
+    }
+  }
+
+  private static AccessToken owner(Exchange exchange, AccessControl control) {
+    return control
+        .tokenOf(exchange)
+        .filter(AccessToken::ownsKeys)
+        .orElseThrow(
+            () ->
+                new KittenException(
+                    ErrorCode.FORBIDDEN,
+                    "Only a user, or a person who has signed on, has keys of their own."));
+  }
+
+  private static Predicate<AccessToken> childOf(AccessToken owner) {
+    return token -> owner.id().equals(token.account().parent());
+  }
+
+  private void createOwnKey(Exchange exchange, AccessControl control) throws IOException {
+    AccessToken owner = owner(exchange, control);
+    owner.requireMayChangeKeys();
+    NewTokens.Made made = newTokens.readOwnKey(exchange, owner, node.now());
+    requireUsable(made.known(), settings);
+    exchange.notes().administers();
+    change(AccountChange.of(made.known()).by(owner));
+    answerNew(exchange, made);
+  }
+
+  private void deleteOwnKey(Exchange exchange, AccessControl control) {
+    AccessToken owner = owner(exchange, control);
+    owner.requireMayChangeKeys();
+    AccessToken key = named(exchange, childOf(owner));
+    owner.requireMayChange(key);
+    exchange.notes().administers();
+    change(AccountChange.deleting(key));
+    exchange.status(204);
+  }
+
+  private void answerNew(Exchange exchange, NewTokens.Made made) throws IOException {
+    Json.write(
+        exchange,
+        201,
+        document(
+            made.known(), resolver(), made.token(), configurations(exchange.query(), made), null));
+  }
+
+  private void change(AccessToken... tokens) {
+    change(AccountChange.of(tokens));
+  }
+
+  private void change(AccountChange change) {
+    workers.change(node, new ChangeAccounts(change, node.now()));
+  }
+
+  private AccessToken named(Exchange exchange) {
+    return named(exchange, any -> true);
+  }
+
+  private AccessToken named(Exchange exchange, Predicate<AccessToken> among) {
+    return node.tokens().stream()
+        .filter(among)
+        .filter(it -> !it.wasDeleted() && it.id().equals(exchange.pathParameter("id")))
+        .findAny()
+        .orElseThrow(
+            () ->
+                new KittenException(
+                    ErrorCode.NOT_FOUND, "There is no token with this id. GET /tokens lists all."));
+  }
+
+  /** The old token becomes a child of the new one, and so follows its changes and its deletion. */
+  private void rotate(Exchange exchange) throws IOException {
+    AccessToken old = named(exchange);
+    Instant now = node.now();
+    Instant end =
+        now.plus(
+            exchange
+                .query()
+                .get("overlap")
+                .flatMap(DurationText::parse)
+                .filter(time -> time.toDays() <= 365)
+                .orElseThrow(
+                    () ->
+                        KittenException.invalid(
+                            "Say for how long the old keys work, such as ?overlap=1h or 0s; at most a year.")));
+    if (old.account().person().isPresent()) {
+      throw new KittenException(
+          ErrorCode.CONFLICT,
+          "This token is a person who has signed on. Rotate one of their keys instead.");
+    }
+    if (old.belongsToUser() || old.account().is(Account.Flag.ROTATED) || old.isExpired(now)) {
+      throw new KittenException(
+          ErrorCode.CONFLICT,
+          old.belongsToUser()
+              ? "This token is a user. Give it another password with `kittenfs user passwd`."
+              : "This token has expired, or was rotated already. Nothing was changed.");
+    }
+    NewTokens.Made made = newTokens.successorOf(old, now);
+    String id = made.known().id();
+    AccessToken ending =
+        old.until(old.isExpired(end) ? old.expiresAt() : end)
+            .with(
+                Account.NONE
+                    .withRevision(old.account().revision())
+                    .withParent(id)
+                    .withPolicy(null)
+                    .with(Account.Flag.ROTATED, true));
+    change(
+        Stream.concat(
+                Stream.of(made.known(), ending),
+                node.tokens().stream()
+                    .filter(it -> old.id().equals(it.account().parent()))
+                    .map(child -> child.with(child.account().withParent(id))))
+            .toArray(AccessToken[]::new));
+    answerNew(exchange, made);
+  }
+
+  private void setPassword(Exchange exchange, AccessControl control) throws IOException {
+    Optional<AccessToken> sender = control.tokenOf(exchange);
+    sender.ifPresent(AccessToken::requireNoSession);
+    sender
+        .filter(it -> !it.id().equals(exchange.pathParameter("id")))
+        .ifPresent(it -> control.require(it, AccessToken.Right.ADMIN));
+    AccessToken user = named(exchange);
+    if (!user.belongsToUser()) {
+      throw new KittenException(
+          ErrorCode.CONFLICT,
+          user.account().person().isPresent()
+              ? "The password of this person is at the provider."
+              : "This token has no password. Give it new keys with `kittenfs token rotate`.");
+    }
+    AccessToken changed = newTokens.withPassword(user, exchange);
+    requireFormatFor(changed);
+    exchange.notes().administers();
+    change(changed);
+    exchange.status(204);
+  }
+
+  private static Map<String, String> configurations(Query query, NewTokens.Made made) {
+    AccessToken known = made.known();
+    return query
+        .get("endpoint")
+        .map(
+            endpoint ->
+                new ClientSetup(
+                    endpoint,
+                    query.get("ca_file"),
+                    made.token(),
+                    known.accessKey(),
+                    known.secretKey(),
+                    known.prefixes()))
+        .map(setup -> Maps.toMap(ClientSetup.PROGRAMS, setup::of))
+        .orElse(null);
+  }
+
+  /** Refuses a token that would not work as it should in this cluster. */
+  public static void requireUsable(AccessToken token, MasterSettings settings) {
+    if (settings
+        .http()
+        .s3()
+        .root()
+        .filter(root -> root.accessKey().equals(token.accessKey()))
+        .isPresent()) {
+      throw new KittenException(
+          ErrorCode.CONFLICT, "The root user has this access key. Choose another one.");
+    }
+    if ((!token.mayDestroy() || token.account().is(Account.Flag.HOLDS))
+        && settings.keepDeleted().isZero()) {
+      throw new KittenException(
+          ErrorCode.CONFLICT,
+          "With --keep-deleted 0 nothing can be brought back, so safe_write would protect nothing.");
+    }
+  }
+
+  private void delete(Exchange exchange) {
+    workers.change(node, new DeleteToken(exchange.pathParameter("id"), node.now()));
+    exchange.status(204);
+  }
+}

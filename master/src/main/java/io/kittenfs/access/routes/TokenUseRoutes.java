@@ -1,0 +1,68 @@
+package io.kittenfs.access.routes;
+
+import io.kittenfs.cluster.TokenUses;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.JsonBodies;
+import io.kittenfs.http.server.Routes;
+import io.kittenfs.master.node.MasterNode;
+import io.kittenfs.master.node.MasterStore;
+import io.kittenfs.master.registry.RecordTokenUses;
+import io.kittenfs.model.NodeUrl;
+import io.kittenfs.transport.NodeHttp;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+
+/**
+ * Saves the days on which tokens were used, at other nodes or at this master. Safe for use by many
+ * threads.
+ */
+public final class TokenUseRoutes {
+  private static final int MAX_BODY_BYTES = 1 << 20;
+
+  /** Lets a node whose clock is a little ahead report the day that is about to begin. */
+  private static final Duration CLOCKS_APART = Duration.ofHours(1);
+
+  private final MasterNode node;
+  private final NodeHttp http;
+
+  public TokenUseRoutes(MasterNode node, NodeHttp http) {
+    this.node = node;
+    this.http = http;
+  }
+
+  public void addTo(Routes forwarded) {
+    forwarded.post(TokenUses.PATH, this::answer);
+  }
+
+  private void answer(Exchange exchange) throws IOException {
+    save(
+        JsonBodies.read(
+            exchange,
+            TokenUses.Report.class,
+            MAX_BODY_BYTES,
+            "The body is not a report. Only nodes use this route."));
+    exchange.status(204);
+  }
+
+  /** Saves the uses at this master, or sends them to the one that acts. */
+  public void report(TokenUses.Report report) {
+    String other = node.use(MasterStore::election).role().target();
+    if (other == null) {
+      save(report);
+    } else {
+      TokenUses.send(http, NodeUrl.parse(other), report);
+    }
+  }
+
+  private void save(TokenUses.Report report) {
+    RecordTokenUses command =
+        new RecordTokenUses(
+            report.days(), LocalDate.ofInstant(node.now().plus(CLOCKS_APART), ZoneOffset.UTC));
+    boolean unused =
+        node.use(
+            store ->
+                command.changes(store.registry().snapshot()) && store.registry().change(command));
+  }
+}

@@ -1,0 +1,71 @@
+package io.kittenfs.access.admin;
+
+import io.kittenfs.keys.BucketDirectory;
+import io.kittenfs.model.BucketName;
+import io.kittenfs.model.SettingsChange;
+import io.kittenfs.model.Usage;
+import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.rules.MinioQuota;
+import io.kittenfs.wire.UsagePage;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+
+/** Answers {@code mc quota} and {@code mc admin info}. Thread-safe. */
+record AdminBuckets(BucketDirectory buckets, InstantSource clock, Instant started) {
+  private String named(AdminCall call) {
+    String name = BucketName.require(call.parameter("bucket"));
+    if (!buckets.exists(name)) {
+      throw new S3Error(404, "NoSuchBucket", "There is no bucket " + name + ".");
+    }
+    return name;
+  }
+
+  void setQuota(AdminCall call) throws IOException {
+    long bytes = MinioQuota.bytesIn(call.plainBody());
+    buckets.changes().apply(SettingsChange.of(named(call)).quota(bytes, null));
+    call.done(200);
+  }
+
+  void quota(AdminCall call) throws IOException {
+    Long bytes = buckets.settings(named(call)).quota().bytes();
+    call.answer(
+        bytes == null ? Map.of() : Map.of("quota", bytes, "size", bytes, "quotatype", "hard"));
+  }
+
+  /** Shows the store as one server. It fails while any keys are unavailable. */
+  void info(AdminCall call) throws IOException {
+    Usage total = Usage.ZERO;
+    for (String from = ""; from != null; ) {
+      UsagePage page = buckets.keys().usage(from, UsagePage.MAX_BUCKETS).whole();
+      total = page.buckets().values().stream().reduce(total, Usage::plus);
+      from = page.next();
+    }
+    call.answer(
+        Map.of(
+            "mode",
+            "online",
+            "backend",
+            Map.of("backendType", "FS"),
+            "buckets",
+            Map.of("count", buckets.list(List.of(), "", "", 10_000).size()),
+            "objects",
+            Map.of("count", total.objects() - total.versions()),
+            "usage",
+            Map.of("size", total.bytes()),
+            "servers",
+            List.of(
+                Map.of(
+                    "state",
+                    "online",
+                    "endpoint",
+                    "KittenFS",
+                    "version",
+                    "see kittenfs status",
+                    "uptime",
+                    Duration.between(started, clock.instant()).toSeconds()))));
+  }
+}

@@ -1,0 +1,166 @@
+package io.kittenfs.access.admin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.AccountChange;
+import io.kittenfs.access.http.AccessControl;
+import io.kittenfs.access.policy.UserPolicy;
+import io.kittenfs.http.Documents;
+import io.kittenfs.http.Json;
+import io.kittenfs.http.request.MediaTypes;
+import io.kittenfs.s3.body.CheckedBody;
+import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.S3Request;
+import io.kittenfs.wire.WireJson;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** One request of {@code mc admin}, whose signature is checked. Used by one thread. */
+final class AdminCall {
+  private final S3Request request;
+  private final SealedBodies bodies;
+  private final AccessControl control;
+  private final Consumer<AccountChange> changes;
+
+  /** Null until it is read. It is kept for a further attempt. */
+  private JsonNode body;
+
+  AdminCall(
+      S3Request request,
+      SealedBodies bodies,
+      AccessControl control,
+      Consumer<AccountChange> changes) {
+    this.request = request;
+    this.bodies = bodies;
+    this.control = control;
+    this.changes = changes;
+  }
+
+  AccessToken sender() {
+    return request.signer().token().orElseThrow();
+  }
+
+  String parameter(String name) {
+    return request.parameters().text(name);
+  }
+
+  /** The values of a parameter that may be repeated. */
+  List<String> parameters(String name) {
+    List<String> values = new ArrayList<>();
+    request
+        .query()
+        .forEach(
+            (each, value) -> {
+              if (each.equals(name)) {
+                values.add(value);
+              }
+            });
+    return values;
+  }
+
+  void requireAdmin() {
+    control.requireAdmin(request, sender());
+  }
+
+  /**
+   * A user or a person may manage itself and its children. A child may not, or it could give itself
+   * more.
+   */
+  void requireAdminOr(String user) {
+    if (!sender().ownsKeys() || !sender().accessKey().equals(user)) {
+      requireAdmin();
+    }
+  }
+
+  /** As they are stored, by access key. */
+  Stream<AccessToken> tokens() {
+    return control.storedTokens().stream().sorted(Comparator.comparing(AccessToken::accessKey));
+  }
+
+  Optional<AccessToken> token(String accessKey) {
+    return tokens().filter(it -> it.accessKey().equals(accessKey)).findAny();
+  }
+
+  /** A user by name, or a person by id. */
+  AccessToken user(String name) {
+    return token(name)
+        .filter(AccessToken::ownsKeys)
+        .orElseThrow(
+            () ->
+                new S3Error(404, "XMinioAdminNoSuchUser", "The user " + name + " does not exist."));
+  }
+
+  Map<String, String> policies() {
+    return UserPolicy.all(control.rules());
+  }
+
+  void apply(AccountChange change) {
+    sender().requireNoSession();
+    send(change);
+  }
+
+  /** The same for a change of a key, which a person may make for their own with a session. */
+  void applyToKey(AccessToken key, AccountChange change) {
+    if (sender().id().equals(key.account().parent())) {
+      sender().requireMayChangeKeys();
+    } else {
+      sender().requireNoSession();
+    }
+    send(change);
+  }
+
+  private void send(AccountChange change) {
+    request.notes().administers();
+    changes.accept(change.by(sender()));
+  }
+
+  JsonNode plainBody() throws IOException {
+    return body(UnaryOperator.identity());
+  }
+
+  JsonNode sealedBody() throws IOException {
+    return body(
+        encrypted -> Documents.forParser(request, bodies.open(encrypted, sender().secretKey())));
+  }
+
+  private JsonNode body(UnaryOperator<byte[]> opener) throws IOException {
+    if (body == null) {
+      body =
+          WireJson.parse(
+              opener.apply(CheckedBody.document(request)), JsonNode.class, "The body is no JSON.");
+    }
+    return body;
+  }
+
+  /** A member of the sealed body; empty if it is missing, null or empty text. */
+  Optional<String> field(String name) throws IOException {
+    return Optional.of(sealedBody().path(name))
+        .filter(it -> !it.isNull())
+        .map(it -> it.isContainerNode() ? it.toString() : it.asText())
+        .filter(text -> !text.isEmpty());
+  }
+
+  void answer(Object document) throws IOException {
+    Json.write(request, 200, document);
+  }
+
+  void answerSealed(Object document) throws IOException {
+    request.begin(200, MediaTypes.BYTES);
+    request.output().write(bodies.seal(WireJson.write(document), sender().secretKey()));
+  }
+
+  void done(int status) {
+    request.status(status);
+  }
+
+  static S3Error invalid(String message) {
+    return new S3Error(400, "XMinioAdminInvalidArgument", message);
+  }
+}

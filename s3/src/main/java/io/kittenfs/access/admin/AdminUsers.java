@@ -1,0 +1,106 @@
+package io.kittenfs.access.admin;
+
+import com.google.common.collect.Comparators;
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Account;
+import io.kittenfs.access.AccountChange;
+import io.kittenfs.access.ChosenKeys;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.s3.protocol.S3Error;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+
+/** Answers {@code mc admin user}. Thread-safe. */
+record AdminUsers(InstantSource clock, RandomGenerator random) {
+  /** A token without any rights, of which only these keys are ever shown. */
+  AccessToken newToken(ChosenKeys keys) {
+    return AccessToken.ofKeys(keys, clock.instant(), random);
+  }
+
+  /** Creates a user, or sets its password and enables it. */
+  void add(AdminCall call) throws IOException {
+    String name = call.parameter("accessKey");
+    call.requireAdminOr(name);
+    ChosenKeys keys = keys(name, call.field("secretKey").orElse(""));
+    AccessToken user = call.token(name).orElseGet(() -> newToken(keys));
+    if (!user.belongsToUser() || call.field("policy").isPresent()) {
+      throw new S3Error(
+          403,
+          "XMinioInvalidIAMCredentials",
+          "A user needs a name that neither root nor another token has, and gets policies by attaching them.");
+    }
+    AccessToken changed = user.withPassword(keys.secretKey(), random);
+    call.apply(
+        AccountChange.of(
+            user.id().equals(call.sender().id())
+                ? changed
+                : withStatus(call, changed, call.field("status").orElse("enabled"))));
+    call.done(200);
+  }
+
+  static AccessToken withStatus(AdminCall call, AccessToken token, String status) {
+    if (!status.matches("enabled|disabled|on|off")) {
+      throw AdminCall.invalid("The status is enabled or disabled.");
+    }
+    return token.with(
+        token
+            .account()
+            .withStatus(
+                status.matches("disabled|off"), call.sender().has(AccessToken.Right.ADMIN)));
+  }
+
+  void setStatus(AdminCall call) {
+    call.apply(AccountChange.of(withStatus(call, other(call), call.parameter("status"))));
+    call.done(200);
+  }
+
+  void remove(AdminCall call) {
+    call.apply(AccountChange.deleting(other(call)));
+    call.done(200);
+  }
+
+  private static AccessToken other(AdminCall call) {
+    AccessToken user = call.user(call.parameter("accessKey"));
+    if (user.id().equals(call.sender().id())) {
+      throw AdminCall.invalid("A user cannot disable or remove itself.");
+    }
+    return user;
+  }
+
+  void info(AdminCall call) throws IOException {
+    call.requireAdminOr(call.parameter("accessKey"));
+    call.answer(describe(call.user(call.parameter("accessKey"))));
+  }
+
+  void list(AdminCall call) throws IOException {
+    call.answerSealed(
+        call.tokens()
+            .filter(AccessToken::belongsToUser)
+            .collect(Collectors.toMap(AccessToken::accessKey, AdminUsers::describe)));
+  }
+
+  private static Map<String, Object> describe(AccessToken user) {
+    return Map.of(
+        "status",
+        user.account().is(Account.Flag.DISABLED) ? "disabled" : "enabled",
+        "policyName",
+        String.join(",", user.account().policies()),
+        "updatedAt",
+        Comparators.max(user.createdAt(), Instant.ofEpochMilli(user.account().revision())));
+  }
+
+  static ChosenKeys keys(String accessKey, String secretKey) {
+    try {
+      return new ChosenKeys(accessKey, secretKey);
+    } catch (KittenException e) {
+      throw new S3Error(
+          400,
+          "XMinioAdminInvalid" + (ChosenKeys.canBeAccessKey(accessKey) ? "SecretKey" : "AccessKey"),
+          e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,171 @@
+package io.kittenfs.access.admin;
+
+import io.kittenfs.access.AccountChange;
+import io.kittenfs.access.http.AccessControl;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Json;
+import io.kittenfs.keys.BucketDirectory;
+import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.S3Request;
+import io.kittenfs.s3.protocol.Signer;
+import io.kittenfs.s3.protocol.Target;
+import io.kittenfs.tasks.Scheduler;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The table of the calls of {@code mc admin}. They look like requests for objects of a bucket
+ * minio. Thread-safe.
+ */
+public final class MinioAdmin {
+  private static final Pattern PATH = Pattern.compile("admin/v[0-9]+/(.*)");
+
+  /** Scripts that run at once change the same users. */
+  private static final int ATTEMPTS = 20;
+
+  private static final Duration PAUSE = Duration.ofMillis(100);
+
+  private final AccessControl control;
+  private final Optional<Consumer<AccountChange>> changes;
+  private final SealedBodies bodies;
+  private final Scheduler scheduler;
+
+  /** By method and name. */
+  private final Map<String, Handler> handlers = new HashMap<>();
+
+  private interface Handler {
+    void answer(AdminCall call) throws IOException;
+  }
+
+  public MinioAdmin(
+      AccessControl control,
+      BucketDirectory directory,
+      InstantSource clock,
+      Scheduler scheduler,
+      RandomGenerator random) {
+    this.control = control;
+    this.changes = directory.changes().accounts();
+    this.scheduler = scheduler;
+    this.bodies = new SealedBodies(random, Runtime.getRuntime().maxMemory(), scheduler);
+    AdminUsers users = new AdminUsers(clock, random);
+    ServiceAccounts children = new ServiceAccounts(users);
+    AdminBuckets buckets = new AdminBuckets(directory, clock, clock.instant());
+    // A user may do these for itself, which their handlers check.
+    handlers.put("PUT add-user", users::add);
+    handlers.put("GET user-info", users::info);
+    handlers.put("PUT add-service-account", children::add);
+    handlers.put("POST update-service-account", children::update);
+    handlers.put("DELETE delete-service-account", children::remove);
+    handlers.put("GET info-service-account", children::info);
+    handlers.put("GET info-access-key", children::info);
+    handlers.put("GET list-service-accounts", children::list);
+    handlers.put("GET list-access-keys-bulk", children::listByUser);
+
+    forAdmins("GET list-users", users::list);
+    forAdmins("PUT set-user-status", users::setStatus);
+    forAdmins("DELETE remove-user", users::remove);
+    forAdmins("PUT add-canned-policy", AdminPolicies::add);
+    forAdmins("GET info-canned-policy", AdminPolicies::info);
+    forAdmins("GET list-canned-policies", AdminPolicies::list);
+    forAdmins("DELETE remove-canned-policy", AdminPolicies::remove);
+    forAdmins("POST idp/builtin/policy/attach", call -> AdminPolicies.change(call, true));
+    forAdmins("POST idp/builtin/policy/detach", call -> AdminPolicies.change(call, false));
+    forAdmins("PUT set-user-or-group-policy", AdminPolicies::set);
+    forAdmins("GET idp/builtin/policy-entities", AdminPolicies::entities);
+    forAdmins("PUT set-bucket-quota", buckets::setQuota);
+    forAdmins("GET get-bucket-quota", buckets::quota);
+    forAdmins("GET info", buckets::info);
+  }
+
+  private void forAdmins(String name, Handler handler) {
+    handlers.put(
+        name,
+        call -> {
+          call.requireAdmin();
+          handler.answer(call);
+        });
+  }
+
+  /**
+   * The name of the call, if a request is one. Without mc, a bucket minio that has other objects
+   * keeps them.
+   */
+  public Optional<String> callIn(S3Request request, Target target) {
+    return Optional.of(target)
+        .filter(it -> it.bucket().equals("minio") && !it.isInHost())
+        .map(it -> PATH.matcher(it.object()))
+        .filter(Matcher::matches)
+        .map(path -> path.group(1))
+        .filter(
+            name ->
+                handlers.containsKey(request.method() + " " + name)
+                    || request.header("User-Agent").orElse("").contains("madmin"));
+  }
+
+  /** Answers a call, and refuses in JSON. */
+  public void answer(S3Request request, String name, Supplier<Signer> signer) throws IOException {
+    try {
+      request.notes().about("ADMIN", "minio/admin/" + name);
+      request.setSigner(signer.get());
+      if (request.signer().equals(Signer.NOBODY)) {
+        throw S3Error.denied("Sign the request.");
+      }
+      if (request.parameters().isSignedWithV2(request)) {
+        throw S3Error.denied(
+            "mc admin needs a signature of version 4, which covers its parameters.");
+      }
+      Handler handler = handlers.get(request.method() + " " + name);
+      if (handler == null || control.isOpen() || changes.isEmpty()) {
+        throw S3Error.notImplemented(
+            handler == null
+                ? "the call "
+                    + name
+                    + " of mc admin, only those for users, policies, access keys, quotas and info"
+                : control.isOpen()
+                    ? "mc admin in a store without tokens. Start it with --minio or --plain-http"
+                    : "mc admin at a worker. Use the address of its master");
+      }
+      run(handler, new AdminCall(request, bodies, control, changes.get()));
+    } catch (S3Error | KittenException e) {
+      S3Error refusal =
+          e instanceof KittenException own && own.code() == ErrorCode.NOT_IMPLEMENTED
+              ? AdminCall.invalid(e.getMessage())
+              : S3Error.ofEither(e);
+      request.reset();
+      Json.write(
+          request,
+          refusal.status(),
+          Map.of(
+              "Code",
+              refusal.code(),
+              "Message",
+              refusal.getMessage(),
+              "RequestId",
+              request.requestId()));
+    }
+  }
+
+  private void run(Handler handler, AdminCall call) throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        handler.answer(call);
+        return;
+      } catch (KittenException e) {
+        if (e.code() != ErrorCode.PRECONDITION_FAILED || attempt == ATTEMPTS) {
+          throw e;
+        }
+        scheduler.sleepUninterruptibly(PAUSE);
+      }
+    }
+  }
+}

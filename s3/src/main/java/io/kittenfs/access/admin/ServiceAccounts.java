@@ -1,0 +1,235 @@
+package io.kittenfs.access.admin;
+
+import com.google.common.base.CaseFormat;
+import com.google.common.base.Strings;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
+import com.google.common.io.BaseEncoding;
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Account;
+import io.kittenfs.access.AccountChange;
+import io.kittenfs.access.ChosenKeys;
+import io.kittenfs.access.Session;
+import io.kittenfs.s3.protocol.S3Error;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/**
+ * Answers {@code mc admin user svcacct} and {@code accesskey}. Each is a token with a parent.
+ * Thread-safe.
+ */
+record ServiceAccounts(AdminUsers users) {
+  private static final int MAX_POLICY_BYTES = 4 << 10;
+  private static final int MAX_NOTE_LENGTH = 256;
+  private static final List<String> NOTES = List.of("name", "description", "comment");
+
+  void add(AdminCall call) throws IOException { // Before the body, which is costly to open.
+    call.requireAdminOr(call.sender().accessKey());
+    AccessToken parent = owner(call, call.field("targetUser").orElse(""));
+    ChosenKeys keys =
+        AdminUsers.keys(
+            call.field("accessKey").orElseGet(() -> randomText(20)),
+            call.field("secretKey").orElseGet(() -> randomText(40)));
+    if (call.token(keys.accessKey()).isPresent()) {
+      throw new S3Error(
+          400,
+          "XMinioIAMServiceAccountNotAllowed",
+          "The access key " + keys.accessKey() + " is already taken.");
+    }
+    AccessToken made =
+        edited(
+            call,
+            users.newToken(keys).with(Account.NONE.withParent(parent.id()).withPolicy(null)),
+            UnaryOperator.identity());
+    call.applyToKey(
+        made,
+        AccountChange.of(
+            parent.account().person().isPresent()
+                ? made.named(parent.nameOfKey(made.name()))
+                : made));
+    call.answerSealed(
+        Map.of(
+            "credentials",
+            Map.of(
+                "accessKey",
+                keys.accessKey(),
+                "secretKey",
+                keys.secretKey(),
+                "expiration",
+                end(made))));
+  }
+
+  private String randomText(int length) {
+    byte[] bytes = new byte[length];
+    users.random().nextBytes(bytes);
+    return BaseEncoding.base32().encode(bytes).substring(0, length);
+  }
+
+  /** The year 1970 stands for never. */
+  private static Instant end(AccessToken token) {
+    return Objects.requireNonNullElse(token.expiresAt(), Instant.EPOCH);
+  }
+
+  /**
+   * @param name for the sender also empty text, or the access key of its session
+   */
+  private static AccessToken owner(AdminCall call, String name) {
+    Session.Keys session = call.sender().session();
+    String wanted =
+        name.isEmpty() || (session != null && name.equals(session.accessKey()))
+            ? call.sender().accessKey()
+            : name;
+    call.requireAdminOr(wanted);
+    return call.token(wanted).orElseGet(() -> call.user(wanted));
+  }
+
+  /**
+   * @param field gives the name of a field in this request
+   */
+  private AccessToken edited(AdminCall call, AccessToken token, UnaryOperator<String> field)
+      throws IOException {
+    Map<String, String> notes = new TreeMap<>(token.account().notes());
+    for (String note : NOTES) {
+      call.field(field.apply(note)).ifPresent(text -> notes.put(note, text));
+    }
+    if (notes.values().stream().anyMatch(text -> text.length() > MAX_NOTE_LENGTH)) {
+      throw AdminCall.invalid(
+          "A name or a description has at most " + MAX_NOTE_LENGTH + " characters.");
+    }
+    Account account =
+        call.field(field.apply("policy"))
+            .map(text -> token.account().withPolicy(AdminPolicies.checked(text, MAX_POLICY_BYTES)))
+            .orElse(token.account());
+    if (account.policy() != null && (!token.followsPolicies() || !account.policies().isEmpty())) {
+      throw AdminCall.invalid(
+          "This token has rights of its own, so a policy would only add to them.");
+    }
+    AccessToken edited = token.with(account.withNotes(notes));
+    Optional<Instant> end = call.field(field.apply("expiration")).map(this::parseEnd);
+    return end.isEmpty() ? edited : edited.until(end.filter(Instant.EPOCH::isBefore).orElse(null));
+  }
+
+  private Instant parseEnd(String text) {
+    try {
+      Instant end = OffsetDateTime.parse(text).toInstant();
+      if (!end.isAfter(Instant.EPOCH) || end.isAfter(users.clock().instant())) {
+        return end;
+      }
+    } catch (DateTimeParseException e) { // It is refused below.
+    }
+    throw AdminCall.invalid("The expiry must be a time in the future.");
+  }
+
+  private static String parentOf(AdminCall call, AccessToken child) {
+    return call.tokens()
+        .filter(it -> it.id().equals(child.account().parent()))
+        .map(AccessToken::accessKey)
+        .findAny()
+        .orElse("");
+  }
+
+  private static AccessToken named(AdminCall call) {
+    Optional<AccessToken> found =
+        call.token(call.parameter("accessKey")).filter(it -> it.account().parent() != null);
+    call.requireAdminOr(found.map(it -> parentOf(call, it)).orElse(call.sender().accessKey()));
+    return found.orElseThrow(
+        () ->
+            new S3Error(
+                404, "XMinioInvalidIAMCredentials", "This service account does not exist."));
+  }
+
+  private static AccessToken changeable(AdminCall call) {
+    AccessToken key = named(call);
+    call.sender().requireMayChange(key);
+    return key;
+  }
+
+  void update(AdminCall call) throws IOException {
+    AccessToken edited =
+        edited(
+            call,
+            changeable(call),
+            name -> "new" + CaseFormat.LOWER_CAMEL.to(CaseFormat.UPPER_CAMEL, name));
+    AccessToken withSecret =
+        call.field("newSecretKey")
+            .map(secret -> edited.withPassword(secret, users.random()))
+            .orElse(edited);
+    call.applyToKey(
+        edited,
+        AccountChange.of(
+            call.field("newStatus")
+                .map(status -> AdminUsers.withStatus(call, withSecret, status))
+                .orElse(withSecret)));
+    call.done(204);
+  }
+
+  void remove(AdminCall call) {
+    AccessToken key = changeable(call);
+    call.applyToKey(key, AccountChange.deleting(key));
+    call.done(204);
+  }
+
+  void info(AdminCall call) throws IOException {
+    AccessToken token = named(call);
+    call.answerSealed(describe(token, parentOf(call, token)));
+  }
+
+  void list(AdminCall call) throws IOException {
+    call.answerSealed(Map.of("accounts", childrenOf(call, owner(call, call.parameter("user")))));
+  }
+
+  void listByUser(AdminCall call) throws IOException {
+    List<String> names = call.parameters("users");
+    if (call.parameter("all").equals("true")) {
+      if (!call.sender().has(AccessToken.Right.ADMIN)) {
+        // After exactly this message, mc asks for the sender's own keys.
+        throw S3Error.denied("Access Denied.");
+      }
+      names =
+          call.tokens()
+              .filter(it -> it.ownsKeys() || it.id().equals(AccessToken.ROOT))
+              .map(AccessToken::accessKey)
+              .toList();
+    }
+    boolean hasChildren = !call.parameter("listType").matches("users-only|sts-only");
+    call.answerSealed(
+        Maps.toMap(
+            names.isEmpty() ? List.of(call.sender().accessKey()) : names,
+            name ->
+                Map.of(
+                    "serviceAccounts",
+                    childrenOf(call, owner(call, name)).stream()
+                        .filter(any -> hasChildren)
+                        .toList())));
+  }
+
+  private static List<Map<String, Object>> childrenOf(AdminCall call, AccessToken parent) {
+    return call.tokens()
+        .filter(it -> parent.id().equals(it.account().parent()))
+        .map(it -> describe(it, parent.accessKey()))
+        .toList();
+  }
+
+  private static Map<String, Object> describe(AccessToken token, String parent) {
+    Account account = token.account();
+    return ImmutableMap.<String, Object>builder()
+        .putAll(Maps.filterKeys(account.notes(), NOTES::contains))
+        .put("accessKey", token.accessKey())
+        .put("parentUser", parent)
+        .put("accountStatus", account.is(Account.Flag.DISABLED) ? "off" : "on")
+        .put("impliedPolicy", account.is(Account.Flag.INHERITS))
+        .put("policy", Strings.nullToEmpty(account.policy()))
+        .put("expiration", end(token))
+        .put("userType", "Service Account")
+        .put("userProvider", "builtin")
+        .buildOrThrow();
+  }
+}

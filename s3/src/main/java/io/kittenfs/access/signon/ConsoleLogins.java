@@ -1,0 +1,158 @@
+package io.kittenfs.access.signon;
+
+import com.google.common.base.Strings;
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Session;
+import io.kittenfs.access.http.Access;
+import io.kittenfs.access.http.AccessControl;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Bulkhead;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.Json;
+import io.kittenfs.http.JsonBodies;
+import io.kittenfs.http.Query;
+import io.kittenfs.http.server.Routes;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
+
+/** The routes by which the console gets its session. Thread-safe. */
+record ConsoleLogins(
+    AccessControl control,
+    Optional<IdentityProvider> provider,
+    SignOns signOns,
+    Bulkhead unknownSenders,
+    Bulkhead hashes,
+    RandomGenerator random) {
+  private static final String PATH = "/ui/login/";
+  private static final int MAX_BODY_BYTES = 16 << 10;
+  private static final String ONLY_CONSOLE = "Only the console uses this route.";
+
+  /** Enough for the requests of one form. */
+  private static final Duration PROOF_LENGTH = Duration.ofMinutes(1);
+
+  /** What a user has typed. */
+  record Typed(String name, String password) {}
+
+  /**
+   * A login through the provider. Its beginning has only the first field.
+   *
+   * @param back the address of the console
+   * @param answer the query with which the provider has sent the browser there
+   */
+  record Login(String back, String verifier, String answer) {}
+
+  void addTo(Routes routes) {
+    routes
+        .openTo(Access.KNOWN)
+        .post(
+            PATH + "session",
+            exchange ->
+                answer(
+                    exchange,
+                    control.tokenOf(exchange).map(Session.Owner::of).orElse(Session.Owner.SECRET),
+                    Session.MAX_LENGTH));
+    routes
+        .openTo(Access.EVERYBODY)
+        .get(
+            PATH + "provider",
+            exchange ->
+                unknownSenders.run(
+                    () ->
+                        Json.write(
+                            exchange,
+                            200,
+                            Map.of(
+                                "offered",
+                                provider.filter(IdentityProvider::hasLoginPage).isPresent()))))
+        .post(PATH + "password", exchange -> unknownSenders.run(() -> checkPassword(exchange)));
+    provider.ifPresent(
+        known ->
+            routes
+                .openTo(Access.EVERYBODY)
+                .post(
+                    PATH + "provider",
+                    exchange -> unknownSenders.run(() -> logIn(exchange, known))));
+  }
+
+  /**
+   * Answers a password that only logs in with a proof, which other routes check without a slow
+   * hash. Anything else gets 204, and the console sends it as ordinary credentials.
+   */
+  private void checkPassword(Exchange exchange) throws IOException {
+    Typed typed = JsonBodies.read(exchange, Typed.class, MAX_BODY_BYTES, ONLY_CONSOLE);
+    Optional<AccessToken> user =
+        control.isOpen()
+            ? Optional.empty()
+            : control
+                .signer(Strings.nullToEmpty(typed.name()))
+                .filter(it -> it.keys() != null && it.keys().login() != null);
+    if (user.isPresent()) {
+      try (Bulkhead.Place place = hashes.place()) {
+        user = control.verify(exchange, user.get(), matching(user.get(), typed.password(), place));
+      }
+    }
+    if (user.isPresent()) {
+      answer(exchange, new Session.Owner(Session.Kind.PASSWORD, user.get().id()), PROOF_LENGTH);
+    } else {
+      exchange.status(204);
+    }
+  }
+
+  /** Takes the place only if the address may still guess. */
+  private static Supplier<Optional<AccessToken>> matching(
+      AccessToken user, String password, Bulkhead.Place place) {
+    return () -> {
+      place.take();
+      return Optional.of(user).filter(it -> it.keys().login().matches(password));
+    };
+  }
+
+  private void logIn(Exchange exchange, IdentityProvider known) throws IOException {
+    Login login = JsonBodies.read(exchange, Login.class, MAX_BODY_BYTES, ONLY_CONSOLE);
+    URI back = ownAddress(exchange, Strings.nullToEmpty(login.back()));
+    if (login.verifier() == null) {
+      String verifier = AccessToken.newText(random);
+      Json.write(
+          exchange,
+          200,
+          Map.of("url", known.begin(back, verifier).toString(), "verifier", verifier));
+    } else if (login.verifier().matches("[\\w-]{43,128}")) {
+      answer(
+          exchange,
+          signOns.signOn(
+              known.finish(back, login.verifier(), new Query(login.answer())), known.settings()),
+          Session.MAX_LENGTH);
+    } else {
+      throw KittenException.invalid("This is not the verifier of a login.");
+    }
+  }
+
+  /** The server has already refused the Origin of any other site. */
+  private static URI ownAddress(Exchange exchange, String back) {
+    if (exchange
+        .header("Origin")
+        .filter(origin -> back.matches(Pattern.quote(origin) + "(/[\\w~-][\\w.~-]*){0,16}/ui/"))
+        .isPresent()) {
+      try {
+        return new URI(back);
+      } catch (URISyntaxException e) {
+        // It is refused below.
+      }
+    }
+    throw new KittenException(
+        ErrorCode.FORBIDDEN, "A login returns only to the console that began it.");
+  }
+
+  private void answer(Exchange exchange, Session.Owner owner, Duration length) throws IOException {
+    Session.Keys keys = control.beginSession(exchange, owner, null, length, random).session();
+    Json.write(exchange, 201, Map.of("token", keys.token() + ":" + keys.secretKey()));
+  }
+}

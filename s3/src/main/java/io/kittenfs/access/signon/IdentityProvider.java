@@ -1,0 +1,382 @@
+package io.kittenfs.access.signon;
+
+import static io.kittenfs.access.http.OpenIdSettings.DISCOVERY;
+
+import com.google.common.base.CharMatcher;
+import com.google.common.base.Strings;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JOSEObjectType;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.KeySourceException;
+import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
+import com.nimbusds.jose.proc.BadJOSEException;
+import com.nimbusds.jose.proc.DefaultJOSEObjectTypeVerifier;
+import com.nimbusds.jose.proc.JWSVerificationKeySelector;
+import com.nimbusds.jose.proc.SecurityContext;
+import com.nimbusds.jose.util.DefaultResourceRetriever;
+import com.nimbusds.jwt.JWT;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.JWTParser;
+import com.nimbusds.jwt.SignedJWT;
+import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
+import com.nimbusds.jwt.proc.DefaultJWTProcessor;
+import com.nimbusds.oauth2.sdk.AuthorizationCode;
+import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
+import com.nimbusds.oauth2.sdk.ParseException;
+import com.nimbusds.oauth2.sdk.ResponseType;
+import com.nimbusds.oauth2.sdk.Scope;
+import com.nimbusds.oauth2.sdk.TokenRequest;
+import com.nimbusds.oauth2.sdk.TokenResponse;
+import com.nimbusds.oauth2.sdk.auth.ClientAuthentication;
+import com.nimbusds.oauth2.sdk.auth.ClientAuthenticationMethod;
+import com.nimbusds.oauth2.sdk.auth.ClientSecretBasic;
+import com.nimbusds.oauth2.sdk.auth.ClientSecretPost;
+import com.nimbusds.oauth2.sdk.auth.Secret;
+import com.nimbusds.oauth2.sdk.http.HTTPRequest;
+import com.nimbusds.oauth2.sdk.http.HTTPResponse;
+import com.nimbusds.oauth2.sdk.id.ClientID;
+import com.nimbusds.oauth2.sdk.id.State;
+import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
+import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
+import com.nimbusds.oauth2.sdk.token.BearerAccessToken;
+import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
+import com.nimbusds.openid.connect.sdk.Nonce;
+import com.nimbusds.openid.connect.sdk.OIDCTokenResponseParser;
+import com.nimbusds.openid.connect.sdk.UserInfoRequest;
+import com.nimbusds.openid.connect.sdk.UserInfoResponse;
+import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
+import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.http.OpenIdSettings;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Query;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The OpenID provider, which is first asked at a login. A node keeps nothing of a login: the
+ * browser keeps the verifier of PKCE, and state and nonce are hashes of that. Thread-safe.
+ *
+ * <p>Methods refuse with FORBIDDEN, or with UNAVAILABLE while the provider fails.
+ */
+final class IdentityProvider {
+
+  private static final int TIMEOUT_MILLIS = 5_000;
+  private static final int MAX_BYTES = 1 << 20;
+
+  /** A token with an unknown key fetches the keys again, at most twice in this time. */
+  private static final int KEYS_INTERVAL_MILLIS = 1_000;
+
+  private static final ImmutableSet<JWSAlgorithm> ALGORITHMS =
+      Sets.union(JWSAlgorithm.Family.RSA, JWSAlgorithm.Family.EC).immutableCopy();
+
+  /** How far the provider's clock may be ahead. The library allows the same for exp and nbf. */
+  private static final Duration CLOCKS_APART =
+      Duration.ofSeconds(DefaultJWTClaimsVerifier.DEFAULT_MAX_CLOCK_SKEW_SECONDS);
+
+  private final OpenIdSettings settings;
+  private final InstantSource clock;
+  private final ClientID client;
+  private volatile Optional<Discovered> discovered = Optional.empty();
+
+  private record Discovered(
+      OIDCProviderMetadata metadata, DefaultJWTProcessor<SecurityContext> tokens) {}
+
+  IdentityProvider(OpenIdSettings settings, InstantSource clock) {
+    this.clock = clock;
+    this.settings = settings;
+    this.client = new ClientID(settings.clientId());
+  }
+
+  OpenIdSettings settings() {
+    return settings;
+  }
+
+  private Discovered discover() {
+    if (discovered.isEmpty()) {
+      String issuer = withoutSlash(settings.issuer());
+      DefaultResourceRetriever documents =
+          new DefaultResourceRetriever(TIMEOUT_MILLIS, TIMEOUT_MILLIS, MAX_BYTES);
+      try {
+        OIDCProviderMetadata metadata =
+            OIDCProviderMetadata.parse(
+                documents
+                    .retrieveResource(
+                        URI.create(issuer.endsWith(DISCOVERY) ? issuer : issuer + DISCOVERY)
+                            .toURL())
+                    .getContent());
+        if (!issuer.endsWith(DISCOVERY)
+            && !withoutSlash(metadata.getIssuer().getValue()).equals(issuer)) {
+          throw refused(
+              "The provider calls itself " + metadata.getIssuer() + ". Correct --oidc-issuer.",
+              null);
+        }
+        if (metadata.getJWKSetURI() == null) {
+          throw new IOException("its discovery document has no jwks_uri");
+        }
+        discovered = Optional.of(new Discovered(metadata, processor(metadata, documents)));
+      } catch (IOException | ParseException | IllegalArgumentException e) {
+        throw unavailable(e);
+      }
+    }
+    return discovered.orElseThrow();
+  }
+
+  /** Checks the signature, the type, the issuer, exp and nbf. */
+  private static DefaultJWTProcessor<SecurityContext> processor(
+      OIDCProviderMetadata metadata, DefaultResourceRetriever documents) throws IOException {
+    DefaultJWTProcessor<SecurityContext> tokens = new DefaultJWTProcessor<>();
+    tokens.setJWSKeySelector(
+        new JWSVerificationKeySelector<>(
+            ALGORITHMS,
+            JWKSourceBuilder.create(metadata.getJWKSetURI().toURL(), documents)
+                .refreshAheadCache(false)
+                .rateLimited(KEYS_INTERVAL_MILLIS)
+                .build()));
+    tokens.setJWSTypeVerifier(
+        new DefaultJOSEObjectTypeVerifier<>(
+            JOSEObjectType.JWT,
+            new JOSEObjectType("at+jwt"),
+            new JOSEObjectType("application/at+jwt"),
+            null));
+    tokens.setJWTClaimsSetVerifier(
+        new DefaultJWTClaimsVerifier<>(
+            new JWTClaimsSet.Builder().issuer(metadata.getIssuer().getValue()).build(), null));
+    return tokens;
+  }
+
+  /**
+   * Whether a browser can log in. That is assumed while the provider fails, so that people learn
+   * why.
+   */
+  boolean hasLoginPage() {
+    try {
+      return hasLoginPage(discover().metadata());
+    } catch (KittenException e) {
+      return true;
+    }
+  }
+
+  private static boolean hasLoginPage(OIDCProviderMetadata metadata) {
+    return metadata.getAuthorizationEndpointURI() != null && metadata.getTokenEndpointURI() != null;
+  }
+
+  private OIDCProviderMetadata forBrowsers() {
+    OIDCProviderMetadata metadata = discover().metadata();
+    if (!hasLoginPage(metadata)) {
+      throw refused(
+          "This provider has no login page. Programs can send its tokens to AssumeRoleWithWebIdentity.",
+          null);
+    }
+    return metadata;
+  }
+
+  private static String withoutSlash(String url) {
+    return CharMatcher.is('/').trimTrailingFrom(url);
+  }
+
+  private static String derived(String purpose, String verifier) {
+    return AccessToken.hashOf(purpose + " " + verifier).toString();
+  }
+
+  /** Where the browser goes to log in. */
+  URI begin(URI back, String verifier) {
+    OIDCProviderMetadata metadata = forBrowsers();
+    Scope scope = new Scope("openid");
+    (settings.scopes().isEmpty()
+            ? Stream.of("profile", "email", settings.claim())
+                .filter(name -> metadata.getScopes() != null && metadata.getScopes().contains(name))
+            : settings.scopes().stream())
+        .forEach(scope::add);
+    return new AuthenticationRequest.Builder(ResponseType.CODE, scope, client, back)
+        .endpointURI(metadata.getAuthorizationEndpointURI())
+        .state(new State(derived("state", verifier)))
+        .nonce(new Nonce(derived("nonce", verifier)))
+        .codeChallenge(new CodeVerifier(verifier), CodeChallengeMethod.S256)
+        .build()
+        .toURI();
+  }
+
+  /** Redeems the code in the query with which the browser has come back. */
+  Claims finish(URI back, String verifier, Query answer) {
+    OIDCProviderMetadata metadata = forBrowsers();
+    if (!answer.get("state").equals(Optional.of(derived("state", verifier)))
+        || answer
+            .get("iss")
+            .filter(issuer -> !issuer.equals(metadata.getIssuer().getValue()))
+            .isPresent()) {
+      throw refused("This answer belongs to another login. Log in again.", null);
+    }
+    AuthorizationCodeGrant grant =
+        new AuthorizationCodeGrant(
+            new AuthorizationCode(
+                answer
+                    .get("code")
+                    .filter(code -> !code.isBlank())
+                    .orElseThrow(
+                        () ->
+                            refused(
+                                "The provider has refused the login: "
+                                    + answer.get("error").orElse("no code")
+                                    + ".",
+                                null))),
+            back,
+            new CodeVerifier(verifier));
+    URI endpoint = metadata.getTokenEndpointURI();
+    try {
+      TokenResponse response =
+          OIDCTokenResponseParser.parse(
+              send(
+                  settings
+                      .clientSecret()
+                      .map(
+                          secret ->
+                              new TokenRequest.Builder(
+                                  endpoint, authentication(metadata, new Secret(secret)), grant))
+                      .orElseGet(() -> new TokenRequest.Builder(endpoint, client, grant))
+                      .build()
+                      .toHTTPRequest()));
+      if (!response.indicatesSuccess()) {
+        throw refused(
+            "The provider has refused the code: "
+                + response.toErrorResponse().getErrorObject().getCode()
+                + ". Log in again, or check the client's id and secret.",
+            null);
+      }
+      OIDCTokens tokens = response.toSuccessResponse().getTokens().toOIDCTokens();
+      JWTClaimsSet identity = validate(Strings.nullToEmpty(tokens.getIDTokenString()));
+      if (!derived("nonce", verifier).equals(identity.getClaim("nonce"))
+          || !identity.getAudience().contains(client.getValue())
+          || !client
+              .getValue()
+              .equals(identity.getClaims().getOrDefault("azp", client.getValue()))) {
+        throw refused("The provider's token has another nonce, aud or azp than this login.", null);
+      }
+      return completed(identity, tokens.getAccessToken().getValue());
+    } catch (IOException | ParseException | IllegalArgumentException e) {
+      throw unavailable(e);
+    }
+  }
+
+  private ClientAuthentication authentication(OIDCProviderMetadata metadata, Secret secret) {
+    List<ClientAuthenticationMethod> offered = metadata.getTokenEndpointAuthMethods();
+    if (offered == null
+        || offered.isEmpty()
+        || offered.contains(ClientAuthenticationMethod.CLIENT_SECRET_BASIC)) {
+      return new ClientSecretBasic(client, secret);
+    }
+    if (offered.contains(ClientAuthenticationMethod.CLIENT_SECRET_POST)) {
+      return new ClientSecretPost(client, secret);
+    }
+    throw refused(
+        "The provider knows its clients only by "
+            + offered
+            + ". KittenFS supports client_secret_basic and client_secret_post.",
+        null);
+  }
+
+  /**
+   * The claims of an ID token or an access token that a program has got by itself.
+   *
+   * @param accessToken for UserInfo; empty text for none
+   */
+  Claims identify(String token, String accessToken) {
+    return completed(validate(token), accessToken);
+  }
+
+  /** Adds the claims of UserInfo, because some providers put only the subject into the token. */
+  private Claims completed(JWTClaimsSet identity, String accessToken) {
+    Map<String, Object> claims = new HashMap<>(identity.getClaims());
+    URI endpoint = discover().metadata().getUserInfoEndpointURI();
+    if (!claims.containsKey(settings.claim()) && endpoint != null && !accessToken.isEmpty()) {
+      if (!accessToken.matches("[!-~]+")) {
+        throw refused("An access token has only ASCII characters, and no spaces.", null);
+      }
+      try {
+        Optional.of(
+                UserInfoResponse.parse(
+                    send(
+                        new UserInfoRequest(endpoint, new BearerAccessToken(accessToken))
+                            .toHTTPRequest())))
+            .filter(UserInfoResponse::indicatesSuccess)
+            .map(it -> it.toSuccessResponse().getUserInfo())
+            .filter(it -> it.getSubject().getValue().equals(identity.getSubject()))
+            .orElseThrow(
+                () -> refused("The provider's UserInfo is no JSON about this person.", null))
+            .toJSONObject()
+            .forEach(claims::putIfAbsent);
+      } catch (IOException | ParseException | IllegalArgumentException e) {
+        throw unavailable(e);
+      }
+    }
+    return new Claims(claims, identity.getIssueTime().toInstant());
+  }
+
+  private JWTClaimsSet validate(String text) {
+    DefaultJWTProcessor<SecurityContext> tokens = discover().tokens();
+    try {
+      JWT token = JWTParser.parse(text);
+      if (!(token instanceof SignedJWT signed)
+          || !ALGORITHMS.contains(signed.getHeader().getAlgorithm())) {
+        throw new BadJOSEException(
+            "it has the algorithm "
+                + token.getHeader().getAlgorithm()
+                + ". KittenFS supports tokens that are not encrypted, and are signed with RSA or ECDSA, such as RS256.");
+      }
+      JWTClaimsSet claims = tokens.process(signed, null);
+      if (Strings.isNullOrEmpty(claims.getSubject())
+          || claims.getExpirationTime() == null
+          || claims.getIssueTime() == null) {
+        throw new BadJOSEException("it needs the claims sub, exp and iat.");
+      }
+      if (claims.getIssueTime().toInstant().isAfter(clock.instant().plus(CLOCKS_APART))) {
+        throw new BadJOSEException("its iat is in the future.");
+      }
+      // Keycloak's access tokens name the client only in azp.
+      if (!claims.getAudience().contains(client.getValue())
+          && !client.getValue().equals(claims.getClaim("azp"))) {
+        throw new BadJOSEException("neither its aud nor its azp is " + client + ".");
+      }
+      if (claims.getClaim("events") != null) {
+        throw new BadJOSEException("it reports an event, such as a logout.");
+      }
+      return claims;
+    } catch (KeySourceException e) {
+      throw unavailable(e);
+    } catch (java.text.ParseException | BadJOSEException | JOSEException | RuntimeException e) {
+      // The library throws unchecked exceptions for some malformed tokens.
+      throw refused("The provider's token is not valid here: " + e.getMessage(), e);
+    }
+  }
+
+  private static HTTPResponse send(HTTPRequest request) throws IOException {
+    request.setConnectTimeout(TIMEOUT_MILLIS);
+    request.setReadTimeout(TIMEOUT_MILLIS);
+    request.setFollowRedirects(false);
+    request.setAccept("application/json");
+    return request.send();
+  }
+
+  private static KittenException refused(String why, Exception cause) {
+    return new KittenException(ErrorCode.FORBIDDEN, why, cause);
+  }
+
+  private static KittenException unavailable(Exception cause) {
+    return new KittenException(
+        ErrorCode.UNAVAILABLE,
+        "The identity provider does not answer as it should: "
+            + cause.getMessage()
+            + ". Passwords and tokens still work.",
+        cause);
+  }
+}

@@ -1,0 +1,233 @@
+package io.kittenfs.access.signon;
+
+import com.google.common.base.CaseFormat;
+import com.google.common.primitives.Ints;
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Session;
+import io.kittenfs.access.http.AccessControl;
+import io.kittenfs.access.http.OpenIdSettings;
+import io.kittenfs.access.policy.PolicyStatement;
+import io.kittenfs.access.policy.UserPolicy;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Bulkhead;
+import io.kittenfs.http.Documents;
+import io.kittenfs.http.Query;
+import io.kittenfs.http.server.Routes;
+import io.kittenfs.http.server.S3Settings;
+import io.kittenfs.keys.RuleChanges;
+import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.S3Request;
+import io.kittenfs.s3.protocol.Target;
+import io.kittenfs.s3.protocol.Xml;
+import io.kittenfs.s3.signature.Signatures;
+import io.kittenfs.tasks.Scheduler;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Answers AssumeRole and AssumeRoleWithWebIdentity. There are no roles: a session gets the rights
+ * of who asks. Thread-safe.
+ */
+public final class SecurityTokenService {
+  private static final String NAMESPACE = "https://sts.amazonaws.com/doc/2011-06-15/";
+  private static final int MAX_BODY_BYTES = 32 << 10;
+  private static final int MAX_POLICY_BYTES = 2048;
+  private static final int MIN_SECONDS = 900;
+  private static final int DEFAULT_SECONDS = 3600;
+
+  /** Any other parameter might ask for a limit. */
+  private static final Pattern PARAMETERS =
+      Pattern.compile(
+          "Action|Version|Policy|DurationSeconds|WebIdentity(Access|Refresh)?Token|Role(Arn|SessionName)|ExternalId|SourceIdentity|(Tags|TransitiveTagKeys)\\..*");
+
+  private final AccessControl control;
+  private final Signatures signatures;
+  private final Optional<IdentityProvider> provider;
+  private final SignOns signOns;
+  private final Scheduler scheduler;
+  private final RandomGenerator random;
+  private final Bulkhead unknownSenders = Bulkhead.forUnknownSenders();
+
+  /** The source of randomness must be unpredictable. */
+  public SecurityTokenService(
+      AccessControl control,
+      Signatures signatures,
+      RuleChanges changes,
+      S3Settings settings,
+      InstantSource clock,
+      Scheduler scheduler,
+      RandomGenerator random) {
+    this.signOns = new SignOns(control, changes, clock, scheduler, random);
+    this.scheduler = scheduler;
+    this.control = control;
+    this.signatures = signatures;
+    this.random = random;
+    this.provider = settings.openId().map(given -> new IdentityProvider(given, clock));
+  }
+
+  /** Adds the routes of the console, which has the same provider. */
+  public void addLoginsTo(Routes routes) {
+    new ConsoleLogins(
+            control, provider, signOns, unknownSenders, Bulkhead.forLogins(scheduler), random)
+        .addTo(routes);
+    provider
+        .map(IdentityProvider::settings)
+        .filter(it -> it.groups().isEmpty())
+        .ifPresent(SecurityTokenService::warnOfGroups);
+  }
+
+  /** Up to 1.2.0, the default was to take the name of each group as that of a policy. */
+  private static void warnOfGroups(OpenIdSettings settings) {
+    if (settings.chosenClaim().isEmpty() || settings.claim().equals("groups")) {
+      LoggerFactory.getLogger(SecurityTokenService.class)
+          .warn(
+              "{} Say which groups give which policy, as in KITTEN_OIDC_GROUPS='staff=readwrite;admins=consoleAdmin'.",
+              settings.chosenClaim().isEmpty()
+                  ? "Single sign-on reads only the claim \"policy\". The provider's groups give no rights."
+                  : "Whoever can create a group consoleAdmin at the provider becomes an admin here.");
+    }
+  }
+
+  public static boolean isCall(S3Request request, Target target) {
+    return request.method().equals("POST")
+        && target.bucket().isEmpty()
+        && (request.parameters().has("Action")
+            || request
+                .header("Content-Type")
+                .orElse("")
+                .startsWith("application/x-www-form-urlencoded"));
+  }
+
+  /** Also refuses in the format of STS. */
+  public void answer(S3Request request) throws IOException {
+    try {
+      unknownSenders.run(() -> assume(request));
+    } catch (S3Error | KittenException e) {
+      S3Error refusal = S3Error.ofEither(e);
+      Xml.of("ErrorResponse", NAMESPACE)
+          .begin("Error")
+          .add("Type", refusal.status() < 500 ? "Sender" : "Receiver")
+          .add("Code", refusal.code())
+          .add("Message", refusal.getMessage())
+          .end("Error")
+          .add("RequestId", request.requestId())
+          .write(request, refusal.status());
+    }
+  }
+
+  private void assume(S3Request request) throws IOException {
+    byte[] body =
+        Documents.read(request, MAX_BODY_BYTES)
+            .orElseThrow(() -> invalid("This request is too long."));
+    Map<String, String> fields = new HashMap<>(request.parameters().values());
+    new Query(new String(body, StandardCharsets.UTF_8)).forEach(fields::put);
+    String action = fields.getOrDefault("Action", "");
+    if (!action.matches("AssumeRole(WithWebIdentity)?")) {
+      throw new S3Error(
+          400, "InvalidAction", "KittenFS has only AssumeRole and AssumeRoleWithWebIdentity.");
+    }
+    request.notes().about(CaseFormat.UPPER_CAMEL.to(CaseFormat.UPPER_UNDERSCORE, action), "");
+    fields.forEach(
+        (name, value) -> {
+          if (!value.isEmpty() && !PARAMETERS.matcher(name).matches()) {
+            throw invalid("KittenFS does not support " + name + ".");
+          }
+        });
+    if (control.isOpen()) {
+      throw S3Error.notImplemented(
+          "STS in a store without tokens. Start it with --minio or --plain-http");
+    }
+    boolean isSignOn = !action.equals("AssumeRole");
+    // Before the sign-on, which stores the person. MinIO's clients may send an empty policy.
+    String policy =
+        fields.containsKey("Policy") && !(isSignOn && fields.get("Policy").isEmpty())
+            ? policy(fields.get("Policy"))
+            : null;
+    Duration length =
+        length(
+            fields.getOrDefault("DurationSeconds", "" + DEFAULT_SECONDS),
+            isSignOn ? Session.MAX_LENGTH_FOR_PERSON : Session.MAX_LENGTH);
+    Optional<Claims> person = isSignOn ? Optional.of(identify(fields)) : Optional.empty();
+    Session.Owner owner =
+        person
+            .map(it -> signOns.signOn(it, provider.orElseThrow().settings()))
+            .orElseGet(
+                () -> Session.Owner.of(signatures.ofSts(request, body).token().orElseThrow()));
+    AccessToken made = control.beginSession(request, owner, policy, length, random);
+
+    Xml answer = Xml.of(action + "Response", NAMESPACE).begin(action + "Result");
+    answer
+        .begin("Credentials")
+        .add("AccessKeyId", made.session().accessKey())
+        .add("SecretAccessKey", made.session().secretKey())
+        .add("SessionToken", made.session().token())
+        .add("Expiration", made.expiresAt())
+        .end("Credentials");
+    answer
+        .begin("AssumedRoleUser")
+        .add("Arn", "arn:aws:sts::000000000000:assumed-role/kittenfs/" + made.name())
+        .add("AssumedRoleId", made.id() + ":" + made.name())
+        .end("AssumedRoleUser");
+    person.ifPresent(it -> answer.add("SubjectFromWebIdentityToken", it.subject()));
+    request.header("Cache-Control", "no-store");
+    answer
+        .end(action + "Result")
+        .begin("ResponseMetadata")
+        .add("RequestId", request.requestId())
+        .end("ResponseMetadata")
+        .write(request, 200);
+  }
+
+  private Claims identify(Map<String, String> fields) {
+    try {
+      return provider
+          .orElseThrow(() -> invalid("This store has no --oidc-issuer."))
+          .identify(
+              fields.getOrDefault("WebIdentityToken", "").strip(),
+              fields.getOrDefault("WebIdentityAccessToken", "").strip());
+    } catch (KittenException e) {
+      throw new S3Error(
+          400,
+          e.code() == ErrorCode.UNAVAILABLE ? "IDPCommunicationError" : "InvalidIdentityToken",
+          e.getMessage());
+    }
+  }
+
+  private static String policy(String document) {
+    try {
+      String compact = PolicyStatement.read(document.getBytes(StandardCharsets.UTF_8)).toString();
+      if (compact.getBytes(StandardCharsets.UTF_8).length > MAX_POLICY_BYTES) {
+        throw new S3Error(
+            400,
+            "PackedPolicyTooLarge",
+            "The policy of a session has at most " + MAX_POLICY_BYTES + " bytes.");
+      }
+      UserPolicy unused = UserPolicy.of(compact);
+      return compact;
+    } catch (KittenException e) {
+      throw new S3Error(400, "MalformedPolicyDocument", e.getMessage());
+    }
+  }
+
+  private static Duration length(String seconds, Duration max) {
+    return Optional.ofNullable(Ints.tryParse(seconds))
+        .filter(it -> it >= MIN_SECONDS && it <= max.toSeconds())
+        .map(Duration::ofSeconds)
+        .orElseThrow(
+            () ->
+                invalid("DurationSeconds is from " + MIN_SECONDS + " to " + max.toSeconds() + "."));
+  }
+
+  private static S3Error invalid(String message) {
+    return new S3Error(400, "InvalidParameterValue", message);
+  }
+}

@@ -1,0 +1,170 @@
+package io.kittenfs.access.signon;
+
+import com.google.common.collect.Sets;
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Account;
+import io.kittenfs.access.AccountChange;
+import io.kittenfs.access.Grants;
+import io.kittenfs.access.Person;
+import io.kittenfs.access.Session;
+import io.kittenfs.access.http.AccessControl;
+import io.kittenfs.access.http.OpenIdSettings;
+import io.kittenfs.access.policy.UserPolicy;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.keys.RuleChanges;
+import io.kittenfs.tasks.Scheduler;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+
+/**
+ * Stores what the provider has said of a person, whose keys then follow it. It asks the master only
+ * if something is new. Thread-safe.
+ */
+record SignOns(
+    AccessControl control,
+    RuleChanges changes,
+    InstantSource clock,
+    Scheduler scheduler,
+    RandomGenerator random) {
+  /** Jobs that start together sign on as the same person. */
+  private static final int ATTEMPTS = 20;
+
+  private static final Duration PAUSE = Duration.ofMillis(100);
+
+  /**
+   * Returns the parent for a session. A person who is refused loses the rights of earlier logins.
+   */
+  Session.Owner signOn(Claims claims, OpenIdSettings settings) {
+    String name = Person.tokenName(claims.name());
+    List<String> values = claims.values(settings);
+    Set<String> known = UserPolicy.all(control.rules()).keySet();
+    List<String> groups =
+        values.stream()
+            .filter(
+                value ->
+                    settings.groups().isEmpty()
+                        ? known.contains(value)
+                        : settings.groups().containsKey(value))
+            .sorted()
+            .toList();
+    Optional<String> refusal =
+        groups.isEmpty()
+            ? Optional.of(noPolicy(name, values, settings))
+            : conflict(name, settings.policiesOf(groups), known);
+    Person person =
+        new Person(
+            settings.id(),
+            AccessToken.hashOf(claims.subject()).toString(),
+            settings.claim(),
+            refusal.isEmpty() ? groups : List.of(),
+            claims.issuedAt().getEpochSecond());
+    Optional<AccessToken> stored = store(person, name, settings.policiesOf(person.groups()));
+    if (refusal.isPresent()) {
+      throw refused(refusal.get());
+    }
+    if (stored.orElseThrow().account().is(Account.Flag.DISABLED)) {
+      throw refused("An admin has disabled " + name + ".");
+    }
+    return Session.Owner.of(stored.get());
+  }
+
+  /** It does not tell which groups count, since a user might be able to create one of them. */
+  private static String noPolicy(String name, List<String> values, OpenIdSettings settings) {
+    return "%s has no policy here: the claim \"%s\" has %s. %s"
+        .formatted(
+            name,
+            settings.claim(),
+            values.isEmpty() ? "nothing" : String.join(", ", values),
+            settings.groups().isEmpty()
+                ? "An admin can give a group of the provider a policy, as in KITTEN_OIDC_GROUPS='staff=readwrite', or put the name of a policy into that claim."
+                : "An admin can add this person to a group that KITTEN_OIDC_GROUPS names, or add a group there.");
+  }
+
+  /** Why these policies cannot be obeyed together. None is left out, because it may have a Deny. */
+  private Optional<String> conflict(String name, Set<String> policies, Set<String> known) {
+    Set<String> missing = Sets.difference(policies, known);
+    if (!missing.isEmpty()) {
+      return Optional.of(
+          "KITTEN_OIDC_GROUPS gives %s the policy %s, which does not exist. An admin can create it with mc admin policy create."
+              .formatted(name, String.join(", ", missing)));
+    }
+    try {
+      Grants unused =
+          UserPolicy.grantsOf(
+              AccessToken.blank(name, clock.instant(), random)
+                  .with(Account.NONE.withPolicies(policies)),
+              control.rules());
+      return Optional.empty();
+    } catch (KittenException e) {
+      return Optional.of(
+          "%s cannot have the policies %s together. %s"
+              .formatted(
+                  name,
+                  String.join(", ", policies),
+                  e.getMessage().replace(" Nothing was changed.", "")));
+    }
+  }
+
+  /**
+   * Returns when this node knows the result. Empty for a stranger without a policy, who is not
+   * stored.
+   */
+  private Optional<AccessToken> store(Person person, String name, Set<String> policies) {
+    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+      Optional<AccessToken> stored =
+          control.storedTokens().stream()
+              .filter(person::owns)
+              .min(Comparator.comparing(AccessToken::createdAt).thenComparing(AccessToken::id));
+      if (stored.isEmpty() && policies.isEmpty()) {
+        return stored;
+      }
+      AccessToken before = stored.orElseGet(() -> AccessToken.blank(name, clock.instant(), random));
+      Optional<Person> earlier = before.account().person();
+      boolean hasSameRights = Set.copyOf(before.account().policies()).equals(policies);
+      boolean isOutdated = earlier.filter(it -> it.since() > person.since()).isPresent();
+      if (hasSameRights
+          && (isOutdated
+              || (before.name().equals(name)
+                  && earlier.orElseThrow().groups().equals(person.groups())))) {
+        return stored;
+      }
+      if (isOutdated) {
+        throw refused(
+            "The provider has named other groups for "
+                + name
+                + " since it issued this token. Get a new one.");
+      }
+      // Earlier sessions end, so that none gets more than its own login gave it.
+      send(
+          (hasSameRights ? before : before.renewed(random))
+              .named(name)
+              .with(before.account().withPerson(person).withPolicies(policies)));
+    }
+    throw new KittenException(
+        ErrorCode.UNAVAILABLE, "This machine has not learned of the login yet. Try again.");
+  }
+
+  private void send(AccessToken token) {
+    try {
+      changes.signOn(new AccountChange(List.of(token), List.of(), null, null, true));
+    } catch (KittenException e) {
+      switch (e.code()) {
+        case PRECONDITION_FAILED -> scheduler.sleepUninterruptibly(PAUSE);
+        case FORBIDDEN, CONFLICT -> throw refused(e.getMessage());
+        default ->
+            throw new KittenException(
+                ErrorCode.UNAVAILABLE, "The login cannot be stored now. " + e.getMessage(), e);
+      }
+    }
+  }
+
+  private static KittenException refused(String why) {
+    return new KittenException(ErrorCode.FORBIDDEN, why);
+  }
+}
