@@ -93,7 +93,12 @@ public final class RegistryGroup implements SharedRegistry {
                             ErrorCode.UNAVAILABLE,
                             "Group %d on the workers %s, which keeps the registry, has no leader that answers."
                                 .formatted(group.id(), group.members()))));
-    return CommandLog.await(scheduler, granted);
+    Grant grant = CommandLog.await(scheduler, granted);
+    // A new leader may grant a late request of a master that no longer wants the lease. So another
+    // holder deposes this master only by writing the registry.
+    return acts(now) && grant.version() == now.decided()
+        ? new Grant(grant.leader(), seeds.self(), grant.version())
+        : grant;
   }
 
   private CompletableFuture<Grant> ask(NodeAddress member, RequestTarget target) {

@@ -45,9 +45,10 @@
  *
  * <p>After three silent seconds a standby asks the group's leader for the <b>lease</b>, reads the
  * registry, and writes it back with its own URL. The lease lasts three seconds, is only in that
- * leader's memory, and only keeps masters from taking turns across a broken link. A master that
- * loses the race for it goes on waiting, as long as the winner answers. The new master forgets all
- * heartbeats, so no worker seems long silent.
+ * leader's memory, and only keeps masters from taking turns across a broken link. The acting master
+ * goes on until another holder has written the registry. A master that loses the race for it goes
+ * on waiting, as long as the winner answers. The new master forgets all heartbeats, so no worker
+ * seems long silent.
  *
  * <p><b>A cold start</b> is circular: copies open only after a master has accepted the worker's
  * start, and the registry lies in a copy. So a waiting master accepts starts and passes addresses
