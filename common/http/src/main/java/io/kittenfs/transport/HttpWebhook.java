@@ -10,13 +10,17 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
+import okhttp3.HttpUrl;
 import okhttp3.MediaType;
 import okhttp3.OkHttpClient;
 import okhttp3.Request;
 import okhttp3.RequestBody;
 import okhttp3.Response;
 
-/** Posts to a URL. It gets no credentials but those of its target. Thread-safe. */
+/**
+ * Posts to a URL, and follows redirects that keep the POST and stay on its host. It sends no
+ * credentials but those of its target. Thread-safe.
+ */
 public final class HttpWebhook implements Webhook {
   /**
    * These refuse one change. Any other status may come from a fault that all changes would meet.
@@ -26,7 +30,9 @@ public final class HttpWebhook implements Webhook {
   private static final Duration MAX_RETRY_AFTER = Duration.ofHours(1);
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-  /** A redirected POST becomes a GET, and would seem to have succeeded. */
+  private static final int MAX_REDIRECTS = 5;
+
+  /** OkHttp would follow to any host, and turn some POSTs into a GET that seems to succeed. */
   private final OkHttpClient http =
       new OkHttpClient.Builder()
           .followRedirects(false)
@@ -44,30 +50,72 @@ public final class HttpWebhook implements Webhook {
 
   @Override
   public Optional<Rejection> post(String json) {
+    HttpUrl url = target.url();
+    for (int redirects = 0; ; redirects++) {
+      try (Response answer = http.newCall(request(url, json)).execute()) {
+        if (answer.isSuccessful()) {
+          return Optional.empty();
+        }
+        Optional<HttpUrl> next = Optional.ofNullable(answer.header("Location")).map(url::resolve);
+        if (!answer.isRedirect() || next.isEmpty()) {
+          return Optional.of(rejection(answer));
+        }
+        Optional<String> obstacle =
+            redirects == MAX_REDIRECTS
+                ? Optional.of("is one too many")
+                : obstacle(answer.code(), url, next.get());
+        if (obstacle.isPresent()) {
+          String why =
+              "status %d, a redirect to %s that %s. Give the final URL instead."
+                  .formatted(answer.code(), next.get().redact(), obstacle.get());
+          return Optional.of(new Rejection(why, false, Duration.ZERO));
+        }
+        url = next.get();
+      } catch (IOException e) {
+        return Optional.of(new Rejection(e.getMessage() + ".", false, Duration.ZERO));
+      }
+    }
+  }
+
+  private Request request(HttpUrl url, String json) {
     Request.Builder request =
         new Request.Builder()
-            .url(target.url())
+            .url(url)
             .post(
                 RequestBody.create(
                     json.getBytes(StandardCharsets.UTF_8), MediaType.get("application/json")));
     target.authorization().ifPresent(value -> request.header("Authorization", value));
-    try (Response answer = http.newCall(request.build()).execute()) {
-      if (answer.isSuccessful()) {
-        return Optional.empty();
-      }
-      boolean isFinal = FINAL_REFUSALS.contains(answer.code());
-      String advice =
-          isFinal
-              ? " It is skipped."
-              : answer.code() / 100 == 4 ? " To skip a change, answer 422." : "";
-      return Optional.of(
-          new Rejection(
-              "status " + answer.code() + "." + advice,
-              isFinal,
-              Comparators.min(MAX_RETRY_AFTER, retryAfter(answer))));
-    } catch (IOException e) {
-      return Optional.of(new Rejection(e.getMessage() + ".", false, Duration.ZERO));
+    return request.build();
+  }
+
+  /**
+   * Why a redirect is not followed. Another port may be another program, which must get neither the
+   * token nor the event. The step from HTTP to HTTPS on the usual ports is the exception.
+   */
+  static Optional<String> obstacle(int status, HttpUrl from, HttpUrl to) {
+    if (status != 307 && status != 308) {
+      return Optional.of("would turn the POST into a GET");
     }
+    if (from.isHttps() && !to.isHttps()) {
+      return Optional.of("drops TLS");
+    }
+    boolean isSamePort =
+        from.port() == to.port() || (from.port() == 80 && to.port() == 443 && to.isHttps());
+    return from.host().equals(to.host()) && isSamePort
+        ? Optional.empty()
+        : Optional.of("leads to another host or port");
+  }
+
+  private Rejection rejection(Response answer) {
+    boolean isFinal = FINAL_REFUSALS.contains(answer.code());
+    String advice =
+        isFinal
+            ? " It is skipped."
+            : answer.code() / 100 == 4 ? " To skip a change, answer 422." : "";
+    return new Rejection(
+        "status " + answer.code() + "." + advice,
+        isFinal,
+        Comparators.min(MAX_RETRY_AFTER, retryAfter(answer)));
   }
 
   private Duration retryAfter(Response answer) {
