@@ -21,6 +21,7 @@ import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.keys.ReadSource;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.keys.WriteResult;
+import io.kittenfs.model.EventType;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.RepresentationFields;
@@ -77,7 +78,8 @@ final class KeyCopy {
             Conditions.ofPut(exchange),
             WriteHeaders.key(exchange).map(key -> key.forCopy(fingerprint(exchange, from))),
             !exchange.mayDestroy(),
-            WriteHeaders.author(exchange));
+            WriteHeaders.author(exchange),
+            EventType.COPY);
     Optional<Duration> ttl = TimeToLive.of(exchange);
     GivenTimes times = TimeParameters.of(exchange);
     ReadSource which =

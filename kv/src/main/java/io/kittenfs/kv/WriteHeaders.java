@@ -1,10 +1,12 @@
 package io.kittenfs.kv;
 
+import com.google.common.base.Enums;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.RequestNotes;
 import io.kittenfs.http.request.Conditions;
 import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.model.EventType;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.wire.KvProtocol;
@@ -40,18 +42,27 @@ public final class WriteHeaders {
         condition,
         key(exchange),
         !exchange.mayDestroy() || exchange.query().flag(KvProtocol.HOLD),
-        author(exchange));
+        author(exchange),
+        exchange
+            .header(KvProtocol.EVENT)
+            .filter(any -> isOfNode(exchange))
+            .flatMap(name -> Enums.getIfPresent(EventType.class, name).toJavaUtil())
+            .filter(EventType::creates)
+            .orElse(EventType.PUT));
   }
 
   /**
    * Names the sender of a request for the history of a key. A node names the client that it serves.
    */
   static String author(Exchange exchange) {
-    Optional<RequestNotes.Sender> sender = exchange.notes().sender();
-    boolean isOfNode =
-        exchange.rawPath().startsWith("/local/")
-            && sender.map(RequestNotes.Sender.SECRET::equals).orElse(true);
-    return (isOfNode ? exchange.header(KvProtocol.AUTHOR) : sender.map(RequestNotes.Sender::author))
+    return (isOfNode(exchange)
+            ? exchange.header(KvProtocol.AUTHOR)
+            : exchange.notes().sender().map(RequestNotes.Sender::author))
         .orElse("");
+  }
+
+  private static boolean isOfNode(Exchange exchange) {
+    return exchange.rawPath().startsWith("/local/")
+        && exchange.notes().sender().map(RequestNotes.Sender.SECRET::equals).orElse(true);
   }
 }

@@ -834,6 +834,18 @@ paths:
           content:
             application/json: {schema: {$ref: "#/components/schemas/Token"}}
         default: {$ref: "#/components/responses/Problem"}
+  /bucket-events/{name}:
+    delete:
+      tags: [cluster]
+      x-node: master
+      summary: Drop the events of a bucket that wait for a webhook; repeat this while the answer has `more`
+      parameters:
+        - {name: name, in: path, required: true, schema: {type: string}}
+        - {name: webhook, in: query, description: only those for this one, schema: {type: string}}
+        - {name: only_notice, in: query, description: keep the events and end only the problem events-lost, schema: {type: boolean}}
+      responses:
+        "200": {$ref: "#/components/responses/Document"}
+        default: {$ref: "#/components/responses/Problem"}
   /settings:backup:
     get:
       tags: [cluster]

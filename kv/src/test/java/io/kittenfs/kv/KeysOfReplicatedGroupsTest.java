@@ -46,6 +46,8 @@ import io.kittenfs.transport.TestClients;
 import io.kittenfs.wire.ChangeHints;
 import io.kittenfs.wire.ClusterMap;
 import io.kittenfs.wire.ClusterView;
+import io.kittenfs.wire.EventPage;
+import io.kittenfs.wire.EventRequest;
 import io.kittenfs.wire.FeedPage;
 import io.kittenfs.wire.FeedRequest;
 import io.kittenfs.wire.GapsPage;
@@ -245,6 +247,11 @@ class KeysOfReplicatedGroupsTest {
 
     @Override
     public UsagePage usage(int group, String from, int limit) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public EventPage events(int group, EventRequest request) {
       throw new UnsupportedOperationException();
     }
 

@@ -47,6 +47,7 @@ import io.kittenfs.master.node.ViewPropagation;
 import io.kittenfs.master.notify.Notifier;
 import io.kittenfs.master.registry.Registry;
 import io.kittenfs.master.routes.AdminRoutes;
+import io.kittenfs.master.routes.BacklogRoutes;
 import io.kittenfs.master.routes.Console;
 import io.kittenfs.master.routes.EventRoutes;
 import io.kittenfs.master.routes.GroupRoutes;
@@ -245,6 +246,7 @@ public final class MasterServer implements Closeable {
                 Maps.transformValues(
                     settings.http().s3().webhooks(),
                     target -> () -> machine.webhook(target, clock)),
+                machine.maxWaitingEvents(),
                 history,
                 scheduler));
     RuleRoutes rules =
@@ -312,6 +314,7 @@ public final class MasterServer implements Closeable {
                       .addTo(forwarded);
                   useRoutes.addTo(forwarded.openTo(Access.NODES));
                   new EventRoutes(history, ofEvents).addTo(forwarded);
+                  new BacklogRoutes(notifier).addTo(forwarded);
                   rules.addTo(forwarded.openTo(Access.NODES));
                   new SettingsRoutes(
                           node,

@@ -1,30 +1,19 @@
 package io.kittenfs.simulation;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.kittenfs.cluster.RemoteRules;
 import io.kittenfs.fixture.Effort;
-import io.kittenfs.model.SettingsChange;
-import io.kittenfs.store.record.Mark;
-import io.kittenfs.wire.WireJson;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * A receiver that is down for days gets what it has missed. If that is no longer known, {@code
- * status} says so.
- */
+/** A receiver that is down gets what it has missed, also after the feed has forgotten that. */
 class AbsentReceiverTest {
-  @ParameterizedTest
-  @ValueSource(ints = {5, 9})
-  void returns(int days, @TempDir Path directory) throws IOException {
+  @Test
+  void returns(@TempDir Path directory) throws IOException {
     Closeable logs = Journal.captureLogs();
     try (logs) {
       new Simulation(Effort.seed())
@@ -34,7 +23,7 @@ class AbsentReceiverTest {
               false,
               cluster -> {
                 try {
-                  play(cluster, days);
+                  play(cluster, 30);
                 } catch (IOException e) {
                   throw new UncheckedIOException(e);
                 }
@@ -64,24 +53,8 @@ class AbsentReceiverTest {
     test.pause(Duration.ofMinutes(3));
     cluster.network().receiver().setDownFor(Duration.ZERO);
 
-    if (days < Mark.LIFETIME.toDays()) {
-      events.check();
-      assertThat(store.send("GET", "/problems").text()).doesNotContain("events-");
-    } else {
-      assertThat(store.send("GET", "/problems").text()).contains("events-lost");
-      assertThat(
-              cluster
-                  .client()
-                  .post(
-                      cluster.master(),
-                      RemoteRules.PATH,
-                      WireJson.text(SettingsChange.of("inbox").events(List.of())))
-                  .status())
-          .isEqualTo(204);
-      events.begin();
-      store.send("PUT", "/kv/inbox/old");
-      store.send("PUT", "/kv/inbox/new");
-      events.check();
-    }
+    events.check();
+    test.await(
+        "the end of the problem", () -> !store.send("GET", "/problems").text().contains("events-"));
   }
 }

@@ -368,7 +368,7 @@ final class CostedOperations {
           return () -> {
             receiver.setDownFor(Duration.ZERO);
             test.pause(Duration.ofSeconds(20));
-            assertThat(receiver.taken()).isEqualTo(elements);
+            assertThat(receiver.events()).hasSize(elements);
           };
         });
     // Last, so that the jobs are measured without a rule.

@@ -255,6 +255,11 @@ public final class Host {
     }
 
     @Override
+    public long maxWaitingEvents() {
+      return network.receiver().maxWaiting();
+    }
+
+    @Override
     public RandomGenerator random() {
       return simulator.random();
     }

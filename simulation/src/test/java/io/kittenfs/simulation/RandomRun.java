@@ -236,7 +236,7 @@ final class RandomRun {
             .filter(
                 key ->
                     !key.startsWith("once/")
-                        && !key.startsWith(InternalKeys.EVENT_CURSORS)
+                        && !key.startsWith(InternalKeys.EVENT_NOTES)
                         && !key.startsWith(InternalKeys.BUCKETS + "archive")
                         && !S3Users.owns(key)
                         && !HealthOfFiles.owns(key))

@@ -65,4 +65,9 @@ final class SharedMachine implements Machine {
   public Webhook webhook(WebhookTarget target, InstantSource clock) {
     return starting.webhook(target, clock);
   }
+
+  @Override
+  public long maxWaitingEvents() {
+    return starting.maxWaitingEvents();
+  }
 }

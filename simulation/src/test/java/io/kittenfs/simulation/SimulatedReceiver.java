@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -49,9 +50,10 @@ final class SimulatedReceiver {
   /** The object in the event with the highest sequencer, by key. */
   private final Map<String, JsonNode> last = new TreeMap<>();
 
+  private final List<JsonNode> events = new ArrayList<>();
   private boolean isUnreliable;
   private long downUntil;
-  private int taken;
+  private long maxWaiting = 1_000_000;
 
   SimulatedReceiver(Simulator simulator) {
     this.simulator = simulator;
@@ -65,8 +67,18 @@ final class SimulatedReceiver {
     downUntil = simulator.now() + time.toNanos();
   }
 
-  int taken() {
-    return taken;
+  /** All that it has taken, in that order. */
+  List<JsonNode> events() {
+    return events;
+  }
+
+  /** The limit of the masters that start from now on. */
+  void setMaxWaiting(long limit) {
+    maxWaiting = limit;
+  }
+
+  long maxWaiting() {
+    return maxWaiting;
   }
 
   /** The ETags of the objects that exist according to their last events. */
@@ -96,7 +108,7 @@ final class SimulatedReceiver {
   private void take(String json) {
     try {
       JsonNode event = WireJson.read(json.getBytes(StandardCharsets.UTF_8), JsonNode.class);
-      taken++;
+      events.add(event);
       last.merge(
           event.path("Key").asText(),
           event.findValue("object"),

@@ -2,6 +2,7 @@ package io.kittenfs.store;
 
 import com.google.common.hash.Hashing;
 import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.model.EventType;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.GivenVersion;
 import io.kittenfs.model.IdempotencyKey;
@@ -26,6 +27,7 @@ import java.util.Optional;
  * @param holds whether a value that it replaces is held; see {@link Store#deleteAndHold}
  * @param joins the key of a part, if the value is the object of its upload
  * @param author as {@link ChangeOptions#author}
+ * @param event as {@link ChangeOptions#event}
  */
 public record PutRequest(
     StagedValue value,
@@ -36,7 +38,22 @@ public record PutRequest(
     GivenTimes times,
     boolean holds,
     Optional<Key> joins,
-    String author) {
+    String author,
+    EventType event) {
+  /** A value whose event is that of a put. */
+  public PutRequest(
+      StagedValue value,
+      RepresentationFields fields,
+      Precondition condition,
+      Optional<Duration> ttl,
+      Optional<IdempotencyKey> once,
+      GivenTimes times,
+      boolean holds,
+      Optional<Key> joins,
+      String author) {
+    this(value, fields, condition, ttl, once, times, holds, joins, author, EventType.PUT);
+  }
+
   /** A value that joins no parts. */
   public PutRequest(
       StagedValue value,

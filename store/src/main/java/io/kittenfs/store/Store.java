@@ -29,6 +29,7 @@ import io.kittenfs.store.blob.ValueWriter;
 import io.kittenfs.store.command.CheckpointCommand;
 import io.kittenfs.store.command.ImportCommand;
 import io.kittenfs.store.database.PinnedCursor;
+import io.kittenfs.store.feed.QueuedEvents;
 import io.kittenfs.store.feed.StoreFeed;
 import io.kittenfs.store.record.Checkpoint;
 import io.kittenfs.store.record.Counters;
@@ -138,6 +139,11 @@ public final class Store implements Closeable {
   /** The changes of its keys. */
   public StoreFeed feed() {
     return parts.feed;
+  }
+
+  /** The events that wait for webhooks. */
+  public QueuedEvents events() {
+    return parts.events;
   }
 
   /** The usage and the quotas of its buckets. */

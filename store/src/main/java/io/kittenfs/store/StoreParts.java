@@ -33,6 +33,7 @@ import io.kittenfs.store.database.SlotStatesCache;
 import io.kittenfs.store.database.StoreDatabases;
 import io.kittenfs.store.database.WatchedMachine;
 import io.kittenfs.store.feed.Horizons;
+import io.kittenfs.store.feed.QueuedEvents;
 import io.kittenfs.store.feed.RecentChanges;
 import io.kittenfs.store.feed.StoreFeed;
 import io.kittenfs.store.maintenance.GapUpdates;
@@ -85,6 +86,7 @@ final class StoreParts implements Closeable {
   final Restores restores;
   final UploadDigests uploads;
   final StoreFeed feed;
+  final QueuedEvents events;
   final StoreBuckets buckets;
   private final UsageCount usage;
   private final RecentChanges recent;
@@ -169,10 +171,11 @@ final class StoreParts implements Closeable {
     this.view = new StoreView(database::get);
     Horizons horizons = new Horizons(log, view, options, clock);
     this.feed = new StoreFeed(database, recent, horizons, !peers.hasOthers());
+    this.events = new QueuedEvents(database, log, clock.scheduler(), !peers.hasOthers());
     this.slotReader = new SlotReader(database, view, options.slots());
     IndexBuilder indexes = new IndexBuilder(database, log, space);
     this.usage = new UsageCount(database, log, space, options.commonFormat());
-    RuleUpdates rules = new RuleUpdates(database, log, options.buckets());
+    RuleUpdates rules = new RuleUpdates(database, log, options);
     GapUpdates gaps = new GapUpdates(database, log, options, clock);
     SlotStatesCache slotStates = new SlotStatesCache(options.slots());
     this.buckets =

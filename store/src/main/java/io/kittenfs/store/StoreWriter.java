@@ -7,6 +7,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.SlotFrozenException;
 import io.kittenfs.files.SpaceGuard;
+import io.kittenfs.model.EventType;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
@@ -19,6 +20,7 @@ import io.kittenfs.store.command.ClearCommand;
 import io.kittenfs.store.command.IdempotentPut;
 import io.kittenfs.store.command.JoinCommand;
 import io.kittenfs.store.command.LockCommand;
+import io.kittenfs.store.command.NamedPutCommand;
 import io.kittenfs.store.command.PutCommand;
 import io.kittenfs.store.command.StoreCommand;
 import io.kittenfs.store.command.TagCommand;
@@ -174,9 +176,13 @@ final class StoreWriter {
         request.once().isPresent() && keepDeleted.get().isPresent()
             ? new IdempotentPut(slot, request.once().get().id(hash), request.digest(), now, put)
             : put;
-    return request.joins().isPresent() && view.counted().hasBegun()
-        ? new JoinCommand(request.joins().get(), key, remembered)
-        : remembered;
+    StoreCommand<Stored> joined =
+        request.joins().isPresent() && view.counted().hasBegun()
+            ? new JoinCommand(request.joins().get(), key, remembered)
+            : remembered;
+    return request.event() == EventType.PUT || view.eventFilters(key).isEmpty()
+        ? joined
+        : new NamedPutCommand(request.event().name(), joined);
   }
 
   private static void checkTtl(Duration ttl) {

@@ -21,6 +21,8 @@ import io.kittenfs.store.Store;
 import io.kittenfs.store.blob.OpenValue;
 import io.kittenfs.text.WireName;
 import io.kittenfs.wire.ChangeHints;
+import io.kittenfs.wire.EventPage;
+import io.kittenfs.wire.EventRequest;
 import io.kittenfs.wire.FeedPage;
 import io.kittenfs.wire.FeedRequest;
 import io.kittenfs.wire.GapsPage;
@@ -233,6 +235,11 @@ record KeysOfWorker(
   @Override
   public FeedPage changes(int group, FeedRequest request) throws IOException {
     return replicas.ofGroup(OptionalInt.of(group)).call(store -> store.feed().page(request));
+  }
+
+  @Override
+  public EventPage events(int group, EventRequest request) throws IOException {
+    return replicas.ofGroup(OptionalInt.of(group)).call(store -> store.events().page(request));
   }
 
   @Override

@@ -38,6 +38,7 @@ import io.kittenfs.model.ListScope;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.store.keys.StoreAccess;
+import io.kittenfs.wire.EventRequest;
 import io.kittenfs.wire.FeedRequest;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.UsagePage;
@@ -119,6 +120,7 @@ final class PeerRoutes {
         .get(KvProtocol.GAPS, exchange -> answer(exchange, this::gaps))
         .getKey("/local/explain", answering(this::explain))
         .post("/local/changes", exchange -> answer(exchange, this::changes), KvProtocol.GROUP)
+        .post(KvProtocol.EVENTS, exchange -> answer(exchange, this::events), KvProtocol.GROUP)
         .getLater("/local/hints", this::hints)
         .get("/local/slots", exchange -> answer(exchange, this::slots));
     new RoutesOfFormat5(keys, routes.control()).addTo(routes, this::answering);
@@ -326,6 +328,13 @@ final class PeerRoutes {
             (int) MAX_PAGE_BYTES,
             "Only nodes use this route. See GET /kv:changes.");
     pages.run(() -> Json.write(exchange, 200, keys.changes(group(exchange), request)));
+  }
+
+  private void events(Exchange exchange) throws IOException {
+    EventRequest request =
+        JsonBodies.read(
+            exchange, EventRequest.class, (int) MAX_PAGE_BYTES, "Only nodes use this route.");
+    pages.run(() -> Json.write(exchange, 200, keys.events(group(exchange), request)));
   }
 
   private CompletableFuture<?> hints(AsyncExchange exchange) throws IOException {

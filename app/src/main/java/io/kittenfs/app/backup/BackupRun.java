@@ -138,9 +138,9 @@ final class BackupRun {
         });
   }
 
-  /** An old cursor would repeat events. */
+  /** Notes about webhooks are about events that no backup has. */
   private boolean isWanted(String key) {
-    return !key.startsWith(InternalKeys.EVENT_CURSORS) && !selection.excludes(key, folder);
+    return !key.startsWith(InternalKeys.EVENT_NOTES) && !selection.excludes(key, folder);
   }
 
   private KeyList.Reader before() throws IOException {

@@ -6,6 +6,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.BucketName;
 import io.kittenfs.model.PastBucket;
 import io.kittenfs.wire.BucketInfo;
+import io.kittenfs.wire.DroppedEvents;
 import io.kittenfs.wire.DueTotals;
 import io.kittenfs.wire.FolderTotals;
 import io.kittenfs.wire.KvProtocol;
@@ -37,6 +38,7 @@ public final class BucketCommands {
         .addSubcommand(new Change(context))
         .addSubcommand(new Protect(context))
         .addSubcommand(new At(context))
+        .addSubcommand(new DropEvents(context))
         .addSubcommand(new Remove(context));
   }
 
@@ -275,6 +277,49 @@ public final class BucketCommands {
         messages().println("This name is too long for S3. It works with kittenfs and under /kv.");
       }
       out().println(past);
+      return ExitCode.OK;
+    }
+  }
+
+  @Command(
+      name = "drop-events",
+      description =
+          "Drops the events of a bucket that wait for a webhook, also after the bucket was deleted. Its rules stay.")
+  private static final class DropEvents extends ForOne {
+    @Option(names = "--webhook", paramLabel = "NAME", description = "Only those for this webhook.")
+    private String webhook;
+
+    @Option(
+        names = "--only-notice",
+        description = "Keep the events that wait, and only end the notice that some were lost.")
+    private boolean isOnlyNotice;
+
+    DropEvents(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+      Call all = Call.of("DELETE", DroppedEvents.PATH + name()).with("only_notice", isOnlyNotice);
+      long events = 0;
+      int notices = 0;
+      for (boolean hasMore = true; hasMore; ) {
+        DroppedEvents step =
+            keys.ask(webhook == null ? all : all.with("webhook", webhook), DroppedEvents.class);
+        events += step.events();
+        notices += step.notices();
+        hasMore = step.more();
+      }
+      if (!isOnlyNotice) {
+        messages().printf("Dropped %,d events of the bucket %s.%n", events, name());
+      }
+      if (isOnlyNotice || notices > 0) {
+        messages()
+            .println(
+                notices > 0
+                    ? "Ended the notice of lost events."
+                    : "There was no notice of lost events.");
+      }
       return ExitCode.OK;
     }
   }

@@ -4,6 +4,8 @@ import com.google.common.base.Strings;
 import io.kittenfs.error.KittenException;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Sends some events of a bucket to a webhook. Immutable.
@@ -50,11 +52,14 @@ public record EventRule(String id, String arn, List<String> events, String prefi
     return ARN.matcher(arn).replaceFirst("$1");
   }
 
-  /** Whether it asks for an event about an object. */
-  public boolean matches(String event, String object) {
-    return object.startsWith(prefix)
-        && object.endsWith(suffix)
-        && (events.contains(event)
-            || events.contains(event.substring(0, event.lastIndexOf(':') + 1) + "*"));
+  /** The events that it asks for. */
+  public EventFilter filter() {
+    return new EventFilter(
+        target(),
+        Stream.of(EventType.values())
+            .filter(type -> events.stream().anyMatch(type::isMeantBy))
+            .collect(Collectors.toSet()),
+        prefix,
+        suffix);
   }
 }

@@ -5,8 +5,8 @@ public final class InternalKeys {
   /** The prefix of the keys that mark buckets. */
   public static final String BUCKETS = PartKey.PREFIX + "buckets/";
 
-  /** The prefix of the cursors of webhooks. */
-  public static final String EVENT_CURSORS = PartKey.PREFIX + "events/";
+  /** The prefix of what the masters remember about webhooks. */
+  public static final String EVENT_NOTES = PartKey.PREFIX + "events/";
 
   /** The name of a mirror's state in the folder of its copy. */
   public static final String MIRROR_STATE = ".kittenfs-mirror";
@@ -14,8 +14,8 @@ public final class InternalKeys {
   private InternalKeys() {}
 
   /**
-   * Whether S3 reads this key as the description, a part or the result of an upload, or as a
-   * cursor.
+   * Whether S3 reads this key as the description, a part or the result of an upload, or a master as
+   * a note about a webhook.
    */
   public static boolean isOfUpload(Key key) {
     return key.text().startsWith(PartKey.PREFIX) && !key.text().startsWith(BUCKETS);

@@ -291,7 +291,33 @@ public record PrefixRules(
             Maps.transformValues(buckets, BucketSettings::quota), it -> !it.equals(Quota.NONE)),
         Maps.filterValues(
             Maps.transformValues(buckets, BucketSettings::versioning), it -> it != Versioning.OFF),
-        Maps.filterValues(Maps.transformValues(buckets, BucketSettings::lock), LockRule::enabled));
+        Maps.filterValues(Maps.transformValues(buckets, BucketSettings::lock), LockRule::enabled),
+        Maps.transformValues(
+            Maps.filterValues(buckets, it -> !it.events().isEmpty()),
+            it -> it.events().stream().map(EventRule::filter).toList()));
+  }
+
+  /**
+   * Those rules as stores get them.
+   *
+   * @param queuesEvents whether the cluster has format 7. Before that, stores get no filters
+   */
+  public WriteRules forStores(boolean queuesEvents) {
+    WriteRules all = writeRules();
+    return all.withEvents(
+        storeVersion(queuesEvents), queuesEvents ? all.events() : new TreeMap<>());
+  }
+
+  /**
+   * The version of {@link #forStores}. It rises with the format, so that stores add the filters.
+   */
+  public long storeVersion(boolean queuesEvents) {
+    return queuesEvents && (writeVersion > 0 || haveEvents()) ? writeVersion + 1 : writeVersion;
+  }
+
+  /** Whether any bucket has a rule for events. */
+  public boolean haveEvents() {
+    return buckets.values().stream().anyMatch(it -> !it.events().isEmpty());
   }
 
   /** Whether any bucket has object lock. */
@@ -346,7 +372,8 @@ public record PrefixRules(
 
   private PrefixRules with(
       NavigableMap<String, BucketSettings> others, Map<String, Deletion> deleted, Instant now) {
-    long next = Math.max(version + 1, now.toEpochMilli());
+    // Leaves room for the version that stores have.
+    long next = Math.max(version + 2, now.toEpochMilli());
     PrefixRules after = new PrefixRules(next, writeVersion, others, changes, deleted, policies);
     if (after.buckets.equals(buckets) && deleted.equals(deletions)) {
       return this;

@@ -203,7 +203,7 @@ public final class SettingsChange {
 
   /** Whether it is about the {@link WriteRules}. */
   public boolean concernsWrites() {
-    return concernsQuota() || versioning != null || lock != null;
+    return concernsQuota() || versioning != null || lock != null || events != null;
   }
 
   /** Whether it is about a quota. */
@@ -213,12 +213,7 @@ public final class SettingsChange {
 
   /** Whether it has a setting that only a folder with the name of a bucket can have. */
   public boolean needsBucket() {
-    return concernsWrites()
-        || cors != null
-        || tags != null
-        || versionDays != null
-        || block != null
-        || events != null;
+    return concernsWrites() || cors != null || tags != null || versionDays != null || block != null;
   }
 
   BucketSettings appliedTo(String bucket, BucketSettings now) {

@@ -1,7 +1,11 @@
 package io.kittenfs.model;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.google.common.collect.Sets;
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -15,17 +19,30 @@ import java.util.TreeSet;
  * @param quotas by bucket
  * @param versioning by bucket, unless it is off
  * @param locks likewise; these buckets have versions
+ * @param events by bucket, if it has any; left out of the JSON otherwise
  */
 public record WriteRules(
     long version,
     SortedMap<String, Quota> quotas,
     SortedMap<String, Versioning> versioning,
-    SortedMap<String, LockRule> locks) {
+    SortedMap<String, LockRule> locks,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        SortedMap<String, List<EventFilter>> events) {
   /** Copies the maps. */
   public WriteRules {
     quotas = Collections.unmodifiableSortedMap(new TreeMap<>(quotas));
     versioning = Collections.unmodifiableSortedMap(new TreeMap<>(versioning));
     locks = Collections.unmodifiableSortedMap(new TreeMap<>(locks));
+    events = Collections.unmodifiableSortedMap(new TreeMap<>(events));
+  }
+
+  /** Without events. */
+  public WriteRules(
+      long version,
+      SortedMap<String, Quota> quotas,
+      SortedMap<String, Versioning> versioning,
+      SortedMap<String, LockRule> locks) {
+    this(version, quotas, versioning, locks, new TreeMap<>());
   }
 
   /** Without locks. */
@@ -39,7 +56,12 @@ public record WriteRules(
     this(version, quotas, new TreeMap<>());
   }
 
-  /** The names of the buckets that have any rule. */
+  /** The same with other filters for events, under another version. */
+  public WriteRules withEvents(long other, SortedMap<String, List<EventFilter>> filters) {
+    return new WriteRules(other, quotas, versioning, locks, filters);
+  }
+
+  /** The names of the buckets that have a quota or versions. */
   public SortedSet<String> buckets() {
     return new TreeSet<>(Sets.union(quotas.keySet(), versioning.keySet()));
   }

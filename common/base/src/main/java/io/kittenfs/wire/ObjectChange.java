@@ -6,6 +6,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.VersionId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -34,6 +35,18 @@ public record ObjectChange(
   /** Refuses the entries of a plain feed. */
   public ObjectChange {
     Objects.requireNonNull(author, "author");
+  }
+
+  /** The change that has stored a value. */
+  public static ObjectChange stored(Metadata value, long sequence, Instant date) {
+    return new ObjectChange(
+        value.key().text(),
+        sequence,
+        ListedKey.entryOf(value),
+        value.fields().values(),
+        value.hasId() ? new VersionId(value.id()).text() : null,
+        value.origin().sender(),
+        date);
   }
 
   /** When it happened. */

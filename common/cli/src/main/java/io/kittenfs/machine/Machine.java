@@ -57,4 +57,9 @@ public interface Machine {
   default Webhook webhook(WebhookTarget target, InstantSource clock) {
     return new HttpWebhook(target, clock);
   }
+
+  /** The most events that may wait for webhooks. Each takes about a kilobyte. */
+  default long maxWaitingEvents() {
+    return 1_000_000;
+  }
 }

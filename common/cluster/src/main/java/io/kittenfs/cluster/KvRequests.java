@@ -9,6 +9,7 @@ import io.kittenfs.keys.PutOptions;
 import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.keys.ReadSource;
 import io.kittenfs.keys.ReplayableBody;
+import io.kittenfs.model.EventType;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
@@ -184,6 +185,9 @@ final class KvRequests {
         .ifPresent(text -> headers.put(KvProtocol.FINGERPRINT, text));
     if (!options.author().isEmpty()) {
       headers.put(KvProtocol.AUTHOR, options.author());
+    }
+    if (options.event() != EventType.PUT) {
+      headers.put(KvProtocol.EVENT, options.event().name());
     }
     return headers;
   }

@@ -8,6 +8,8 @@ import io.kittenfs.model.NodeAddress;
 import io.kittenfs.transport.NodeHttp;
 import io.kittenfs.transport.RequestTarget;
 import io.kittenfs.wire.ChangeHints;
+import io.kittenfs.wire.EventPage;
+import io.kittenfs.wire.EventRequest;
 import io.kittenfs.wire.FeedPage;
 import io.kittenfs.wire.FeedRequest;
 import io.kittenfs.wire.KvProtocol;
@@ -57,24 +59,46 @@ final class LeaderFeeds implements GroupFeeds {
 
   @Override
   public FeedPage page(int group, FeedRequest request) {
+    return post(
+        group,
+        "/local/changes",
+        request,
+        FeedPage.class,
+        (worker, id) -> worker.changes(id, request));
+  }
+
+  @Override
+  public EventPage events(int group, EventRequest request) {
+    return post(
+        group,
+        KvProtocol.EVENTS,
+        request,
+        EventPage.class,
+        (worker, id) -> worker.events(id, request));
+  }
+
+  /** The same request to a worker in this process. */
+  private interface LocalCall<T> {
+    T answer(LocalWorker worker, int group) throws IOException;
+  }
+
+  private <T> T post(int group, String path, Object body, Class<T> type, LocalCall<T> local) {
     return ask(
         group,
         new GroupLeaders.Question<>() {
           @Override
-          public CompletableFuture<FeedPage> locally(LocalWorker worker, int id)
-              throws IOException {
-            return CompletableFuture.completedFuture(worker.changes(id, request));
+          public CompletableFuture<T> locally(LocalWorker worker, int id) throws IOException {
+            return CompletableFuture.completedFuture(local.answer(worker, id));
           }
 
           @Override
-          public CompletableFuture<FeedPage> remotely(
+          public CompletableFuture<T> remotely(
               NodeAddress worker, OptionalInt id, Duration deadline) {
             return http.ask(
-                http.command(
-                        worker, RequestTarget.of("/local/changes").with(KvProtocol.GROUP, group))
-                    .body(http.body(request)),
+                http.command(worker, RequestTarget.of(path).with(KvProtocol.GROUP, group))
+                    .body(http.body(body)),
                 deadline.plus(PAGE_TIME),
-                FeedPage.class);
+                type);
           }
         });
   }

@@ -10,6 +10,8 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.ValueSource;
 import io.kittenfs.wire.ChangeHints;
+import io.kittenfs.wire.EventPage;
+import io.kittenfs.wire.EventRequest;
 import io.kittenfs.wire.FeedPage;
 import io.kittenfs.wire.FeedRequest;
 import io.kittenfs.wire.GapsPage;
@@ -61,6 +63,9 @@ public interface LocalWorker {
 
   /** The next changes of a group. Throws as {@link #page} does. */
   FeedPage changes(int group, FeedRequest request) throws IOException;
+
+  /** Removes and reads events that wait in a group. Throws as {@link #page} does. */
+  EventPage events(int group, EventRequest request) throws IOException;
 
   /**
    * The keys of a group that have changed after a command, as soon as there are any. Throws as

@@ -2,6 +2,7 @@ package io.kittenfs.keys;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
+import io.kittenfs.model.EventType;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Precondition;
 import java.util.Optional;
@@ -15,9 +16,14 @@ import java.util.Optional;
  *     it. The write fails if that is impossible
  * @param author names the token that the write comes from, in at most {@link #MAX_AUTHOR_LENGTH}
  *     characters of ASCII; empty if there is none
+ * @param event the type of the event, if the write stores a value
  */
 public record ChangeOptions(
-    Precondition condition, Optional<IdempotencyKey> idempotencyKey, boolean holds, String author) {
+    Precondition condition,
+    Optional<IdempotencyKey> idempotencyKey,
+    boolean holds,
+    String author,
+    EventType event) {
   /** A name has up to 64 characters, and a root user may have a longer one. */
   public static final int MAX_AUTHOR_LENGTH = 128;
 
@@ -38,6 +44,15 @@ public record ChangeOptions(
             CharMatcher.inRange(' ', '~').negate().replaceFrom(author, '?'), MAX_AUTHOR_LENGTH, "");
   }
 
+  /** Those of a write that is neither a copy, a form nor the end of an upload. */
+  public ChangeOptions(
+      Precondition condition,
+      Optional<IdempotencyKey> idempotencyKey,
+      boolean holds,
+      String author) {
+    this(condition, idempotencyKey, holds, author, EventType.PUT);
+  }
+
   /** Those of a write by no token. */
   public ChangeOptions(
       Precondition condition, Optional<IdempotencyKey> idempotencyKey, boolean holds) {
@@ -46,11 +61,16 @@ public record ChangeOptions(
 
   /** These options with another author. */
   public ChangeOptions by(String other) {
-    return new ChangeOptions(condition, idempotencyKey, holds, other);
+    return new ChangeOptions(condition, idempotencyKey, holds, other, event);
   }
 
   /** These options with another condition. */
   public ChangeOptions when(Precondition other) {
-    return new ChangeOptions(other, idempotencyKey, holds, author);
+    return new ChangeOptions(other, idempotencyKey, holds, author, event);
+  }
+
+  /** These options with another type of event. */
+  public ChangeOptions as(EventType other) {
+    return new ChangeOptions(condition, idempotencyKey, holds, author, other);
   }
 }

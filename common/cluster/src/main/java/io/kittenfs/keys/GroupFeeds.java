@@ -2,6 +2,8 @@ package io.kittenfs.keys;
 
 import io.kittenfs.model.Key;
 import io.kittenfs.wire.ChangeHints;
+import io.kittenfs.wire.EventPage;
+import io.kittenfs.wire.EventRequest;
 import io.kittenfs.wire.FeedPage;
 import io.kittenfs.wire.FeedRequest;
 import java.util.Optional;
@@ -24,6 +26,9 @@ public interface GroupFeeds {
 
   /** The next changes of the slots of a group. Throws a KittenException without an answer. */
   FeedPage page(int group, FeedRequest request);
+
+  /** Removes and reads events that wait in a group. Throws a KittenException without an answer. */
+  EventPage events(int group, EventRequest request);
 
   /**
    * Waits briefly for a command after this index of a group's log; with a negative one, not at all.

@@ -23,6 +23,8 @@ import io.kittenfs.model.ListScope;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.transport.NodeStream;
 import io.kittenfs.wire.ChangeHints;
+import io.kittenfs.wire.EventPage;
+import io.kittenfs.wire.EventRequest;
 import io.kittenfs.wire.FeedPage;
 import io.kittenfs.wire.FeedRequest;
 import io.kittenfs.wire.GapsPage;
@@ -64,6 +66,11 @@ class ReplicatedGroupsTest extends ClusterClientFixture {
 
         @Override
         public UsagePage usage(int group, String from, int limit) {
+          throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public EventPage events(int group, EventRequest request) {
           throw new UnsupportedOperationException();
         }
 

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Streams;
 import io.kittenfs.fixture.Effort;
 import io.kittenfs.http.Reply;
-import io.kittenfs.model.InternalKeys;
 import io.kittenfs.text.PercentEncoding;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
@@ -19,7 +18,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import okhttp3.OkHttpClient;
 import org.junit.jupiter.api.Test;
@@ -229,14 +230,49 @@ class BucketEventsIT {
             directory,
             "mc",
             MC + "kittenfs status\nmc event rm s/plain --force\nmc rb --force s/versions");
-        assertThat(
-                server
-                    .root()
-                    .basic("GET", "/kv?prefix=" + InternalKeys.EVENT_CURSORS, "")
-                    .json()
-                    .path("keys"))
-            .isEmpty();
       }
+    }
+  }
+
+  @Test
+  void eventsOutlastTheirRuleAndTheirBucketUntilTheyAreDropped() throws Exception {
+    try (EventReceiver receiver = new EventReceiver("A");
+        ServerProcess server =
+            ServerProcess.kittenfs(directory.resolve("data"), receiver.variables())) {
+      receiver.answer(503);
+      server.run(
+          directory,
+          "mc",
+          RULES
+              + """
+  mkdir in
+  for n in $(seq 100); do echo >in/$n.txt; done
+  mc cp -q -r in s/plain
+  mc event rm s/plain --force
+  mc event add s/plain arn:minio:sqs::A:webhook --event put,delete
+  mc rb --force s/plain
+  mc cp -q -r in s/versions
+  kittenfs bucket drop-events versions 2>said
+  grep 'Dropped 100 events' said
+  echo | mc pipe s/versions/end
+  mc mb s/plain
+  mc event add s/plain arn:minio:sqs::A:webhook --event put
+  echo | mc pipe s/plain/end
+  """);
+      receiver.answer(200);
+
+      assertThat(
+              receiver.until(Set.of("plain/end", "versions/end")).stream()
+                  .map(
+                      event -> event.path("EventName").asText() + " " + event.path("Key").asText()))
+          .containsExactlyInAnyOrderElementsOf(
+              IntStream.rangeClosed(1, 100)
+                  .boxed()
+                  .flatMap(
+                      n ->
+                          Stream.of("Created:Put", "Removed:Delete")
+                              .map(name -> "s3:Object" + name + " plain/in/" + n + ".txt"))
+                  .toList());
     }
   }
 

@@ -6,8 +6,12 @@ import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -52,6 +56,19 @@ final class EventReceiver implements AutoCloseable {
 
   void answer(int next) {
     status = next;
+  }
+
+  /** Takes events until each of these keys has had one, and returns all others. */
+  List<JsonNode> until(Set<String> keys) throws InterruptedException {
+    List<JsonNode> taken = new ArrayList<>();
+    for (Set<String> left = new HashSet<>(keys); !left.isEmpty(); ) {
+      JsonNode event = next();
+      left.remove(event.path("Key").asText());
+      if (!keys.contains(event.path("Key").asText())) {
+        taken.add(event);
+      }
+    }
+    return taken;
   }
 
   JsonNode next() throws InterruptedException {

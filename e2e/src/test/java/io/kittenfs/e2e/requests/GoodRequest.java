@@ -109,12 +109,14 @@ record GoodRequest(String node, String method, String target, Optional<String> g
       worker POST /local/groups/{number}/quarantine?checkpoint={number}
       worker POST /local/groups/{number}/scrub?verify=true
       master GET /problems
+      master DELETE /bucket-events/box?webhook={key}&only_notice=true unless unknown=1
       master GET /kv:zip?prefix=
       worker GET /kv:zip?prefix=a/&name=b
       master GET /kv:changes?prefix=a
       worker GET /kv:changes?since=start
       worker GET /local/hints?group={number}
       worker POST /local/changes?group={number} with {}
+      worker POST /local/events?group={number} with {}
       master GET /ui
       master GET /ui/
       master GET /whoami

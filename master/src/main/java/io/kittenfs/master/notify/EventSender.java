@@ -2,83 +2,75 @@ package io.kittenfs.master.notify;
 
 import com.google.common.collect.Comparators;
 import io.kittenfs.api.ClusterProblem;
-import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.feed.FeedReader;
 import io.kittenfs.http.LogText;
-import io.kittenfs.model.EventRule;
+import io.kittenfs.model.EventQueue;
 import io.kittenfs.s3.events.S3Event;
 import io.kittenfs.tasks.Job;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;
 import io.kittenfs.transport.Webhook;
-import io.kittenfs.wire.ObjectChange;
 import java.io.Closeable;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Sends the events for one webhook, bucket by bucket and a page at a time. A cursor is saved only
- * after its page was taken. Thread-safe.
+ * Sends the events for one webhook. Its sources take turns, a page at a time, so an event that the
+ * receiver does not take holds up no other bucket. Thread-safe.
  */
 final class EventSender implements Closeable {
-  private static final Logger LOGGER = LoggerFactory.getLogger(EventSender.class);
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
   private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
-
-  /** How often a cursor is saved that has passed only changes which are no events. */
-  private static final Duration IDLE_SAVES = Duration.ofMinutes(1);
 
   /** So many failures in a row are a problem. */
   private static final int STUCK_AFTER = 3;
 
-  private final EventCursors cursors;
+  private final String target;
   private final Supplier<Webhook> connect;
-  private final Function<String, List<EventRule>> rules;
   private final Consumer<String> skipped;
   private final Scheduler scheduler;
   private final TaskQueue queue;
   private final Job job;
-  private final Map<String, OfBucket> buckets = new ConcurrentSkipListMap<>();
+
+  /** Guarded by itself. */
+  private final Map<LaneId, Lane> lanes = new LinkedHashMap<>();
+
   private volatile Optional<Webhook> receiver = Optional.empty();
 
-  /** The progress of one bucket. Only the job uses the fields that are not volatile. */
-  private static final class OfBucket {
-    volatile boolean isDue = true;
+  private record LaneId(String bucket, int source) {}
+
+  /** A source that may have events. Only the job uses the fields that are not volatile. */
+  private static final class Lane {
+    final String bucket;
+    final EventSource source;
+    volatile boolean isWoken;
+    volatile boolean isCancelled;
     volatile Optional<ClusterProblem> problem = Optional.empty();
-    EventCursors.Place place = new EventCursors.Place("", "");
-
-    /** The sequences of the changes after that place which the receiver has taken, by key. */
-    final Map<String, Long> taken = new HashMap<>();
-
     int failures;
     long notBefore;
-    long savedAt;
+
+    Lane(String bucket, EventSource source, long now) {
+      this.bucket = bucket;
+      this.source = source;
+      this.notBefore = now;
+    }
   }
 
   /**
-   * @param rules those of a bucket for this webhook; none unless this master acts
    * @param skipped learns of each event that the receiver refuses for good
    */
   EventSender(
-      EventCursors cursors,
-      Supplier<Webhook> connect,
-      Function<String, List<EventRule>> rules,
-      Consumer<String> skipped,
-      Scheduler scheduler) {
-    this.cursors = cursors;
+      String target, Supplier<Webhook> connect, Consumer<String> skipped, Scheduler scheduler) {
+    this.target = target;
     this.connect = connect;
-    this.rules = rules;
     this.skipped = skipped;
     this.scheduler = scheduler;
     this.queue = new TaskQueue(scheduler, "events");
@@ -86,154 +78,124 @@ final class EventSender implements Closeable {
     job.start(Job.UNTIL_WOKEN);
   }
 
-  /** Sets the buckets that have rules for this webhook. */
-  void follow(Set<String> names) {
-    buckets.keySet().retainAll(names);
-    for (String name : names) {
-      if (!buckets.containsKey(name)) {
-        OfBucket added = new OfBucket();
-        added.notBefore = scheduler.nanoTime();
-        added.savedAt = added.notBefore - IDLE_SAVES.toNanos();
-        buckets.putIfAbsent(name, added);
-        job.wake();
-      }
+  /**
+   * Sends what a source has, unless that is waiting after a failure.
+   *
+   * @param id tells the sources of a bucket apart
+   */
+  void wake(String bucket, int id, EventSource source) {
+    synchronized (lanes) {
+      lanes.computeIfAbsent(
+                  new LaneId(bucket, id), any -> new Lane(bucket, source, scheduler.nanoTime()))
+              .isWoken =
+          true;
+    }
+    job.wake();
+  }
+
+  /** Stops sending the events that it has read of some buckets, and forgets their failures. */
+  void cancel(Predicate<String> buckets) {
+    synchronized (lanes) {
+      lanes.values().forEach(lane -> lane.isCancelled = buckets.test(lane.bucket));
+      lanes.values().removeIf(lane -> lane.isCancelled);
     }
   }
 
-  boolean hasBuckets() {
-    return !buckets.isEmpty();
+  /** By bucket. */
+  Map<String, ClusterProblem> problems() {
+    Map<String, ClusterProblem> all = new TreeMap<>();
+    lanes().forEach(lane -> lane.problem.ifPresent(it -> all.putIfAbsent(lane.bucket, it)));
+    return all;
   }
 
-  /** Reads the feed of a bucket soon, if it follows that. */
-  void changed(String bucket) {
-    OfBucket state = buckets.get(bucket);
-    if (state != null) {
-      state.isDue = true;
-      job.wake();
+  private List<Lane> lanes() {
+    synchronized (lanes) {
+      return List.copyOf(lanes.values());
     }
-  }
-
-  void changedAll() {
-    buckets.keySet().forEach(this::changed);
-  }
-
-  Optional<ClusterProblem> problemOf(String bucket) {
-    return Optional.ofNullable(buckets.get(bucket)).flatMap(state -> state.problem);
   }
 
   private Duration run() {
-    Duration next = Job.UNTIL_WOKEN;
-    for (Map.Entry<String, OfBucket> each : buckets.entrySet()) {
-      OfBucket state = each.getValue();
-      if (state.isDue && state.notBefore - scheduler.nanoTime() <= 0 && !job.isClosed()) {
-        step(each.getKey(), state);
-      }
-      if (state.isDue) {
-        next =
-            Comparators.min(
-                next, Duration.ofNanos(Math.max(0, state.notBefore - scheduler.nanoTime())));
+    for (Lane lane : lanes()) {
+      if (lane.notBefore - scheduler.nanoTime() <= 0 && goesOn(lane)) {
+        step(lane);
       }
     }
-    return next;
+    return lanes().stream()
+        .map(lane -> Duration.ofNanos(Math.max(0, lane.notBefore - scheduler.nanoTime())))
+        .min(Comparator.naturalOrder())
+        .orElse(Job.UNTIL_WOKEN);
   }
 
-  private void step(String bucket, OfBucket state) {
-    state.isDue = false;
+  private boolean goesOn(Lane lane) {
+    return !lane.isCancelled && !job.isClosed();
+  }
+
+  private void step(Lane lane) {
+    lane.isWoken = false;
     try {
-      EventCursors.Place stored = cursors.read(bucket);
-      // While the disks are full, it goes on from where it is in memory.
-      if (!stored.etag().equals(state.place.etag())) {
-        state.place = stored;
-        state.taken.clear();
+      List<S3Event> events = lane.source.read();
+      if (events.isEmpty()) {
+        succeeded(lane);
+        synchronized (lanes) {
+          lanes.values().removeIf(it -> it == lane && !it.isWoken);
+        }
+        return;
       }
-      FeedReader.Page page =
-          FeedReader.ofObjects(cursors.feeds(), bucket + "/", state.place.cursor()).next(Set.of());
-      if (send(bucket, state, page)) {
-        advance(bucket, state, page, stored);
+      int taken = 0;
+      while (taken < events.size() && goesOn(lane) && send(lane, events.get(taken))) {
+        taken++;
       }
-    } catch (RuntimeException e) {
-      boolean isLost =
-          e instanceof KittenException refusal
-              && (refusal.code() == ErrorCode.GONE || refusal.code() == ErrorCode.INVALID_REQUEST);
-      failed(
-          state,
-          isLost
-              ? EventProblems.lost(bucket, cursors.target())
-              : EventProblems.unread(bucket, cursors.target(), e.getMessage()),
-          Duration.ZERO);
+      lane.source.done(taken);
+      if (taken > 0 && taken < events.size() && !job.isClosed()) {
+        // Removes those that were taken, so that they do not wait for the next attempt.
+        List<S3Event> unused = lane.source.read();
+      }
+    } catch (KittenException e) {
+      failed(lane, EventProblems.unread(queueOf(lane), e.getMessage()), Duration.ZERO);
     }
   }
 
-  /** Returns whether the receiver has all of the page. */
-  private boolean send(String bucket, OfBucket state, FeedReader.Page page) {
-    for (S3Event event : S3Event.of(page).toList()) {
-      List<EventRule> now = rules.apply(bucket);
-      ObjectChange change = event.change();
-      if (now.isEmpty() || job.isClosed()) {
-        repeatAfter(state, FIRST_PAUSE);
-        return false;
-      }
-      if (now.stream().anyMatch(event::isWantedBy)
-          && state.taken.getOrDefault(change.key(), 0L) != change.sequence()) {
-        receiver = receiver.or(() -> Optional.of(connect.get()));
-        Optional<Webhook.Rejection> rejection = receiver.orElseThrow().post(event.forWebhook());
-        if (rejection.filter(it -> !it.isFinal()).isPresent()) {
-          failed(
-              state,
-              EventProblems.stuck(bucket, cursors.target(), change.key(), rejection.get().why()),
-              rejection.get().retryAfter());
-          return false;
-        }
-        rejection.ifPresent(
-            it ->
-                skipped.accept(
-                    "The webhook %s did not take kv:%s: %s"
-                        .formatted(cursors.target(), LogText.visible(change.key()), it.why())));
-        state.taken.put(change.key(), change.sequence());
-        state.failures = 0;
-        state.problem = Optional.empty();
-      }
+  /** Returns whether the event is done. */
+  private boolean send(Lane lane, S3Event event) {
+    receiver = receiver.or(() -> Optional.of(connect.get()));
+    Optional<Webhook.Rejection> rejection = receiver.orElseThrow().post(event.forWebhook());
+    if (rejection.filter(it -> !it.isFinal()).isPresent()) {
+      failed(
+          lane,
+          EventProblems.stuck(queueOf(lane), event.change(), rejection.get().why()),
+          rejection.get().retryAfter());
+      return false;
     }
+    rejection.ifPresent(
+        it ->
+            skipped.accept(
+                "The webhook %s did not take kv:%s: %s"
+                    .formatted(target, LogText.visible(event.change().key()), it.why())));
+    succeeded(lane);
     return true;
   }
 
-  private void advance(
-      String bucket, OfBucket state, FeedReader.Page page, EventCursors.Place stored) {
-    boolean mustSave =
-        !state.taken.isEmpty() || scheduler.nanoTime() - state.savedAt >= IDLE_SAVES.toNanos();
-    state.taken.clear();
-    state.place = new EventCursors.Place(page.cursor(), stored.etag());
-    if (page.delayed() == null) {
-      state.failures = 0;
-      state.problem = Optional.empty();
-    }
-    if (page.more()) {
-      state.isDue = true;
-    } else if (page.delayed() != null) {
-      failed(state, EventProblems.unread(bucket, cursors.target(), page.delayed()), Duration.ZERO);
-      repeatAfter(state, FIRST_PAUSE);
-    }
-    if (mustSave && !state.place.equals(stored)) {
-      state.savedAt = scheduler.nanoTime();
-      state.place = cursors.save(bucket, state.place);
-    }
+  private EventQueue queueOf(Lane lane) {
+    return new EventQueue(target, lane.bucket);
   }
 
-  private void failed(OfBucket state, ClusterProblem problem, Duration atLeast) {
+  private static void succeeded(Lane lane) {
+    lane.failures = 0;
+    lane.problem = Optional.empty();
+  }
+
+  private void failed(Lane lane, ClusterProblem problem, Duration retryAfter) {
+    long now = scheduler.nanoTime();
     Duration pause =
-        Comparators.min(MAX_PAUSE, FIRST_PAUSE.multipliedBy(1L << Math.min(state.failures++, 10)));
-    if (state.failures >= STUCK_AFTER || atLeast.compareTo(MAX_PAUSE) > 0) {
-      if (state.problem.isEmpty()) {
-        LOGGER.warn("{}", problem.text());
-      }
-      state.problem = Optional.of(problem);
+        Comparators.min(MAX_PAUSE, FIRST_PAUSE.multipliedBy(1L << Math.min(lane.failures++, 10)));
+    if (lane.failures >= STUCK_AFTER || retryAfter.compareTo(MAX_PAUSE) > 0) {
+      lane.problem = Optional.of(problem);
     }
-    repeatAfter(state, Comparators.max(pause, atLeast));
-  }
-
-  private void repeatAfter(OfBucket state, Duration pause) {
-    state.notBefore = scheduler.nanoTime() + pause.toNanos();
-    state.isDue = true;
+    lane.notBefore = now + pause.toNanos();
+    long asked = now + retryAfter.toNanos();
+    lanes().stream()
+        .filter(other -> other.bucket.equals(lane.bucket) && other.notBefore - asked < 0)
+        .forEach(other -> other.notBefore = asked);
   }
 
   @Override

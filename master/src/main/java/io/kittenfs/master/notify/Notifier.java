@@ -1,13 +1,14 @@
 package io.kittenfs.master.notify;
 
-import com.google.common.collect.SetMultimap;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Maps;
+import com.google.common.collect.MultimapBuilder;
+import com.google.common.collect.Multimaps;
 import com.google.common.collect.Sets;
-import com.google.common.collect.TreeMultimap;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.api.ClusterProblem;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.feed.FeedReader;
 import io.kittenfs.feed.HintPolls;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.GroupFeeds;
@@ -15,63 +16,90 @@ import io.kittenfs.master.events.EventHistory;
 import io.kittenfs.master.node.MasterNode;
 import io.kittenfs.master.registry.RegistryCommand;
 import io.kittenfs.master.registry.RegistrySnapshot;
+import io.kittenfs.model.EventQueue;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.tasks.Mutex;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;
 import io.kittenfs.transport.Webhook;
 import io.kittenfs.wire.ChangeHints;
+import io.kittenfs.wire.DroppedEvents;
+import io.kittenfs.wire.Releases;
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets each webhook follow the buckets whose rules name it, while this master acts. Without
- * webhooks it does nothing. Thread-safe.
+ * Finds the events that wait, and gives them to the senders, while this master acts. It watches the
+ * groups only while there are rules, or events are left. Thread-safe.
  */
 public final class Notifier implements Closeable, HintPolls.Listener {
-  private static final Duration ROLE_CHECKS = Duration.ofSeconds(1);
+  private static final Logger LOGGER = LoggerFactory.getLogger(Notifier.class);
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-  /** A cursor must not grow old while only other buckets change. */
-  private static final Duration REFRESH = Duration.ofHours(1);
+  /** How long one request drops events. */
+  private static final Duration DROP_TIME = Duration.ofSeconds(3);
+
+  /** The id of a cursor among the sources of a bucket; the others have that of their group. */
+  private static final int CURSOR = -1;
 
   private static final int MAX_PROBLEMS = 20;
 
   private final MasterNode node;
-  private final Function<String, EventCursors> cursors;
+  private final GroupFeeds feeds;
+  private final Scheduler scheduler;
+  private final EventNotes notes;
+  private final Backlog backlog;
   private final Map<String, EventSender> senders = new TreeMap<>();
+  private final Map<EventQueue, CursorOfFormat6> cursors = new ConcurrentSkipListMap<>();
   private final HintPolls polls;
-  private final Mutex changing;
   private final TaskQueue queue;
-  private final AtomicInteger unread = new AtomicInteger();
+  private final Mutex surveying;
+
+  /** The index of each group's log at its last hint. */
+  private final Map<Integer, Long> indexes = new ConcurrentHashMap<>();
+
+  private volatile boolean hasLoaded;
+  private volatile boolean isSurveyDue = true;
+  private volatile Backlog.Survey last = Backlog.Survey.NONE;
 
   /**
-   * @param webhooks connects to each, by its name
+   * @param webhooks by name, what opens the connection to each
+   * @param maxWaiting the most events that may wait
    */
   public Notifier(
       MasterNode node,
       ClusterKeys keys,
       GroupFeeds feeds,
       Map<String, Supplier<Webhook>> webhooks,
+      long maxWaiting,
       EventHistory history,
       Scheduler scheduler) {
     this.node = node;
-    this.cursors = target -> new EventCursors(keys, feeds, target);
+    this.feeds = feeds;
+    this.scheduler = scheduler;
+    this.notes = new EventNotes(keys, scheduler);
+    this.backlog = new Backlog(feeds, notes, maxWaiting);
     this.polls = new HintPolls(feeds, scheduler);
-    this.changing = new Mutex(scheduler);
+    this.surveying = new Mutex(scheduler);
     Consumer<String> skipped =
         text -> {
-          LoggerFactory.getLogger(Notifier.class).warn("{}", text);
+          LOGGER.warn("{}", text);
           history.add(
               "event-skipped",
               EventHistory.Level.WARN,
@@ -79,131 +107,222 @@ public final class Notifier implements Closeable, HintPolls.Listener {
         };
     webhooks.forEach(
         (target, connect) ->
-            senders.put(
-                target,
-                new EventSender(
-                    cursors.apply(target),
-                    connect,
-                    bucket ->
-                        inForce().ofBucket(bucket).events().stream()
-                            .filter(rule -> rule.target().equals(target))
-                            .toList(),
-                    skipped,
-                    scheduler)));
+            senders.put(target, new EventSender(target, connect, skipped, scheduler)));
     this.queue = new TaskQueue(scheduler, "events");
-    if (!senders.isEmpty()) {
-      polls.add(this);
-      queue.job(ROLE_CHECKS, this::supervise).start();
-      queue
-          .job(
-              REFRESH,
-              () -> {
-                changedAll();
-                return REFRESH;
-              })
-          .start(REFRESH);
-    }
+    polls.add(this);
+    queue.job(INTERVAL, this::supervise).start();
   }
 
-  private PrefixRules inForce() {
-    return node.isActing() ? node.view().prefixRules() : PrefixRules.NONE;
+  private PrefixRules rules() {
+    return node.view().prefixRules();
   }
 
-  private Duration supervise() {
-    SetMultimap<String, String> followed = bucketsByTarget(inForce());
-    senders.forEach((target, sender) -> sender.follow(followed.get(target)));
-    if (isWaiting()) {
-      polls.start();
-    }
-    return ROLE_CHECKS;
+  private boolean storesQueueEvents() {
+    return node.commonFormat() >= Releases.FORMAT;
   }
 
-  private static SetMultimap<String, String> bucketsByTarget(PrefixRules rules) {
-    SetMultimap<String, String> all = TreeMultimap.create();
+  private static SortedSet<EventQueue> queuesOf(PrefixRules rules) {
+    SortedSet<EventQueue> all = new TreeSet<>();
     rules
         .buckets()
         .forEach(
             (bucket, settings) ->
-                settings.events().forEach(rule -> all.put(rule.target(), bucket)));
+                settings.events().forEach(rule -> all.add(new EventQueue(rule.target(), bucket))));
     return all;
   }
 
-  /**
-   * Changes settings that may include rules for events. A new pair of a bucket and a webhook gets
-   * its cursor first, so that no later write is missed.
-   *
-   * @param change submits that command
-   */
-  @CanIgnoreReturnValue
-  public <T> T change(RegistryCommand<T> command, Supplier<T> change) {
-    return changing.call(
-        () -> {
-          RegistrySnapshot now = node.use(store -> store.registry().snapshot());
-          Set<Map.Entry<String, String>> before =
-              bucketsByTarget(now.view().prefixRules()).entries();
-          Set<Map.Entry<String, String>> after =
-              bucketsByTarget(command.applyTo(now).state().view().prefixRules()).entries();
-          for (Map.Entry<String, String> added : Sets.difference(after, before)) {
-            if (!senders.containsKey(added.getKey())) {
-              throw KittenException.invalid(
-                  "There is no webhook %1$s. Start the store with --webhook %1$s=URL. Nothing was changed."
-                      .formatted(added.getKey()));
-            }
-            if (!node.isActing()) {
-              throw new KittenException(
-                  ErrorCode.UNAVAILABLE,
-                  "This master does not act now. Nothing was changed; try again.");
-            }
-            cursors.apply(added.getKey()).begin(added.getValue());
-          }
-          T result = change.get();
-          Duration unused = supervise();
-          Sets.difference(before, after)
-              .forEach(removed -> cursors.apply(removed.getKey()).remove(removed.getValue()));
-          return result;
-        });
+  private Duration supervise() {
+    if (!node.isActing()) {
+      hasLoaded = false;
+      last = Backlog.Survey.NONE;
+      cursors.clear();
+      senders.values().forEach(sender -> sender.cancel(any -> true));
+    } else if (isWaiting()) {
+      try {
+        surveying.run(this::step);
+      } catch (KittenException e) {
+        LOGGER.debug("The events that wait could not be surveyed", e);
+        isSurveyDue = true;
+      }
+      if (isWaiting()) {
+        polls.start();
+      }
+    }
+    return INTERVAL;
   }
 
-  /** One for each bucket and webhook whose events do not arrive. */
-  public List<ClusterProblem> problems(Predicate<String> isShown) {
-    return bucketsByTarget(inForce()).entries().stream()
-        .filter(pair -> isShown.test(pair.getValue()))
-        .flatMap(
-            pair ->
-                senders.containsKey(pair.getKey())
-                    ? senders.get(pair.getKey()).problemOf(pair.getValue()).stream()
-                    : Stream.of(EventProblems.unset(pair.getValue(), pair.getKey())))
-        .limit(MAX_PROBLEMS)
-        .toList();
-  }
-
+  /** A store that has never had rules for writes has no events. */
   @Override
   public boolean isWaiting() {
-    return senders.values().stream().anyMatch(EventSender::hasBuckets);
+    return node.isActing()
+        && rules().storeVersion(true) > 0
+        && (rules().haveEvents()
+            || !hasLoaded
+            || !cursors.isEmpty()
+            || isSurveyDue
+            || !last.isEmpty());
   }
 
-  @Override
-  public void changed(int group, ChangeHints hints) {
-    if (hints.gap()
-        || !hints.slots().isEmpty()
-        || unread.addAndGet(hints.keys().size()) > FeedReader.MAX_UNREAD) {
-      changedAll();
-    } else {
-      hints.keys().stream()
-          .map(key -> key.substring(0, Math.max(0, key.indexOf('/'))))
-          .distinct()
-          .forEach(bucket -> senders.values().forEach(sender -> sender.changed(bucket)));
+  private void step() {
+    if (isSurveyDue || !last.isComplete()) {
+      isSurveyDue = false;
+      if (storesQueueEvents()) {
+        survey();
+      }
+      cursors.values().removeIf(CursorOfFormat6::hasEnded);
+      cursors.forEach((pair, cursor) -> wake(pair, CURSOR, cursor));
+    }
+    // Last, because it needs all groups, and those that answer must not wait for the others.
+    load();
+  }
+
+  private void load() {
+    if (!hasLoaded) {
+      for (EventQueue pair : notes.load()) {
+        cursors.put(
+            pair,
+            new CursorOfFormat6(
+                pair,
+                notes,
+                feeds,
+                () ->
+                    rules().ofBucket(pair.bucket()).events().stream()
+                        .filter(rule -> rule.target().equals(pair.target()))
+                        .toList(),
+                () -> last.isComplete(),
+                scheduler));
+        isSurveyDue = true;
+      }
+      hasLoaded = true;
     }
   }
 
-  private void changedAll() {
-    unread.set(0);
-    senders.values().forEach(EventSender::changedAll);
+  private void survey() {
+    last = backlog.survey(rules().storeVersion(true));
+    last.heads().forEach(head -> wake(head.queue(), head.group()));
+    backlog.trim(last).ifPresent(trimmed -> isSurveyDue = true);
+  }
+
+  private void wake(EventQueue pair, int group) {
+    wake(pair, group, new QueueInGroup(feeds, group, pair));
+  }
+
+  private void wake(EventQueue pair, int id, EventSource source) {
+    Optional.ofNullable(senders.get(pair.target()))
+        .ifPresent(sender -> sender.wake(pair.bucket(), id, source));
+  }
+
+  /** Wakes the senders at once for changes of keys. The next survey finds all other events. */
+  @Override
+  public void changed(int group, ChangeHints hints) {
+    if (!Objects.equals(indexes.put(group, hints.index()), hints.index()) || hints.gap()) {
+      isSurveyDue = true;
+    }
+    if (node.isActing() && storesQueueEvents()) {
+      PrefixRules now = rules();
+      hints.keys().stream()
+          .map(key -> key.substring(0, Math.max(0, key.indexOf('/'))))
+          .distinct()
+          .flatMap(
+              bucket ->
+                  now.ofBucket(bucket).events().stream()
+                      .map(rule -> new EventQueue(rule.target(), bucket)))
+          .distinct()
+          .forEach(pair -> wake(pair, group));
+    }
   }
 
   /** A gap follows when the group is back. */
   @Override
   public void unknown(int group) {}
+
+  /**
+   * Changes settings that may include rules for events. Refuses a new rule whose events this master
+   * could not send.
+   *
+   * @param change submits that command
+   */
+  @CanIgnoreReturnValue
+  public <T> T change(RegistryCommand<T> command, Supplier<T> change) {
+    RegistrySnapshot now = node.use(store -> store.registry().snapshot());
+    Set<EventQueue> after = queuesOf(command.applyTo(now).state().view().prefixRules());
+    for (EventQueue added : Sets.difference(after, queuesOf(now.view().prefixRules()))) {
+      if (!senders.containsKey(added.target())) {
+        throw KittenException.invalid(
+            "There is no webhook %1$s. Start the store with --webhook %1$s=URL. Nothing was changed."
+                .formatted(added.target()));
+      }
+      node.requireFormat7();
+    }
+    try {
+      return change.get();
+    } finally {
+      // A rule may be removed again before the next step sees it.
+      surveying.run(() -> last = last.outdated());
+    }
+  }
+
+  /**
+   * Ends the notices of lost events for a bucket, and drops the events that wait.
+   *
+   * @param target the name of a webhook; empty for all
+   * @param isOnlyNotice whether the events stay
+   */
+  public DroppedEvents drop(String bucket, Optional<String> target, boolean isOnlyNotice) {
+    if (!node.isActing()) {
+      throw new KittenException(
+          ErrorCode.UNAVAILABLE, "No master acts now. Nothing was changed; try again.");
+    }
+    node.requireFormat7();
+    Predicate<EventQueue> isMeant =
+        pair -> pair.bucket().equals(bucket) && target.map(pair.target()::equals).orElse(true);
+    return surveying.call(
+        () -> {
+          load();
+          long end = scheduler.nanoTime() + DROP_TIME.toNanos();
+          BooleanSupplier hasTime = () -> scheduler.nanoTime() - end < 0;
+          long events = isOnlyNotice ? 0 : dropWaiting(isMeant, hasTime);
+          List<EventQueue> noticed = notes.losses().keySet().stream().filter(isMeant).toList();
+          noticed.forEach(notes::removeLoss);
+          return new DroppedEvents(events, noticed.size(), !hasTime.getAsBoolean() && events > 0);
+        });
+  }
+
+  private long dropWaiting(Predicate<EventQueue> isMeant, BooleanSupplier hasTime) {
+    Backlog.Survey survey = backlog.survey(0);
+    if (!survey.isComplete()) {
+      throw new KittenException(
+          ErrorCode.UNAVAILABLE,
+          "Not all events can be reached now; kittenfs status shows why. Nothing was changed; try again.");
+    }
+    try {
+      Maps.filterKeys(cursors, isMeant::test).values().forEach(CursorOfFormat6::end);
+      return survey.heads().stream()
+          .filter(head -> isMeant.test(head.queue()))
+          .mapToLong(head -> backlog.drop(head, hasTime))
+          .sum();
+    } finally {
+      senders.forEach(
+          (name, sender) -> sender.cancel(other -> isMeant.test(new EventQueue(name, other))));
+      last = last.without(isMeant).outdated();
+    }
+  }
+
+  /** For each bucket and webhook, whether events wait in vain, and whether some were lost. */
+  public List<ClusterProblem> problems(Predicate<String> isShown) {
+    if (!node.isActing()) {
+      return List.of();
+    }
+    ListMultimap<String, ClusterProblem> all = MultimapBuilder.treeKeys().arrayListValues().build();
+    notes.losses().forEach((pair, lost) -> all.put(pair.bucket(), EventProblems.lost(pair, lost)));
+    senders.values().forEach(sender -> sender.problems().forEach(all::put));
+    Set<EventQueue> known = queuesOf(rules());
+    last.heads().forEach(head -> known.add(head.queue()));
+    known.stream()
+        .filter(pair -> !senders.containsKey(pair.target()))
+        .forEach(pair -> all.put(pair.bucket(), EventProblems.unset(pair)));
+    return Multimaps.filterKeys(all, isShown::test).values().stream().limit(MAX_PROBLEMS).toList();
+  }
 
   @Override
   public void close() {

@@ -6,6 +6,7 @@ import io.kittenfs.access.policy.TokenResolver;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.model.BucketSettings;
+import io.kittenfs.model.EventFilter;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.model.SettingsChange;
@@ -28,6 +29,9 @@ public record ChangeRules(SettingsChange change, Instant time, Duration keepDele
 
   /** The rules for writes of so many fit into one entry of a log. */
   private static final int MAX_WITH_WRITE_RULES = 2_000;
+
+  /** The filters for events lie in the same entry. */
+  private static final int MAX_EVENT_BYTES = 200_000;
 
   @Override
   public Applied<Void> applyTo(RegistrySnapshot now) {
@@ -89,7 +93,20 @@ public record ChangeRules(SettingsChange change, Instant time, Duration keepDele
     if (rules.writeRules().buckets().size() > MAX_WITH_WRITE_RULES) {
       throw conflict("At most 2,000 buckets can have a quota or versions.");
     }
+    if (eventBytes(rules) > Math.max(eventBytes(before), MAX_EVENT_BYTES)) {
+      throw conflict("The rules for events of all buckets take at most 200 kB.");
+    }
     return rules;
+  }
+
+  private static int eventBytes(PrefixRules rules) {
+    return rules.writeRules().events().entrySet().stream()
+        .mapToInt(
+            it ->
+                10
+                    + it.getKey().length()
+                    + it.getValue().stream().mapToInt(EventFilter::bytes).sum())
+        .sum();
   }
 
   private static void requireConsistent(String bucket, BucketSettings settings) {

@@ -5,6 +5,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.master.node.MasterNode;
 import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.wire.Releases;
 import io.kittenfs.wire.UsagePage;
 import java.time.Duration;
 
@@ -23,7 +24,7 @@ public record RuleConfirmation(MasterNode node, ClusterKeys keys, Scheduler sche
    * @throws KittenException OUTCOME_UNKNOWN if that takes long; the groups still get them
    */
   void await(boolean needsCount) {
-    long version = node.view().prefixRules().writeVersion();
+    long version = node.view().prefixRules().storeVersion(node.commonFormat() >= Releases.FORMAT);
     long end = scheduler.nanoTime() + TIMEOUT.toNanos();
     while (version > 0) {
       UsagePage all = keys.usage("", 1);

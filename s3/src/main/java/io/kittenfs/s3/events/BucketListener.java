@@ -9,7 +9,9 @@ import io.kittenfs.feed.Subscriber;
 import io.kittenfs.feed.Subscriptions;
 import io.kittenfs.http.AsyncExchange;
 import io.kittenfs.http.Exchange;
+import io.kittenfs.model.EventFilter;
 import io.kittenfs.model.EventRule;
+import io.kittenfs.model.EventType;
 import io.kittenfs.s3.protocol.Parameters;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.S3Request;
@@ -42,7 +44,7 @@ public final class BucketListener implements Subscriber {
   private final AsyncExchange exchange;
   private final AccessControl control;
   private final Target bucket;
-  private final EventRule wanted;
+  private final EventFilter wanted;
   private final Duration ping;
   private Optional<AccessToken> token;
 
@@ -64,14 +66,20 @@ public final class BucketListener implements Subscriber {
               }
             });
     NotificationConfiguration.requireSent(events);
+    if (events.stream().anyMatch(name -> name.matches(EventRule.CREATED + "(Copy|Post)"))
+        && events.stream().noneMatch(EventType.PUT::isMeantBy)) {
+      throw S3Error.notImplemented(
+          "listening only to copies or forms. A listener gets them as " + EventType.PUT.s3Name());
+    }
     Parameters parameters = request.parameters();
     this.wanted =
         new EventRule(
-            "",
-            EventRule.arnOf("listener"),
-            events,
-            NotificationConfiguration.plain("prefix", parameters.text("prefix")),
-            NotificationConfiguration.plain("suffix", parameters.text("suffix")));
+                "",
+                EventRule.arnOf("listener"),
+                events,
+                NotificationConfiguration.plain("prefix", parameters.text("prefix")),
+                NotificationConfiguration.plain("suffix", parameters.text("suffix")))
+            .filter();
     this.ping =
         Duration.ofSeconds(
             Math.min(
@@ -118,7 +126,7 @@ public final class BucketListener implements Subscriber {
     boolean withMetadata = token.map(it -> it.mayForAll(Action.GET_OBJECT, prefix())).orElse(true);
     String lines =
         S3Event.of(page)
-            .filter(event -> event.isWantedBy(wanted))
+            .filter(event -> event.mayBeWantedBy(wanted))
             .map(event -> event.forListener(withAuthor, withMetadata))
             .collect(Collectors.joining());
     if (!exchange.committed()) {

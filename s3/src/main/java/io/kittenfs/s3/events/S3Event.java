@@ -5,7 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kittenfs.api.ListingEntry;
 import io.kittenfs.feed.FeedReader;
 import io.kittenfs.http.RequestNotes;
-import io.kittenfs.model.EventRule;
+import io.kittenfs.model.EventFilter;
+import io.kittenfs.model.EventType;
 import io.kittenfs.s3.operations.Listings;
 import io.kittenfs.s3.operations.ObjectFields;
 import io.kittenfs.wire.ObjectChange;
@@ -22,40 +23,49 @@ import java.util.stream.Stream;
  * A change of an object, with the fields that MinIO sends. Those about its request are empty, since
  * no write stores them.
  */
-public record S3Event(ObjectChange change) {
+public record S3Event(EventType type, ObjectChange change) {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
           .withZone(ZoneOffset.UTC);
 
-  /** The events of a page about one bucket, the oldest first. */
+  /**
+   * The events of a page of the feed, the oldest first. The feed has only states, so a copy or a
+   * form counts as the upload that it looks like.
+   */
   public static Stream<S3Event> of(FeedReader.Page page) {
     return page.changes().stream()
         .map(ObjectChange::of)
         .sorted(Comparator.comparingLong(ObjectChange::sequence))
-        .map(S3Event::new)
-        .filter(event -> !event.object().isEmpty());
+        .map(change -> new S3Event(likelyTypeOf(change), change));
+  }
+
+  private static EventType likelyTypeOf(ObjectChange change) {
+    if (change.value() == null) {
+      return change.version() == null ? EventType.DELETE : EventType.DELETE_MARKER_CREATED;
+    }
+    return change.value().partsMd5() == null ? EventType.PUT : EventType.COMPLETE_MULTIPART_UPLOAD;
   }
 
   private String object() {
     return change.key().substring(change.key().indexOf('/') + 1);
   }
 
-  private String name() {
-    if (change.value() == null) {
-      return EventRule.REMOVED + (change.version() == null ? "Delete" : "DeleteMarkerCreated");
-    }
-    return EventRule.CREATED
-        + (change.value().partsMd5() == null ? "Put" : "CompleteMultipartUpload");
-  }
-
-  public boolean isWantedBy(EventRule rule) {
-    return rule.matches(name(), object());
+  /**
+   * Whether a filter wants this event of the feed. Any upload there may have been a copy or a form.
+   */
+  public boolean mayBeWantedBy(EventFilter filter) {
+    return filter.matches(type, change.key())
+        || (type.creates() && filter.matches(EventType.COPY, change.key()))
+        || (type == EventType.PUT && filter.matches(EventType.POST, change.key()));
   }
 
   /** The body for a webhook. */
   public String forWebhook() {
     ObjectNode body =
-        JsonNodeFactory.instance.objectNode().put("EventName", name()).put("Key", change.key());
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("EventName", type.s3Name())
+            .put("Key", change.key());
     // As Go escapes a query.
     String key =
         URLEncoder.encode(object(), StandardCharsets.UTF_8).replace("*", "%2A").replace("%7E", "~");
@@ -78,7 +88,7 @@ public record S3Event(ObjectChange change) {
         .put("eventSource", "minio:s3")
         .put("awsRegion", "")
         .put("eventTime", TIME.format(change.happenedAt()))
-        .put("eventName", name());
+        .put("eventName", type.s3Name());
     record.putObject("userIdentity").put("principalId", author);
     record
         .putObject("requestParameters")

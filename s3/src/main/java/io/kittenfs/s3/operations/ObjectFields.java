@@ -20,6 +20,7 @@ import io.kittenfs.keys.ValueHeaders;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.keys.ValueTags;
 import io.kittenfs.keys.WriteResult;
+import io.kittenfs.model.EventType;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.RepresentationFields;
@@ -181,7 +182,8 @@ public final class ObjectFields {
         Conditions.ofPut(conditions(request)),
         idempotencyKey(request).map(key -> key.forCopy(List.of(source.text(), fields))),
         request.signer().holds(),
-        request.signer().author());
+        request.signer().author(),
+        EventType.COPY);
   }
 
   /** The fields of a request that are stored with the value. */

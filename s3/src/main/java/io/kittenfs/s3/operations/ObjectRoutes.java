@@ -16,6 +16,7 @@ import io.kittenfs.keys.ReadSource;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.keys.ValueTags;
 import io.kittenfs.keys.WriteResult;
+import io.kittenfs.model.EventType;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
@@ -62,8 +63,8 @@ public final class ObjectRoutes {
     this.scheduler = scheduler;
   }
 
-  private static PutOptions options(S3Request request) {
-    return ObjectFields.stored(request).with(ObjectFields.ofPut(request));
+  private static PutOptions options(S3Request request, EventType event) {
+    return ObjectFields.stored(request).with(ObjectFields.ofPut(request).as(event));
   }
 
   private static PutOptions withChecksum(PutOptions options, CheckedBody body) {
@@ -77,7 +78,7 @@ public final class ObjectRoutes {
       return NonBlockingRoute.NEEDS_THREAD;
     }
     return keys.forRequest(request.requestId())
-        .tryPut(key, withChecksum(options(request), body), body.bytes())
+        .tryPut(key, withChecksum(options(request, EventType.PUT), body), body.bytes())
         .thenApply(
             result -> {
               result.ifPresent(
@@ -97,8 +98,13 @@ public final class ObjectRoutes {
 
   /** PUT with a body. */
   public void put(S3Request request, Target target) throws IOException {
+    put(request, target, EventType.PUT);
+  }
+
+  /** The same with another type of event. */
+  public void put(S3Request request, Target target, EventType event) throws IOException {
     Key key = target.key();
-    PutOptions options = options(request);
+    PutOptions options = options(request, event);
     CheckedBody body = CheckedBody.of(request);
     answerStored(
         request,

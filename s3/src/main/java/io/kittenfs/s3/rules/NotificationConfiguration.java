@@ -5,21 +5,19 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.EventRule;
+import io.kittenfs.model.EventType;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Xml;
 import io.kittenfs.s3.protocol.XmlBody;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The rules for the events of a bucket, as a document of S3. */
 public final class NotificationConfiguration {
   private static final String ROOT = "NotificationConfiguration";
   private static final String RULE = "QueueConfiguration";
-  private static final Pattern SENT =
-      Pattern.compile(
-          "s3:Object(Created:(\\*|Put|CompleteMultipartUpload)|Removed:(\\*|Delete|DeleteMarkerCreated))");
 
   private NotificationConfiguration() {}
 
@@ -91,12 +89,7 @@ public final class NotificationConfiguration {
     }
     boolean hasAllUploads = events.contains(EventRule.CREATED + "*");
     for (String event : events) {
-      if (event.matches(EventRule.CREATED + "(Copy|Post)")) {
-        if (!hasAllUploads && !events.contains(EventRule.CREATED + "Put")) {
-          throw S3Error.notImplemented(
-              event + " alone. Copies and forms are reported as " + EventRule.CREATED + "Put");
-        }
-      } else if (!SENT.matcher(event).matches()
+      if (Stream.of(EventType.values()).noneMatch(type -> type.isMeantBy(event))
           && !(event.equals(EventRule.READS)
               && hasAllUploads
               && events.contains(EventRule.REMOVED + "*"))) {

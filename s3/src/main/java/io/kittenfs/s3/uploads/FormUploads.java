@@ -5,6 +5,7 @@ import io.kittenfs.access.Action;
 import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.request.MediaTypes;
+import io.kittenfs.model.EventType;
 import io.kittenfs.s3.body.Form;
 import io.kittenfs.s3.operations.Buckets;
 import io.kittenfs.s3.operations.Encryption;
@@ -87,7 +88,7 @@ public final class FormUploads {
     asPut.setSigner(signer);
     locks.requirePossible(asPut, target);
     encryption.admit(request, form.field(Encryption.HEADER).filter(it -> !it.isBlank()));
-    objects.put(asPut, target);
+    objects.put(asPut, target, EventType.POST);
     put.answered().forEach(field -> request.header(field.getName(), field.getValue()));
     answer(request, form, target, put.answered().get("ETag"));
   }

@@ -25,6 +25,7 @@ import io.kittenfs.keys.WriteResult;
 import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.Checksum;
 import io.kittenfs.model.Digests;
+import io.kittenfs.model.EventType;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.PartKey;
@@ -315,7 +316,7 @@ public final class MultipartUploads {
       return;
     }
     RepresentationFields fields = upload(id, target).fields().without(RepresentationFields.MD5);
-    ChangeOptions change = ObjectFields.ofPut(request);
+    ChangeOptions change = ObjectFields.ofPut(request).as(EventType.COMPLETE_MULTIPART_UPLOAD);
     ClusterKeys cluster = keys.forRequest(request.requestId());
     List<ObjectChecksum> checksums = ObjectChecksum.of(request);
     KeepAliveResponse answer = new KeepAliveResponse(request, scheduler);

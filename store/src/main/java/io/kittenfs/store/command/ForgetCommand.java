@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Removes records of a layer after some time.
+ * Removes records of a layer after some time, or events that were delivered.
  *
  * @param slot the slot of all these records
  * @param layer not {@link Layer#VALUES}
@@ -21,8 +21,11 @@ public record ForgetCommand(int slot, Layer layer, List<KeyHash> hashes, long up
   @Override
   public Void apply(StoreTransaction transaction) {
     SlotState state = transaction.view().owned(slot);
-    // Then the digest of a move covers the history, so its destination must learn of each change.
-    boolean isExact = Layer.FORMER.contains(layer) && transaction.view().needsFormat5();
+    // The destination of a move must learn of these removals: its digest covers the history, and it
+    // would send an old event after newer ones.
+    boolean isExact =
+        layer == Layer.EVENTS
+            || (Layer.FORMER.contains(layer) && transaction.view().needsFormat5());
     if (isExact && state.role() == SlotRole.FROZEN) {
       return null;
     }

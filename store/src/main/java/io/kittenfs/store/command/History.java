@@ -3,6 +3,7 @@ package io.kittenfs.store.command;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
+import io.kittenfs.model.EventType;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.ObjectLock;
@@ -10,6 +11,7 @@ import io.kittenfs.model.Origin;
 import io.kittenfs.model.Origin.Trait;
 import io.kittenfs.model.Span;
 import io.kittenfs.model.Timeline;
+import io.kittenfs.model.VersionId;
 import io.kittenfs.model.Versioning;
 import io.kittenfs.store.record.ExpiryTime;
 import io.kittenfs.store.record.HistoryEntry;
@@ -136,7 +138,7 @@ final class History {
                         .with(timeline)
                         .with(Trait.RESTORED, isRestored && !retention.isOfFormat4())));
     displaceNullVersion(version);
-    show(stored);
+    create(stored);
     if (isRestored) {
       stored.blob().ifPresent(transaction::forgetDeadBlob);
     }
@@ -169,7 +171,7 @@ final class History {
             .withOrigin(new Origin(version, Set.of(Trait.HAS_ID), retention.author(), ""));
     HistoryEntry holder = entries().holder(old);
     StoredRecord restored = twins().moveBytes(holder, twins().join(old, transaction.dated(copy)));
-    show(restored);
+    create(restored);
     restored.blob().ifPresent(transaction::forgetDeadBlob);
     return restored;
   }
@@ -205,6 +207,7 @@ final class History {
         transaction.dated(
             changed.withOrigin(origin).withVersion(transaction.nextVersion(time.millis()))));
     transaction.changed(slot, state, key.hash(), key);
+    transaction.events().created(slot, row.orElseThrow().metadata(), time.millis());
   }
 
   /** Gives a version other fields. Its value and its id stay. */
@@ -224,6 +227,16 @@ final class History {
         .with(Trait.HAS_ID, versioning == Versioning.ENABLED);
   }
 
+  /** As {@link #show}, with an event. */
+  private void create(StoredRecord record) {
+    show(record);
+    transaction.events().created(slot, record.metadata(), time.millis());
+  }
+
+  private void reportRemoval(EventType type, Optional<VersionId> id) {
+    transaction.events().removed(slot, key, type, id, retention.author(), time.millis());
+  }
+
   /** Puts a record in the place of the present one. */
   private void show(StoredRecord record) {
     Optional<StoredRecord> replaced = present();
@@ -238,14 +251,29 @@ final class History {
   Optional<StoredRecord> delete(long version) {
     displaceNullVersion(version);
     Optional<StoredRecord> deleted = hasVersions() ? row : present();
+    boolean hadRow = hasRow();
     hide();
     deleted.ifPresent(value -> retire(value, version));
-    return hasVersions() ? Optional.of(mark(version)) : Optional.empty();
+    if (!hasVersions()) {
+      if (hadRow) {
+        reportRemoval(EventType.DELETE, Optional.empty());
+      }
+      return Optional.empty();
+    }
+    StoredRecord marker = mark(version);
+    reportRemoval(EventType.DELETE_MARKER_CREATED, Optional.of(marker.metadata().versionId()));
+    return Optional.of(marker);
   }
 
   /** Removes the record among the values, if there is one, and keeps nothing of it. */
   void drop() {
-    row.ifPresent(record -> twins().leave(new HistoryEntry(Layer.VALUES, record), same -> hide()));
+    row.ifPresent(
+        record -> {
+          twins().leave(new HistoryEntry(Layer.VALUES, record), same -> hide());
+          reportRemoval(
+              EventType.DELETE,
+              Optional.of(record.metadata().versionId()).filter(any -> hasVersions()));
+        });
   }
 
   private void hide() {
@@ -351,6 +379,14 @@ final class History {
     twins().leave(former, this::removeRow);
   }
 
+  /** As {@link #remove}, with an event if the entry is a version. Values for undo have had one. */
+  void destroy(HistoryEntry former) {
+    remove(former);
+    if (former.layer() == Layer.VERSIONS) {
+      reportRemoval(EventType.DELETE, Optional.of(former.metadata().versionId()));
+    }
+  }
+
   private void removeRow(HistoryEntry former) {
     transaction.remove(slot, former.layer().in(generation), former.address(), former.record());
     transaction.logChange(slot, state, former.address());
@@ -365,7 +401,7 @@ final class History {
       transaction.nextVersion(time.millis());
       drop();
     } else {
-      remove(entry);
+      destroy(entry);
     }
     if (wasNewest) {
       nextVersionBelow(entry).filter(next -> !next.isMarker()).ifPresent(this::promote);
@@ -420,7 +456,7 @@ final class History {
       add(Layer.VERSIONS, saved.withVersion(saved.metadata().id()));
     } else {
       long version = transaction.nextVersion(time.millis());
-      show(
+      create(
           transaction.dated(
               saved
                   .with(resumed(new HistoryEntry(Layer.VERSIONS, saved), version))

@@ -109,6 +109,7 @@ public final class MoveInCommand {
       KeyHash hash = incoming.hash();
       if (incoming.layer() == Layer.VALUES) {
         Layer.FORMER.forEach(layer -> transaction.remove(layer, slot, generation, hash));
+        transaction.remove(Layer.EVENTS, slot, generation, hash);
       }
       if (incoming.record().isPresent()) {
         transaction.put(incoming.layer(), slot, generation, hash, incoming.record().get());

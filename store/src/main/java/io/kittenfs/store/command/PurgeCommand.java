@@ -50,7 +50,7 @@ public record PurgeCommand(int slot, Key key, Removal removal, long below, long 
         found.stream()
             .filter(entry -> !entry.metadata().modified().isBefore(removal.since()))
             .toList();
-    unwanted.forEach(history::remove);
+    unwanted.forEach(history::destroy);
     return new Step(
         unwanted.stream().findFirst().map(HistoryEntry::readable),
         found.size() < MAX_ENTRIES ? 0 : Iterables.getLast(found).id());

@@ -140,7 +140,9 @@ public final class StoreCodec implements CommandCodec {
           format(NEWEST_VERSION, 80, GapsCommand.Recovered.class),
           format(NEWEST_VERSION, 81, CountCommand.AddOverhead.class),
           format(NEWEST_VERSION, 82, SavedObjectCommand.class),
-          format(NEWEST_VERSION, 83, AddVersionCommand.OfFormat7.class));
+          format(NEWEST_VERSION, 83, AddVersionCommand.OfFormat7.class),
+          format(NEWEST_VERSION, 84, EventRulesCommand.class),
+          format(NEWEST_VERSION, 85, NamedPutCommand.class));
 
   private static final Map<Integer, Format> BY_TAG = Maps.uniqueIndex(FORMATS, Format::tag);
   private static final Map<Class<?>, Format> BY_TYPE = Maps.uniqueIndex(FORMATS, Format::type);

@@ -70,6 +70,8 @@ public sealed interface StoreCommand<R> extends Command<R>
         CountCommand.Step,
         CountCommand.AddOverhead,
         WriteRulesCommand,
+        EventRulesCommand,
+        NamedPutCommand,
         JoinCommand,
         GapsCommand.Begin,
         GapsCommand.Merge,

@@ -59,6 +59,7 @@ public final class StoreStateMachine implements StateMachine {
         throw new Refusal(ErrorCode.CONFLICT, "This group was dissolved and accepts no slots.");
       }
       R result = change.apply(transaction);
+      transaction.events().write(transaction);
       transaction.locks().check();
       assert transaction.removals().allows(change) : "a removal without a cause: " + change;
       transaction.usage().write();

@@ -1,10 +1,13 @@
 package io.kittenfs.store.command;
 
+import com.google.common.collect.MapDifference;
+import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import com.google.common.primitives.Bytes;
 import com.google.common.primitives.Longs;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.log.Transaction;
+import io.kittenfs.model.EventFilter;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
@@ -15,6 +18,7 @@ import io.kittenfs.store.record.BucketRows;
 import io.kittenfs.store.record.Checkpoint;
 import io.kittenfs.store.record.CountProgress;
 import io.kittenfs.store.record.Counters;
+import io.kittenfs.store.record.EventRows;
 import io.kittenfs.store.record.Formats;
 import io.kittenfs.store.record.GenerationState;
 import io.kittenfs.store.record.IndexState;
@@ -32,6 +36,7 @@ import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.record.StoredRecord;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -50,6 +55,7 @@ final class StoreTransaction {
   private final LockGuard locks;
   private final GapRecorder gaps;
   private final RemovalGuard removals;
+  private final EventRecorder events;
   private final Retention retention;
 
   StoreTransaction(Transaction txn, ChangeListener listener) {
@@ -60,6 +66,7 @@ final class StoreTransaction {
         new LockGuard(new StoreView(txn::get)),
         new GapRecorder(txn),
         new RemovalGuard(new StoreView(txn::get)),
+        new EventRecorder(new StoreView(txn::get)),
         Retention.NONE);
   }
 
@@ -70,7 +77,9 @@ final class StoreTransaction {
       LockGuard locks,
       GapRecorder gaps,
       RemovalGuard removals,
+      EventRecorder events,
       Retention retention) {
+    this.events = events;
     this.removals = removals;
     this.gaps = gaps;
     this.locks = locks;
@@ -83,7 +92,7 @@ final class StoreTransaction {
 
   /** This transaction for a command that treats the value that it displaces in this way. */
   StoreTransaction with(Retention other) {
-    return new StoreTransaction(txn, listener, usage, locks, gaps, removals, other);
+    return new StoreTransaction(txn, listener, usage, locks, gaps, removals, events, other);
   }
 
   Retention retention() {
@@ -132,6 +141,10 @@ final class StoreTransaction {
     return removals;
   }
 
+  EventRecorder events() {
+    return events;
+  }
+
   void putCounted(CountProgress progress) {
     txn.put(RowKeys.countProgress(), progress.next());
   }
@@ -141,7 +154,19 @@ final class StoreTransaction {
   }
 
   void putRules(WriteRules rules) {
-    Sets.difference(BucketRows.rules(txn.residentRows()).buckets(), rules.buckets())
+    WriteRules before = BucketRows.rules(txn.residentRows());
+    MapDifference<String, List<EventFilter>> filters =
+        Maps.difference(before.events(), rules.events());
+    filters
+        .entriesOnlyOnLeft()
+        .keySet()
+        .forEach(bucket -> txn.delete(RowKeys.eventFilters(bucket)));
+    Sets.difference(rules.events().keySet(), filters.entriesInCommon().keySet())
+        .forEach(
+            bucket ->
+                txn.put(
+                    RowKeys.eventFilters(bucket), EventRows.encode(rules.events().get(bucket))));
+    Sets.difference(before.buckets(), rules.buckets())
         .forEach(bucket -> txn.delete(RowKeys.quota(bucket)));
     for (String bucket : rules.buckets()) {
       byte[] row = BucketRows.encode(rules, bucket);
@@ -436,7 +461,7 @@ final class StoreTransaction {
   private static Optional<Instant> time(int generation, StoredRecord record) {
     return switch (Layer.of(generation)) {
       case VALUES -> record.metadata().expires();
-      case VERSIONS -> Optional.empty();
+      case VERSIONS, EVENTS -> Optional.empty();
       default -> Optional.of(record.metadata().written());
     };
   }
@@ -447,6 +472,7 @@ final class StoreTransaction {
       case VALUES -> Optional.of(RowKeys.name(key.utf8()));
       case KEPT, HELD, VERSIONS -> Optional.of(RowKeys.keptName(key.utf8()));
       case MARKS -> Optional.of(RowKeys.markName(key.utf8()));
+      case EVENTS -> Optional.of(RowKeys.eventName(key.utf8()));
       case ANSWERS -> Optional.empty();
     };
   }

@@ -1,5 +1,6 @@
 package io.kittenfs.store.command;
 
+import io.kittenfs.model.EventFilter;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.WriteRules;
 import io.kittenfs.store.record.BucketRows;
@@ -15,7 +16,7 @@ import java.util.TreeMap;
  */
 public record WriteRulesCommand(long version, List<Key> buckets, List<byte[]> rows)
     implements StoreCommand<Void> {
-  /** The command for these rules. */
+  /** The command for these rules, without their filters for events. */
   public static WriteRulesCommand of(WriteRules rules) {
     return new WriteRulesCommand(
         rules.version(),
@@ -25,13 +26,17 @@ public record WriteRulesCommand(long version, List<Key> buckets, List<byte[]> ro
 
   @Override
   public Void apply(StoreTransaction transaction) {
+    apply(transaction, new TreeMap<>());
+    return null;
+  }
+
+  void apply(StoreTransaction transaction, SortedMap<String, List<EventFilter>> events) {
     if (version > transaction.view().writeVersion()) {
       SortedMap<String, byte[]> byBucket = new TreeMap<>();
       for (int i = 0; i < buckets.size(); i++) {
         byBucket.put(buckets.get(i).text(), rows.get(i));
       }
-      transaction.putRules(BucketRows.rules(version, byBucket));
+      transaction.putRules(BucketRows.rules(version, byBucket).withEvents(version, events));
     }
-    return null;
   }
 }

@@ -84,15 +84,7 @@ final class ChangedKeys {
 
   private ListedKey present(Metadata value) {
     return isOfObjects
-        ? new ObjectChange(
-                value.key().text(),
-                value.version(),
-                ListedKey.entryOf(value),
-                value.fields().values(),
-                value.hasId() ? new VersionId(value.id()).text() : null,
-                value.origin().sender(),
-                dateOf(value))
-            .listed()
+        ? ObjectChange.stored(value, value.version(), dateOf(value)).listed()
         : ListedKey.of(value);
   }
 

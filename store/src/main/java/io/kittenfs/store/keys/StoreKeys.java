@@ -338,7 +338,8 @@ public final class StoreKeys implements KeyOperations {
         options.times(),
         change.holds(),
         joins,
-        change.author());
+        change.author(),
+        change.event());
   }
 
   static WriteResult result(Stored stored) {

@@ -91,8 +91,9 @@ public final class CountersCheck {
       readRows(cursor, RowKeys.liveBlobs(), (key, value) -> blobs++);
       readRows(cursor, RowKeys.names(), (key, value) -> addNames(NameEntry.decode(value)));
       readRows(cursor, RowKeys.keptNames(), (key, value) -> addNames(NameEntry.decode(value)));
-      readRows(
-          cursor, RowKeys.markName(new byte[0]), (key, value) -> addNames(NameEntry.decode(value)));
+      for (byte[] index : List.of(RowKeys.markName(new byte[0]), RowKeys.eventName(new byte[0]))) {
+        readRows(cursor, index, (key, value) -> addNames(NameEntry.decode(value)));
+      }
       readRows(
           cursor,
           RowKeys.records(),

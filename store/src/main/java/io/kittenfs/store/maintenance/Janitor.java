@@ -141,7 +141,7 @@ public final class Janitor implements Leadership, AutoCloseable {
     this.horizons = horizons;
     this.indexes = indexes;
     this.usage = usage;
-    this.rules = new RuleUpdates(database, log, options.buckets());
+    this.rules = new RuleUpdates(database, log, options);
     this.gaps = new GapUpdates(database, log, options, clock);
     this.reportedAt = clock.steady().getAsLong() - REPORT_PAUSE.toNanos();
     this.changing = new Mutex(clock.scheduler());

@@ -114,12 +114,22 @@ public final class BucketRows {
 
   /** The rules among the resident rows of a store. */
   public static WriteRules rules(NavigableMap<byte[], byte[]> resident) {
+    long version = new StoreView(resident::get).writeVersion();
+    return rules(version, byBucket(resident, RowKeys.quota("")))
+        .withEvents(
+            version,
+            Maps.transformValues(
+                byBucket(resident, RowKeys.eventFilters("")),
+                row -> Formats.decode(row, EventRows::filters)));
+  }
+
+  private static SortedMap<String, byte[]> byBucket(
+      NavigableMap<byte[], byte[]> resident, byte[] prefix) {
     SortedMap<String, byte[]> rows = new TreeMap<>();
-    byte[] prefix = RowKeys.quota("");
     resident
         .subMap(prefix, Bytes.concat(prefix, new byte[] {(byte) 0xff}))
         .forEach((key, row) -> rows.put(RowKeys.bucketOf(key, prefix), row));
-    return rules(new StoreView(resident::get).writeVersion(), rows);
+    return rows;
   }
 
   /** The rules in these rows, by bucket. */

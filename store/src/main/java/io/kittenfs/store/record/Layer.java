@@ -29,7 +29,10 @@ public enum Layer {
    * Old versions and delete markers, any number for each key. They stay until they are removed by
    * id.
    */
-  VERSIONS(1 << 27, 7);
+  VERSIONS(1 << 27, 7),
+
+  /** Events that wait for a webhook, each under the hash of its own name. */
+  EVENTS(1 << 26, 8);
 
   /** Those with the history of keys. */
   public static final ImmutableSet<Layer> FORMER = Sets.immutableEnumSet(KEPT, HELD, VERSIONS);

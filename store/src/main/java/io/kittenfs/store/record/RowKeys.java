@@ -21,6 +21,7 @@ import java.util.Arrays;
  *                                    expires
  * u name                             the same as n for unfinished uploads, by their UploadName
  * t key                              the same for keys with a mark
+ * q name                             the same for events that wait, by their names in an EventQueue
  * e slot(2) generation(4) expires(8) hash(32)   a record that expires
  * x slot(2) generation(4) written(8) hash(32)   a record of another layer
  * c slot(2) move(8) index(8) hash(32)           a key that this command changed while the slot moved
@@ -53,12 +54,12 @@ public final class RowKeys {
    * a compaction. The records come first.
    */
   public static byte[] diskFamilies() {
-    return new byte[] {'r', 'n', 'k', 'o', 'u', 't', 'e', 'x', 'c', 'b', 'd'};
+    return new byte[] {'r', 'n', 'k', 'o', 'u', 't', 'e', 'x', 'c', 'b', 'd', 'q'};
   }
 
   /** The first key bytes of the rows that lists walk through. */
   public static byte[] nameFamilies() {
-    return new byte[] {'n', 'k', 'o', 'u', 't'};
+    return new byte[] {'n', 'k', 'o', 'u', 't', 'q'};
   }
 
   /** The key of the {@link LastVersion}. */
@@ -285,6 +286,11 @@ public final class RowKeys {
     return ascii("mquota/" + bucket);
   }
 
+  /** The key of a bucket's filters for events, or the prefix of all such keys. */
+  public static byte[] eventFilters(String bucket) {
+    return ascii("mquota-events/" + bucket);
+  }
+
   /** The name of the bucket in a key with this prefix. */
   public static String bucketOf(byte[] databaseKey, byte[] prefix) {
     return new String(
@@ -296,7 +302,7 @@ public final class RowKeys {
     return ascii("mquotas");
   }
 
-  /** Whether this is the key of a quota, or of their version. */
+  /** Whether this is the key of any rules for writes, or of their version. */
   public static boolean isOfQuotas(byte[] databaseKey) {
     return Bytes.indexOf(databaseKey, ascii("mquota")) == 0;
   }
@@ -343,6 +349,11 @@ public final class RowKeys {
   /** The key of a name in the index of marks. */
   public static byte[] markName(byte[] utf8) {
     return prefixed('t', utf8);
+  }
+
+  /** The key of a name in the index of events. */
+  public static byte[] eventName(byte[] utf8) {
+    return prefixed('q', utf8);
   }
 
   /** The key of the number of recoveries of its group that the horizons reflect. */

@@ -4,6 +4,7 @@ import com.google.common.primitives.Longs;
 import io.kittenfs.error.NotOwnerException;
 import io.kittenfs.error.SlotFrozenException;
 import io.kittenfs.model.BucketName;
+import io.kittenfs.model.EventFilter;
 import io.kittenfs.model.Gap;
 import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Key;
@@ -158,6 +159,15 @@ public final class StoreView {
         : read(RowKeys.quota(BucketName.of(key).orElseThrow()), BucketRows::lock);
   }
 
+  /** The filters for events that changes of a key obey here. */
+  public List<EventFilter> eventFilters(Key key) {
+    return writeVersion() == 0
+        ? List.of()
+        : BucketName.of(key)
+            .map(bucket -> read(RowKeys.eventFilters(bucket), EventRows::filters))
+            .orElse(List.of());
+  }
+
   /** The entry of a key in the index of former values. */
   public NameEntry formerName(int slot, Key key) {
     return name(RowKeys.keptName(key.utf8())).orElseGet(() -> NameEntry.empty(slot));
@@ -255,7 +265,8 @@ public final class StoreView {
         .plus(counters(slot, Layer.HELD))
         .plus(counters(slot, Layer.VERSIONS))
         .plus(counters(slot, Layer.MARKS))
-        .plus(counters(slot, Layer.ANSWERS));
+        .plus(counters(slot, Layer.ANSWERS))
+        .plus(counters(slot, Layer.EVENTS));
   }
 
   /**

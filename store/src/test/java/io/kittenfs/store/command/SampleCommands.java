@@ -3,6 +3,8 @@ package io.kittenfs.store.command;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
+import io.kittenfs.model.EventFilter;
+import io.kittenfs.model.EventType;
 import io.kittenfs.model.Gap;
 import io.kittenfs.model.GivenOrigin;
 import io.kittenfs.model.GivenTimes;
@@ -328,6 +330,21 @@ final class SampleCommands {
             now,
             false,
             put));
+    all.put(
+        "EventRulesCommand",
+        EventRulesCommand.of(
+            new WriteRules(epoch, ImmutableSortedMap.of())
+                .withEvents(
+                    epoch,
+                    ImmutableSortedMap.of(
+                        "box",
+                        List.of(
+                            new EventFilter(
+                                "scan",
+                                Set.of(EventType.COPY, EventType.DELETE),
+                                "in/",
+                                ".jpg"))))));
+    all.put("NamedPutCommand", new NamedPutCommand("COPY", put));
     return all;
   }
 

@@ -27,7 +27,7 @@ import java.util.function.Function;
 public final class MoveRoutes {
   private static final int BUFFER_BYTES = 64 << 10;
   private static final int ARRIVALS_BYTES = 64 << 10;
-  private static final int RULES_BYTES = 400 << 10;
+  private static final int RULES_BYTES = 2 << 20;
   private static final String GROUP = KvProtocol.GROUP;
 
   private static final String NO_ARRIVALS =

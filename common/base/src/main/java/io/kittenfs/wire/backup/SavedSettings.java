@@ -86,7 +86,8 @@ public record SavedSettings(
   /** Whether any bucket has a setting that each write must obey. */
   public boolean hasWriteRules() {
     return hasQuotas()
-        || buckets.values().stream().anyMatch(it -> it.versioning() != Versioning.OFF);
+        || buckets.values().stream()
+            .anyMatch(it -> it.versioning() != Versioning.OFF || !it.events().isEmpty());
   }
 
   /** Whether any bucket has a quota. */

@@ -1,0 +1,130 @@
+package io.kittenfs.master.notify;
+
+import com.google.common.math.LongMath;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.keys.GroupFeeds;
+import io.kittenfs.model.EventQueue;
+import io.kittenfs.model.SlotTable;
+import io.kittenfs.wire.EventPage;
+import io.kittenfs.wire.EventRequest;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+
+/**
+ * Surveys the events that wait in all groups, and drops some. Thread-safe.
+ *
+ * @param limit the most events that may wait in all queues together
+ */
+record Backlog(GroupFeeds feeds, EventNotes notes, long limit) {
+  /** The oldest event of a queue in a group. */
+  record Head(int group, EventQueue queue, long sequence) {}
+
+  /**
+   * What waits.
+   *
+   * @param isComplete whether it covers all slots, and each of them obeys the present rules
+   */
+  record Survey(List<Head> heads, long waiting, boolean isComplete) {
+    static final Survey NONE = new Survey(List.of(), 0, false);
+
+    /** Whether it shows for certain that nothing waits. */
+    boolean isEmpty() {
+      return isComplete && heads.isEmpty();
+    }
+
+    /** The same after a change that it does not cover. */
+    Survey outdated() {
+      return new Survey(heads, waiting, false);
+    }
+
+    Survey without(Predicate<EventQueue> queues) {
+      return new Survey(
+          heads.stream().filter(head -> !queues.test(head.queue())).toList(), waiting, isComplete);
+    }
+  }
+
+  /** Leaves out the groups that do not answer. */
+  Survey survey(long writeVersion) {
+    List<Head> heads = new ArrayList<>();
+    long waiting = 0;
+    int slots = 0;
+    for (int group : feeds.groups()) {
+      EventPage page;
+      try {
+        page = feeds.events(group, EventRequest.SURVEY);
+      } catch (KittenException e) {
+        continue;
+      }
+      for (EventPage.Entry event : page.events()) {
+        heads.add(
+            new Head(group, EventQueue.of(event.name()), EventQueue.sequenceOf(event.name())));
+      }
+      waiting += page.waiting();
+      slots += page.writeVersion() >= writeVersion ? page.slots() : 0;
+    }
+    if (slots != SlotTable.SLOTS) {
+      feeds.refresh();
+    }
+    return new Survey(heads, waiting, slots == SlotTable.SLOTS);
+  }
+
+  /**
+   * Drops the oldest events if there are too many, and returns their queue. It makes room for a
+   * tenth of the limit, so that a receiver misses few spans of time.
+   */
+  Optional<EventQueue> trim(Survey survey) {
+    if (survey.waiting() <= limit) {
+      return Optional.empty();
+    }
+    Optional<EventQueue> oldest =
+        survey.heads().stream().min(Comparator.comparingLong(Head::sequence)).map(Head::queue);
+    oldest.ifPresent(
+        queue -> {
+          List<Head> parts =
+              survey.heads().stream().filter(it -> it.queue().equals(queue)).toList();
+          long share =
+              LongMath.divide(survey.waiting() - limit / 10 * 9, parts.size(), RoundingMode.UP);
+          parts.forEach(part -> trim(part, share));
+        });
+    return oldest;
+  }
+
+  private void trim(Head head, long count) {
+    List<String> done = List.of();
+    for (long left = count; ; left -= done.size()) {
+      int wanted = (int) Math.min(EventRequest.MAX_EVENTS, Math.max(1, left));
+      List<EventPage.Entry> events =
+          feeds
+              .events(head.group(), new EventRequest(done, head.queue().prefix(), wanted, true))
+              .events();
+      if (left <= 0 || events.isEmpty()) {
+        return;
+      }
+      notes.addLoss(head.queue(), LostEvents.of(events));
+      done = events.stream().map(EventPage.Entry::name).toList();
+    }
+  }
+
+  /**
+   * Drops the events of a queue in a group while a condition holds. Returns their number.
+   *
+   * @param goesOn asked before each page
+   */
+  long drop(Head head, BooleanSupplier goesOn) {
+    long dropped = 0;
+    List<String> done = List.of();
+    do {
+      EventRequest request =
+          new EventRequest(done, head.queue().prefix(), EventRequest.MAX_EVENTS, false);
+      dropped += done.size();
+      done =
+          feeds.events(head.group(), request).events().stream().map(EventPage.Entry::name).toList();
+    } while (!done.isEmpty() && goesOn.getAsBoolean());
+    return dropped;
+  }
+}

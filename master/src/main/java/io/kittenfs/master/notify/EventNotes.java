@@ -1,0 +1,151 @@
+package io.kittenfs.master.notify;
+
+import io.kittenfs.http.request.MediaTypes;
+import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.KeyListing;
+import io.kittenfs.keys.PutOptions;
+import io.kittenfs.keys.ReadOptions;
+import io.kittenfs.keys.ReplayableBody;
+import io.kittenfs.keys.Value;
+import io.kittenfs.keys.WriteResult;
+import io.kittenfs.model.EventQueue;
+import io.kittenfs.model.EventRule;
+import io.kittenfs.model.InternalKeys;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.ListScope;
+import io.kittenfs.tasks.Mutex;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.wire.ListedKey;
+import io.kittenfs.wire.WireJson;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What the masters remember about queues: their {@link LostEvents}, and their {@link
+ * CursorOfFormat6}. These are keys of the cluster, so the next master finds them. Thread-safe.
+ */
+final class EventNotes {
+  private static final int MAX_BYTES = 1 << 20;
+
+  /** No name of a webhook has a dot. */
+  private static final String LOST = ".lost";
+
+  private static final Pattern NAME =
+      Pattern.compile(
+          Pattern.quote(InternalKeys.EVENT_NOTES)
+              + "([^/]+)/("
+              + EventRule.TARGET_NAME
+              + ")(\\.lost)?");
+
+  private final ClusterKeys keys;
+  private final Map<EventQueue, LostEvents> losses = new ConcurrentSkipListMap<>();
+  private final Mutex changing;
+
+  EventNotes(ClusterKeys keys, Scheduler scheduler) {
+    this.keys = keys;
+    this.changing = new Mutex(scheduler);
+  }
+
+  private static Key keyOf(EventQueue queue, String suffix) {
+    return Key.of(InternalKeys.EVENT_NOTES + queue.bucket() + "/" + queue.target() + suffix);
+  }
+
+  /** Reads all losses anew, and returns the queues that have a cursor. */
+  List<EventQueue> load() {
+    return changing.call(
+        () -> {
+          List<EventQueue> withCursor = new ArrayList<>();
+          Map<EventQueue, LostEvents> found = new HashMap<>();
+          KeyListing all =
+              keys.list(
+                  ListScope.of(InternalKeys.EVENT_NOTES), Optional.empty(), Integer.MAX_VALUE);
+          for (Optional<ListedKey> next = all.next(); next.isPresent(); next = all.next()) {
+            Matcher name = NAME.matcher(next.get().key().text());
+            if (name.matches()) {
+              EventQueue queue = new EventQueue(name.group(2), name.group(1));
+              if (name.group(3) == null) {
+                withCursor.add(queue);
+              } else {
+                storedLoss(queue).ifPresent(loss -> found.put(queue, loss));
+              }
+            }
+          }
+          losses.putAll(found);
+          losses.keySet().retainAll(found.keySet());
+          return withCursor;
+        });
+  }
+
+  /** As of the last {@link #load}, with the changes of this master since. */
+  Map<EventQueue, LostEvents> losses() {
+    return Collections.unmodifiableMap(losses);
+  }
+
+  void addLoss(EventQueue queue, LostEvents more) {
+    changing.run(
+        () -> {
+          LostEvents all = storedLoss(queue).map(more::and).orElse(more);
+          put(keyOf(queue, LOST), WireJson.write(all));
+          losses.put(queue, all);
+        });
+  }
+
+  void removeLoss(EventQueue queue) {
+    changing.run(
+        () -> {
+          keys.delete(keyOf(queue, LOST), ChangeOptions.NONE, true);
+          losses.remove(queue);
+        });
+  }
+
+  private Optional<LostEvents> storedLoss(EventQueue queue) {
+    return get(keyOf(queue, LOST)).map(EventNotes::parse);
+  }
+
+  /** An admin can store anything under such a key. */
+  private static LostEvents parse(byte[] json) {
+    try {
+      return Objects.requireNonNullElse(WireJson.read(json, LostEvents.class), LostEvents.UNKNOWN);
+    } catch (IOException e) {
+      return LostEvents.UNKNOWN;
+    }
+  }
+
+  Optional<String> cursor(EventQueue queue) {
+    return get(keyOf(queue, "")).map(bytes -> new String(bytes, StandardCharsets.US_ASCII));
+  }
+
+  void saveCursor(EventQueue queue, String cursor) {
+    put(keyOf(queue, ""), cursor.getBytes(StandardCharsets.US_ASCII));
+  }
+
+  void removeCursor(EventQueue queue) {
+    keys.delete(keyOf(queue, ""), ChangeOptions.NONE, true);
+  }
+
+  private Optional<byte[]> get(Key key) {
+    return keys.get(key, ReadOptions.NONE)
+        .map(
+            found -> {
+              try (Value value = found) {
+                return value.read(MAX_BYTES);
+              }
+            });
+  }
+
+  private void put(Key key, byte[] value) {
+    WriteResult unused =
+        keys.put(key, PutOptions.ofType(MediaTypes.BYTES), ReplayableBody.of(value));
+  }
+}

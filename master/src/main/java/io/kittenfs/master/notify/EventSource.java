@@ -1,0 +1,17 @@
+package io.kittenfs.master.notify;
+
+import io.kittenfs.s3.events.S3Event;
+import java.util.List;
+
+/** Events that wait for a webhook. Used by one thread. */
+interface EventSource {
+  /**
+   * Removes the events that are done, and returns the oldest ones that are left; empty at the end.
+   *
+   * @throws io.kittenfs.error.KittenException if they cannot be read now
+   */
+  List<S3Event> read();
+
+  /** Notes that the first events of the last {@link #read} are done. */
+  void done(int count);
+}

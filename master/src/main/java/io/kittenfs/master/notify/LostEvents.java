@@ -1,0 +1,33 @@
+package io.kittenfs.master.notify;
+
+import com.google.common.collect.Ordering;
+import io.kittenfs.wire.EventPage;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * The events of a queue that were dropped, so that its receiver lacks them.
+ *
+ * @param count at most so many
+ * @param first when the oldest one happened; null without any
+ * @param last likewise
+ * @param hasUnknown whether further ones may be missing, from before the stores queued events
+ */
+record LostEvents(long count, Instant first, Instant last, boolean hasUnknown) {
+  static final LostEvents UNKNOWN = new LostEvents(0, null, null, true);
+
+  /** Some events, of which there is at least one. */
+  static LostEvents of(List<EventPage.Entry> events) {
+    List<Instant> times = events.stream().map(event -> event.change().happenedAt()).toList();
+    return new LostEvents(times.size(), Collections.min(times), Collections.max(times), false);
+  }
+
+  LostEvents and(LostEvents other) {
+    return new LostEvents(
+        count + other.count,
+        Ordering.<Instant>natural().nullsLast().min(first, other.first),
+        Ordering.<Instant>natural().nullsFirst().max(last, other.last),
+        hasUnknown || other.hasUnknown);
+  }
+}

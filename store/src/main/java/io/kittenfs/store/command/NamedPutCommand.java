@@ -1,0 +1,24 @@
+package io.kittenfs.store.command;
+
+import io.kittenfs.model.EventType;
+import io.kittenfs.store.record.Stored;
+import java.util.Optional;
+
+/**
+ * Stores a value as another command does, and gives its event another type than that of a put.
+ *
+ * @param type the name of an {@link EventType}
+ */
+public record NamedPutCommand(String type, StoreCommand<Stored> put)
+    implements StoreCommand<Stored> {
+  @Override
+  public Stored apply(StoreTransaction transaction) {
+    transaction.events().createAs(EventType.valueOf(type));
+    return put.apply(transaction);
+  }
+
+  @Override
+  public Optional<StoreCommand<?>> wrapped() {
+    return Optional.of(put);
+  }
+}
