@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
 # Runs clusters in a simulation: the real master, workers and stores in virtual time, with 1,000 requests and random
 # faults for each seed. Checks every response, and ends at the first seed with an error.
-# usage: simulate.sh [--seeds COUNT] [--seed FIRST] [--patch FILE] [--fresh] [--promises | --accounts]
+# usage: simulate.sh [--seeds COUNT] [--seed FIRST] [--patch FILE] [--fresh] [--promises | --accounts | --events]
 # Runs 100 seeds from 1 on by default. A seed repeats its run exactly, as long as the sources are the same.
 # Seeds that have passed with these sources are left out, so an interrupted run goes on; --fresh runs them again.
 # --promises runs days of a store with thieves, recoveries and a restore instead.
 # --accounts runs a year in which accounts change while machines are away.
+# --events runs weeks in which rules and buckets change, and the receiver of their events fails.
 # --patch tests the sources with a patch, such as those in simulation/src/test/planted. Exits with 3 if it found an error.
 set -euo pipefail
 self=$(readlink -f "${BASH_SOURCE[0]}")
@@ -24,7 +25,7 @@ while [ $# -gt 0 ]; do
   case $1 in
     --seeds | --seed | --patch) [ $# -ge 2 ] || usage_error "$1 needs a value" ;;
     --fresh) is_fresh=true && shift && continue ;;
-    --promises | --accounts) run=${1#--} && shift && continue ;;
+    --promises | --accounts | --events) run=${1#--} && shift && continue ;;
     *) usage_error "there is no $1" ;;
   esac
   case $1 in

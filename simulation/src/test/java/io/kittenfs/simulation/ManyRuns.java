@@ -25,7 +25,7 @@ public final class ManyRuns {
 
   private final Path directory;
 
-  /** What each seed plays: random, promises or accounts. */
+  /** What each seed plays: random, promises, accounts or events. */
   private final String kind = System.getProperty("kittenfs.run", "random");
 
   private final AtomicLong next;
@@ -119,6 +119,7 @@ public final class ManyRuns {
         switch (kind) {
           case "promises" -> new PromiseRun(seed).run(directory);
           case "accounts" -> AccountsRun.run(seed, directory);
+          case "events" -> EventsRun.run(seed, directory);
           default -> {
             RandomRun run = new RandomRun(seed).run(directory);
             answered.add(run.carriedOut());
