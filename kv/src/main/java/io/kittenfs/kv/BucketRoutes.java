@@ -299,7 +299,7 @@ record BucketRoutes(
   private void delete(Exchange exchange) {
     String name = name(exchange);
     control.requireForKey(exchange, KeyActions.forAll(Action.DELETE_BUCKET), name + "/");
-    if (!buckets.exists(name)) {
+    if (!buckets.exists(name) && !buckets.hasOpenHistory(name)) {
       throw missing(name);
     }
     Optional<AccessToken> token = control.tokenOf(exchange);

@@ -57,7 +57,8 @@ public final class TokenCommands {
         keys,
         it ->
             (it.token().name().equals(name) && !it.is(Account.Flag.ROTATED))
-                || it.token().id().equals(name),
+                || it.token().id().equals(name)
+                || (it.token().name().contains("/") && name.equals(it.token().accessKey())),
         "There is no token " + name + ". kittenfs token ls lists all.",
         "tokens");
   }

@@ -153,10 +153,12 @@ final class UndoOfToken {
     if (isIt && namesakes.size() < MAX_NAMES) {
       namesakes.add(RequestNotes.Sender.readable(author));
     }
-    if (!isIt && others.size() < MAX_NAMES) {
+    // A key that a user has made has a name such as ann/laptop.
+    boolean isOwnKey = RequestNotes.Sender.nameIn(author).startsWith(name + "/");
+    if (!isIt && !isOwnKey && others.size() < MAX_NAMES) {
       others.add(RequestNotes.Sender.nameIn(author));
     }
-    return isIt;
+    return isIt || isOwnKey;
   }
 
   private void decide(String folder, FolderWork steps) throws IOException {

@@ -93,6 +93,15 @@ public record BucketDirectory(
         || !isEmpty(name);
   }
 
+  /**
+   * Whether undo keeps objects of a name that was never deleted as a bucket. A bucket that nobody
+   * has created vanishes with its last object, but only its deletion closes its history.
+   */
+  public boolean hasOpenHistory(String name) {
+    return !rules.get().deletions().containsKey(name)
+        && keys.hasAny(ListScope.of(name + "/").ofDeleted());
+  }
+
   private static Key mark(String name) {
     return Key.of(InternalKeys.BUCKETS + name);
   }

@@ -81,6 +81,21 @@ class AdminChangesAreLoggedIT {
   }
 
   @Test
+  void theMasterNamesTheAccountsThatHaveChanged() {
+    SigningClient boss = as("boss", cluster.master());
+    String id =
+        boss.basic("POST", "/tokens", "{\"name\": \"job\", \"rights\": [\"read\"]}")
+            .json()
+            .path("id")
+            .asText();
+    boss.basic("DELETE", "/tokens/" + id, "");
+
+    assertThat(log.count("job (" + id + ") is new: rights [read], enabled")).isOne();
+    assertThat(log.count("job (" + id + ") is deleted")).isOne();
+    assertThat(log.count(PASSWORD)).isZero();
+  }
+
+  @Test
   void ofAllRoutes() throws IOException {
     for (String kind : List.of("master", "worker")) {
       for (String route : DescribedRoutes.of(kind)) {

@@ -55,11 +55,16 @@ class CommandsForPeopleIT {
           fails mc admin accesskey create s ann
 
           kittenfs ls --versions kv:box/ | grep "by $ivan/his-key"
+          export MC_HOST_ann=http://ann:a-password@127.0.0.1:$PORT
+          mc admin accesskey create ann --access-key secret --secret-key its-secret
+          MC_HOST_hers=http://secret:its-secret@127.0.0.1:$PORT mc cp name hers/box/hers
+          kittenfs ls --versions kv:box/ | grep "by ann/secret"
+          kittenfs token rm secret
           kittenfs undo --by "$ivan" --since 1h
           kittenfs undo --by ann --since 1h
           fails kittenfs undo --by sso:twin --since 1h 2>refusal
           grep 'Give one of their ids' refusal
-          [ "$(mc ls key/box | awk '{print $NF}' | xargs)" = '1 2 3 4 name' ]
+          [ "$(mc ls key/box | awk '{print $NF}' | xargs)" = '1 2 3 4' ]
 
           kittenfs user ls | grep "$ivan .*policy readwrite"
           kittenfs user rm "$ivan"

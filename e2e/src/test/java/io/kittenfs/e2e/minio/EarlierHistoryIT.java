@@ -196,7 +196,10 @@ class EarlierHistoryIT {
 
     void deleteBucket() {
       steps.add("the bucket is deleted");
-      done(root.basic("POST", "/kv:buckets/" + bucket, ""));
+      // The first one is never created, and so vanishes with its object.
+      if (!deletions.isEmpty()) {
+        done(root.basic("POST", "/kv:buckets/" + bucket, ""));
+      }
       done(root.basic("PUT", "/kv/" + bucket + "/" + KEY, KEY));
       done(root.basic("DELETE", "/kv/" + bucket + "/" + KEY, ""));
       done(root.basic("DELETE", "/kv:buckets/" + bucket, ""));

@@ -58,6 +58,7 @@ class ProviderTokensIT {
     long now = Instant.now().getEpochSecond();
     assertThat(refusal(provider.token("early", POLICY, "readonly", "nbf", now + 3000)))
         .contains("before use time");
+    assertThat(refusal(provider.token("early", POLICY, "readonly", "nbf", 1e30))).contains("nbf");
     assertThat(rights(provider.token("early", POLICY, "readonly", "nbf", now + 30)))
         .isEqualTo("read");
   }

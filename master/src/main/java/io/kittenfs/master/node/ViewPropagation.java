@@ -1,6 +1,7 @@
 package io.kittenfs.master.node;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.kittenfs.access.AccessToken;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.master.membership.ClusterFacts;
@@ -12,6 +13,7 @@ import io.kittenfs.model.Member;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.transport.NodeClient;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Future;
 
 /**
@@ -44,8 +46,10 @@ public final class ViewPropagation {
     record Changed<T>(T answer, ClusterFacts facts) {}
     awaitNewestState(node);
     MasterPeers standbys = node.use(MasterStore::election).peers();
+    List<AccessToken> before = node.tokens();
     Changed<R> changed =
         node.use(store -> new Changed<>(store.registry().change(command), store.facts()));
+    AccountLog.changed(before, changed.facts().snapshot().view().tokens());
     await(changed.facts(), standbys);
     return changed.answer();
   }

@@ -99,7 +99,9 @@ record TokenRow(
       if (!other.wasDeleted() && other.accessKey().equals(token.accessKey())) {
         throw new Refusal(
             ErrorCode.CONFLICT,
-            "Another token has this access key. Choose another one, or DELETE /tokens/"
+            "Another token has this access key: "
+                + other.name()
+                + ". Choose another one, or DELETE /tokens/"
                 + other.id()
                 + " first.");
       }

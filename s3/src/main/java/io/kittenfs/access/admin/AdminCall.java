@@ -3,6 +3,7 @@ package io.kittenfs.access.admin;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.AccountChange;
+import io.kittenfs.access.Person;
 import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.access.policy.UserPolicy;
 import io.kittenfs.http.Documents;
@@ -94,7 +95,15 @@ final class AdminCall {
         .filter(AccessToken::ownsKeys)
         .orElseThrow(
             () ->
-                new S3Error(404, "XMinioAdminNoSuchUser", "The user " + name + " does not exist."));
+                new S3Error(
+                    404,
+                    "XMinioAdminNoSuchUser",
+                    "The user "
+                        + name
+                        + " does not exist."
+                        + (name.startsWith(Person.PREFIX)
+                            ? " Give the id of a person, which kittenfs user ls shows."
+                            : "")));
   }
 
   Map<String, String> policies() {

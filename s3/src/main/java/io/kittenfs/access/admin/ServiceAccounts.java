@@ -52,7 +52,7 @@ record ServiceAccounts(AdminUsers users) {
     call.applyToKey(
         made,
         AccountChange.of(
-            parent.account().person().isPresent()
+            parent.account().person().isPresent() || !call.sender().has(AccessToken.Right.ADMIN)
                 ? made.named(parent.nameOfKey(made.name()))
                 : made));
     call.answerSealed(

@@ -60,6 +60,7 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -333,6 +334,14 @@ final class IdentityProvider {
                 + token.getHeader().getAlgorithm()
                 + ". KittenFS supports tokens that are not encrypted, and are signed with RSA or ECDSA, such as RS256.");
       }
+      for (String time : List.of("nbf", "exp", "iat")) {
+        // The library would overflow, and take such a time for the past.
+        if (Objects.requireNonNullElse(signed.getPayload().toJSONObject(), Map.of()).get(time)
+                instanceof Number seconds
+            && Math.abs(seconds.doubleValue()) > Long.MAX_VALUE / 2_000) {
+          throw new BadJOSEException("its " + time + " is no time.");
+        }
+      }
       JWTClaimsSet claims = tokens.process(signed, null);
       if (Strings.isNullOrEmpty(claims.getSubject())
           || claims.getExpirationTime() == null
@@ -353,9 +362,11 @@ final class IdentityProvider {
       return claims;
     } catch (KeySourceException e) {
       throw unavailable(e);
-    } catch (java.text.ParseException | BadJOSEException | JOSEException | RuntimeException e) {
-      // The library throws unchecked exceptions for some malformed tokens.
+    } catch (java.text.ParseException | BadJOSEException | JOSEException e) {
       throw refused("The provider's token is not valid here: " + e.getMessage(), e);
+    } catch (RuntimeException e) {
+      // The library throws unchecked exceptions for some malformed tokens.
+      throw refused("The provider's token is not valid here: it is malformed.", e);
     }
   }
 

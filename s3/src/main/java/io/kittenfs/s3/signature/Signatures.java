@@ -132,7 +132,7 @@ public final class Signatures {
                     counted(
                         request,
                         "SignatureDoesNotMatch",
-                        "The request was changed, or signed with another secret key."));
+                        "The request was changed, or signed with another secret key. A password that was set in the console is none; make a key under My keys."));
     control.noteUse(request, token);
     return signer;
   }

@@ -4,6 +4,7 @@ import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.AccessToken.Right;
 import io.kittenfs.access.Account;
 import io.kittenfs.access.Action;
+import io.kittenfs.access.Person;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import java.util.Optional;
@@ -54,6 +55,12 @@ record Caller(String name, Optional<AccessToken> token) {
   /** Explains why the token does not allow an action. */
   KittenException refusal(Action action, String start) {
     AccessToken own = token.orElseThrow();
+    if (own.grants().all().isEmpty() && own.name().startsWith(Person.PREFIX)) {
+      return forbidden(
+          "The "
+              + name
+              + " has no rights now. If the settings for sign-on have changed, its owner must log in again.");
+    }
     if (!own.account().equals(Account.NONE) || own.session() != null) {
       return forbidden(
           "The %s has no grant to %s (%s) for \"%s\"."

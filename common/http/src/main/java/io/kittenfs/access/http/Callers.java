@@ -227,7 +227,7 @@ final class Callers {
 
   private static KittenException unknown() {
     return unauthenticated(
-        "Unknown token: it was deleted or disabled, belongs to another cluster, or the password is wrong.");
+        "Unknown token: it was deleted or disabled, belongs to another cluster, or the password is wrong. A password that was set in the console opens only that; programs need a key from My keys.");
   }
 
   private static KittenException unauthenticated(String detail) {
