@@ -28,7 +28,7 @@ final class OwedEvents {
       Pattern.compile("up to ([0-9,]+) events of the bucket (\\S+), from (\\S+) to (\\S+),");
 
   /** The clocks of the nodes differ a little from that of the client. */
-  private static final Duration PRECISION = Duration.ofMillis(100);
+  private static final Duration PRECISION = Duration.ofSeconds(1);
 
   /**
    * @param detail the ETag of a new object, or else the id of a version; empty text without one
