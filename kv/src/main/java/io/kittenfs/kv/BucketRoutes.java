@@ -21,6 +21,7 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.LockRule;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.Quota;
+import io.kittenfs.model.Setting;
 import io.kittenfs.model.SettingsChange;
 import io.kittenfs.model.Versioning;
 import io.kittenfs.wire.BucketInfo;
@@ -146,7 +147,7 @@ record BucketRoutes(
               created,
               usage.counted() ? usage.of(name) : null,
               !usage.counted(),
-              buckets.settings(name).withRestoredGaps(List.of())));
+              buckets.settings(name).with(Setting.RESTORED_GAPS, List.of())));
     }
     return all;
   }
@@ -255,7 +256,9 @@ record BucketRoutes(
     SettingsChange change =
         SettingsChange.of(name)
             .quota(limit(exchange, BYTES), limit(exchange, OBJECTS))
-            .versioning(query.get(VERSIONING).map(BucketRoutes::versioning).orElse(null))
+            .set(
+                Setting.VERSIONING,
+                query.get(VERSIONING).map(BucketRoutes::versioning).orElse(null))
             .versionDays(
                 query
                     .get(DAYS)

@@ -10,6 +10,7 @@ import io.kittenfs.http.Json;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.RuleChanges;
 import io.kittenfs.model.PublicPrefixes;
+import io.kittenfs.model.Setting;
 import io.kittenfs.model.SettingsChange;
 import java.io.IOException;
 import java.util.List;
@@ -78,7 +79,7 @@ public final class PublicRoutes {
           "A folder above this one opens more than that. Change that folder; kittenfs public lists it."
               + " Nothing was changed.");
     }
-    bulkhead.run(() -> rules.apply(new SettingsChange(prefix).open(wanted)));
+    bulkhead.run(() -> rules.apply(new SettingsChange(prefix).set(Setting.PUBLIC_FOLDERS, wanted)));
     exchange.status(204);
   }
 }

@@ -9,6 +9,7 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.http.server.HostNames;
 import io.kittenfs.model.CorsRule;
 import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.Setting;
 import io.kittenfs.s3.operations.ObjectRoutes;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Target;
@@ -87,8 +88,8 @@ record Cors(AccessControl control, HostNames names) {
       // The preflight for a public key of /kv comes here, too.
       return Target.path(exchange).startsWith("/kv/")
               && exchange.header("Host").flatMap(names::bucketIn).isEmpty()
-          ? all.of(Target.path(exchange).substring("/kv/".length())).cors()
-          : all.ofBucket(Target.of(exchange, names).bucket()).cors();
+          ? all.of(Target.path(exchange).substring("/kv/".length())).get(Setting.CORS)
+          : all.ofBucket(Target.of(exchange, names).bucket()).get(Setting.CORS);
     } catch (S3Error | KittenException e) {
       // The request names no bucket, and is refused for that.
       return List.of();

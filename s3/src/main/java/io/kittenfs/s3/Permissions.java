@@ -8,6 +8,7 @@ import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.model.PastBucket;
 import io.kittenfs.model.PublicPrefixes;
+import io.kittenfs.model.Setting;
 import io.kittenfs.s3.operations.BucketList;
 import io.kittenfs.s3.operations.Listings;
 import io.kittenfs.s3.operations.ObjectFields;
@@ -53,7 +54,7 @@ final class Permissions {
         && !isDenied(request, operation, start)
         && !objects.mayBeOld(target, parameters.text(Versions.PARAMETER))
         && (!Listings.wantsMetadata(parameters) || open(target).mayReadAll(start))) {
-      CrossOrigin.share(request, control.rules().ofBucket(target.bucket()).cors());
+      CrossOrigin.share(request, control.rules().ofBucket(target.bucket()).get(Setting.CORS));
       if (operation.isDownload() && request.signer().equals(Signer.NOBODY)) {
         refuseChosenFields(parameters);
       }

@@ -28,6 +28,7 @@ import io.kittenfs.model.LockRule;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.PublicPrefixes;
+import io.kittenfs.model.Setting;
 import io.kittenfs.model.SettingsChange;
 import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.tls.NodeTls;
@@ -144,7 +145,8 @@ public final class S3Server implements BeforeAllCallback, AfterAllCallback {
   void publish(String prefix) {
     rules.set(
         PrefixRules.NONE.with(
-            new SettingsChange(prefix).open(new PublicPrefixes(List.of(prefix), List.of())),
+            new SettingsChange(prefix)
+                .set(Setting.PUBLIC_FOLDERS, new PublicPrefixes(List.of(prefix), List.of())),
             Instant.EPOCH,
             Duration.ZERO));
   }

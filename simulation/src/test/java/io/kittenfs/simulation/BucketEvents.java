@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.MapDifference;
 import com.google.common.collect.Maps;
 import io.kittenfs.cluster.RemoteRules;
+import io.kittenfs.model.Setting;
 import io.kittenfs.model.SettingsChange;
 import io.kittenfs.s3.operations.ObjectFields;
 import io.kittenfs.s3.rules.NotificationConfiguration;
@@ -32,7 +33,8 @@ record BucketEvents(SimulatedCluster cluster, List<String> buckets) {
       String change =
           WireJson.text(
               SettingsChange.of(bucket)
-                  .events(
+                  .set(
+                      Setting.EVENTS,
                       NotificationConfiguration.parse(
                           SimulatedReceiver.RULE.getBytes(StandardCharsets.UTF_8))));
       test.await(

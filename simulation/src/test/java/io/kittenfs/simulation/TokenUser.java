@@ -9,6 +9,7 @@ import io.kittenfs.kv.ApiDescription;
 import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.Gap;
 import io.kittenfs.model.PublicPrefixes;
+import io.kittenfs.model.Setting;
 import io.kittenfs.model.Span;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.Versioning;
@@ -216,8 +217,9 @@ final class TokenUser {
                       Map.of(
                           target.bucket(),
                           BucketSettings.NONE
-                              .with(Versioning.ENABLED)
-                              .withRestoredGaps(
+                              .with(Setting.VERSIONING, Versioning.ENABLED)
+                              .with(
+                                  Setting.RESTORED_GAPS,
                                   List.of(
                                       Gap.of(target.bucket() + "/", new Span(0, Span.OPEN)))))));
           case "/tokens" ->

@@ -12,6 +12,7 @@ import io.kittenfs.master.registry.RestoreSettings;
 import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.Gap;
 import io.kittenfs.model.PublicPrefixes;
+import io.kittenfs.model.Setting;
 import io.kittenfs.wire.backup.SavedSettings;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -144,8 +145,8 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
                       there,
                       (name, own) ->
                           BucketSettings.NONE
-                              .with(own.versioning())
-                              .withRestoredGaps(gaps.get(name)))),
+                              .with(Setting.VERSIONING, own.versioning())
+                              .with(Setting.RESTORED_GAPS, gaps.get(name)))),
               true,
               false);
     } catch (CommandFailure e) {

@@ -6,6 +6,7 @@ import com.google.common.collect.Maps;
 import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.model.Quota;
+import io.kittenfs.model.Setting;
 import io.kittenfs.model.Versioning;
 import io.kittenfs.wire.WireJson;
 import io.kittenfs.wire.backup.SavedSettings;
@@ -60,7 +61,9 @@ record SettingsDocument(@JsonValue Map<String, Object> members) {
                     Maps.transformValues(
                         it.buckets(),
                         bucket ->
-                            BucketSettings.NONE.with(bucket.quota()).withEvents(bucket.events()))));
+                            BucketSettings.NONE
+                                .with(Setting.QUOTA, bucket.quota())
+                                .with(Setting.EVENTS, bucket.events()))));
   }
 
   /** All the rest. */
@@ -71,7 +74,7 @@ record SettingsDocument(@JsonValue Map<String, Object> members) {
           "buckets",
           Maps.transformValues(
               known().orElseThrow().buckets(),
-              bucket -> bucket.with(Quota.NONE).withEvents(List.of())));
+              bucket -> bucket.with(Setting.QUOTA, Quota.NONE).with(Setting.EVENTS, List.of())));
     }
     return new SettingsDocument(rest);
   }

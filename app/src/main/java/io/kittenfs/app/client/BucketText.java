@@ -7,6 +7,7 @@ import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.LockRule;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.Quota;
+import io.kittenfs.model.Setting;
 import io.kittenfs.model.Usage;
 import io.kittenfs.model.Versioning;
 import io.kittenfs.wire.BucketInfo;
@@ -79,7 +80,7 @@ final class BucketText {
     settings.open().list().forEach(prefix -> lines.put("public", "list kv:" + prefix));
     settings.expiries().forEach(rule -> lines.put("lifecycle", lifecycle(rule)));
     settings
-        .cors()
+        .get(Setting.CORS)
         .forEach(
             rule ->
                 lines.put(
@@ -99,7 +100,7 @@ final class BucketText {
                             rule.prefix(),
                             rule.suffix(),
                             rule.target())));
-    settings.tags().forEach((key, value) -> lines.put("tag", key + "=" + value));
+    settings.get(Setting.TAGS).forEach((key, value) -> lines.put("tag", key + "=" + value));
     return lines.entries().stream()
         .map(line -> "%-9s  %s".formatted(line.getKey(), ClientCommand.printable(line.getValue())))
         .toList();

@@ -5,6 +5,7 @@ import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.minio.RepairReport.Outcome;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.BucketSettings;
+import io.kittenfs.model.Setting;
 import io.kittenfs.model.Versioning;
 import java.io.IOException;
 import java.time.Instant;
@@ -30,7 +31,7 @@ record MarkerRepair(
       } else {
         BucketSettings bucket = MinioBucket.settings(drives, invented.bucket(), Findings.IGNORED);
         for (ImportedVersion version : missing) {
-          version.store(keys, bucket.with(Versioning.ENABLED));
+          version.store(keys, bucket.with(Setting.VERSIONING, Versioning.ENABLED));
         }
         report.add(Outcome.REPAIRED, name, why);
       }

@@ -7,6 +7,7 @@ import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.LockRule;
 import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.model.Quota;
+import io.kittenfs.model.Setting;
 import io.kittenfs.model.Versioning;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Tags;
@@ -65,11 +66,13 @@ record MinioBucket(String name, JsonNode stored, Findings findings) {
     String versioning = stored.path("VersioningConfigXML").asText();
     return BucketSettings.NONE
         .with(
+            Setting.VERSIONING,
             lock.enabled() || versioning.contains("<Status>Enabled")
                 ? Versioning.ENABLED
                 : versioning.isEmpty() ? Versioning.OFF : Versioning.SUSPENDED)
-        .with(lock)
-        .withEvents(
+        .with(Setting.LOCK, lock)
+        .with(
+            Setting.EVENTS,
             rules(
                 "NotificationConfigXML",
                 "NotificationConfiguration",
@@ -86,10 +89,12 @@ record MinioBucket(String name, JsonNode stored, Findings findings) {
                 Loss.SETTINGS,
                 document -> Lifecycle.parse(new Target(name, "", false), document).rules()))
         .with(
-            List.of(),
+            Setting.TAGS,
             read("TaggingConfigXML", Loss.SETTINGS, document -> Tags.ofBucket(document).values())
                 .orElseGet(TreeMap::new))
-        .with(read("QuotaConfigJSON", Loss.SETTINGS, MinioBucket::quota).orElse(Quota.NONE));
+        .with(
+            Setting.QUOTA,
+            read("QuotaConfigJSON", Loss.SETTINGS, MinioBucket::quota).orElse(Quota.NONE));
   }
 
   /**

@@ -16,6 +16,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.master.registry.RestoreSettings;
 import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.Setting;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.backup.SavedSettings;
 import java.io.IOException;
@@ -129,7 +130,14 @@ public final class MinioImport {
     for (String bucket : survey.buckets.keySet()) {
       createIfMissing(keys, bucket);
     }
-    send(keys, all -> BucketSettings.NONE.with(all.versioning()).with(all.lock()), null, false);
+    send(
+        keys,
+        all ->
+            BucketSettings.NONE
+                .with(Setting.VERSIONING, all.versioning())
+                .with(Setting.LOCK, all.lock()),
+        null,
+        false);
     forEach((version, bucket) -> version.store(keys, bucket));
     requireWhole("The import is not complete; repeat it to continue.");
     // Last, since a quota may be exceeded, lifecycle rules count versions, and these objects are no
@@ -255,7 +263,7 @@ public final class MinioImport {
                     "the store refuses",
                     (text.startsWith("token")
                             ? Loss.USERS
-                            : text.startsWith(RestoreSettings.EVENTS)
+                            : text.startsWith(Setting.EVENTS.label())
                                 ? Loss.NOTIFICATIONS
                                 : Loss.SETTINGS)
                         .because(text)));

@@ -6,6 +6,7 @@ import io.kittenfs.model.BucketName;
 import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.LockRule;
 import io.kittenfs.model.ObjectLock;
+import io.kittenfs.model.Setting;
 import io.kittenfs.model.Versioning;
 import java.io.IOException;
 import java.time.Duration;
@@ -68,7 +69,7 @@ final class Survey {
     // The settings may be damaged.
     if (buckets.get(bucket).versioning() == Versioning.OFF
         && (!version.source().isNull() || version.source().isMarker())) {
-      buckets.put(bucket, buckets.get(bucket).with(Versioning.ENABLED));
+      buckets.put(bucket, buckets.get(bucket).with(Setting.VERSIONING, Versioning.ENABLED));
     }
     ObjectLock lock = ObjectLock.of(version.fields());
     if (!lock.isNone() && keepsLock(bucket, version, findings)) {
@@ -88,7 +89,7 @@ final class Survey {
     if (!settings.lock().enabled()) {
       findings.note(
           "bucket " + bucket, "gets object lock, because some of its objects are locked.");
-      buckets.put(bucket, settings.with(LockRule.ON));
+      buckets.put(bucket, settings.with(Setting.LOCK, LockRule.ON));
     }
     return true;
   }

@@ -2,13 +2,19 @@ package io.kittenfs.model;
 
 import static java.util.Objects.requireNonNullElse;
 
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.access.AccessToken;
-import java.util.List;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,23 +30,18 @@ import java.util.function.UnaryOperator;
 public final class SettingsChange {
   private final String scope;
 
+  /** The new values. A quota changes limit by limit instead. */
+  @JsonIgnore private final Map<Setting<?>, Object> values = new LinkedHashMap<>();
+
   // Null leaves a setting as it is.
-  private PublicPrefixes open;
-  private List<PrefixRules.Expiry> expiries;
   private Long quotaBytes;
   private Long quotaObjects;
-  private List<CorsRule> cors;
-  private Map<String, String> tags;
-  private Versioning versioning;
   private Integer versionDays;
-  private LockRule lock;
-  private PublicAccessBlock block;
-  private List<EventRule> events;
   private Boolean byWriter;
   private Boolean leavesHistory;
 
   /**
-   * @param scope a bucket with a slash, or any prefix for a change of {@link #open} alone
+   * @param scope a bucket with a slash, or any prefix for a change of the public folders alone
    */
   @JsonCreator
   public SettingsChange(@JsonProperty("scope") String scope) {
@@ -52,57 +53,66 @@ public final class SettingsChange {
     return new SettingsChange(bucket + "/");
   }
 
-  /** Removes these settings. It names only those that need more than a change of the record. */
-  public static SettingsChange removing(String bucket, BucketSettings now) {
-    Long unlimited = now.quota().equals(Quota.NONE) ? null : Quota.UNLIMITED;
-    SettingsChange change =
-        of(bucket)
-            .open(PublicPrefixes.NONE)
-            .expiries(List.of())
-            .cors(List.of())
-            .tags(Map.of())
-            .quota(unlimited, unlimited)
-            .versioning(now.versioning() == Versioning.OFF ? null : Versioning.OFF)
-            .block(now.block().equals(PublicAccessBlock.NONE) ? null : PublicAccessBlock.NONE)
-            .events(now.events().isEmpty() ? null : List.of());
-    return now.lock().enabled() ? change.lock(LockRule.OFF) : change;
+  @JsonAnyGetter
+  Map<String, Object> valuesInJson() {
+    Map<String, Object> json = new LinkedHashMap<>();
+    values.forEach((setting, value) -> json.put(setting.nameInChange(), value));
+    return json;
   }
 
-  /** Gives a new bucket the settings of another. It names only those that the other has. */
+  @JsonAnySetter
+  void read(String name, JsonNode json) throws IOException {
+    for (Setting<?> setting : Setting.CHANGEABLE) {
+      if (setting.nameInChange().equals(name) && json != null && !json.isNull()) {
+        values.put(setting, setting.read(json));
+      }
+    }
+  }
+
+  /** Removes the settings of a bucket. */
+  public static SettingsChange removing(String bucket, BucketSettings now) {
+    return of(bucket).setAll(BucketSettings.NONE, now);
+  }
+
+  /** Gives a new bucket the settings of another. */
   public static SettingsChange copying(String from, BucketSettings settings, String bucket) {
-    SettingsChange change = of(bucket);
     if (settings.equals(BucketSettings.NONE)) {
-      return change;
+      return of(bucket);
     }
     UnaryOperator<String> moved = prefix -> bucket + prefix.substring(from.length());
-    change
-        .open(PublicPrefixes.from(kind -> kind.apply(settings.open()).stream().map(moved).toList()))
-        .expiries(
-            settings.expiries().stream()
-                .map(rule -> rule.below(moved.apply(rule.prefix())))
-                .toList())
-        .cors(settings.cors())
-        .tags(settings.tags())
-        .versioning(settings.versioning() == Versioning.OFF ? null : settings.versioning())
-        .block(settings.block().equals(PublicAccessBlock.NONE) ? null : settings.block())
-        .events(settings.events().isEmpty() ? null : settings.events());
-    if (!settings.quota().equals(Quota.NONE)) {
-      change.quota(settings.quota().maxBytes(), settings.quota().maxObjects());
-    }
-    return settings.lock().enabled() ? change.lock(settings.lock()) : change;
+    return of(bucket)
+        .setAll(
+            settings.with(
+                PublicPrefixes.from(
+                    kind -> kind.apply(settings.open()).stream().map(moved).toList()),
+                settings.expiries().stream()
+                    .map(rule -> rule.below(moved.apply(rule.prefix())))
+                    .toList()),
+            settings);
   }
 
-  /** Replaces the public prefixes that begin with its scope. */
+  /** Leaves out the settings that would make it wait for all stores, unless they are in use. */
   @CanIgnoreReturnValue
-  public SettingsChange open(PublicPrefixes prefixes) {
-    open = prefixes;
+  private SettingsChange setAll(BucketSettings next, BucketSettings inUse) {
+    for (Setting<?> setting : Setting.CHANGEABLE) {
+      if (setting.equals(Setting.QUOTA)) {
+        if (inUse.has(setting)) {
+          quota(next.quota().maxBytes(), next.quota().maxObjects());
+        }
+      } else if (inUse.has(setting) || !setting.is(Setting.Trait.OBEYED_BY_WRITES)) {
+        values.put(setting, next.get(setting));
+      }
+    }
     return this;
   }
 
-  /** Replaces the lifecycle rules. */
+  /**
+   * Replaces a setting; null leaves it as it is. Of the public folders, it replaces those that
+   * begin with its scope.
+   */
   @CanIgnoreReturnValue
-  public SettingsChange expiries(List<PrefixRules.Expiry> rules) {
-    expiries = rules;
+  public <T> SettingsChange set(Setting<T> setting, T value) {
+    values.compute(setting, (same, old) -> value);
     return this;
   }
 
@@ -111,27 +121,6 @@ public final class SettingsChange {
   public SettingsChange quota(Long bytes, Long objects) {
     quotaBytes = bytes;
     quotaObjects = objects;
-    return this;
-  }
-
-  /** Replaces the CORS rules. */
-  @CanIgnoreReturnValue
-  public SettingsChange cors(List<CorsRule> rules) {
-    cors = rules;
-    return this;
-  }
-
-  /** Replaces the tags. */
-  @CanIgnoreReturnValue
-  public SettingsChange tags(Map<String, String> all) {
-    tags = all;
-    return this;
-  }
-
-  /** Sets the state of versioning. */
-  @CanIgnoreReturnValue
-  public SettingsChange versioning(Versioning state) {
-    versioning = state;
     return this;
   }
 
@@ -145,27 +134,13 @@ public final class SettingsChange {
   /** Sets the rule for locks, which need versions. */
   @CanIgnoreReturnValue
   public SettingsChange lock(LockRule rule) {
-    lock = rule;
-    return versioning(requireNonNullElse(versioning, Versioning.ENABLED));
+    values.putIfAbsent(Setting.VERSIONING, Versioning.ENABLED);
+    return set(Setting.LOCK, rule);
   }
 
-  /** Replaces the public access block. */
-  @CanIgnoreReturnValue
-  public SettingsChange block(PublicAccessBlock next) {
-    block = next;
-    return this;
-  }
-
-  /** Replaces the rules for events. */
-  @CanIgnoreReturnValue
-  public SettingsChange events(List<EventRule> rules) {
-    events = rules;
-    return this;
-  }
-
-  /** Whether it does that. */
-  public boolean concernsEvents() {
-    return events != null;
+  /** Whether it replaces a setting. */
+  public boolean concerns(Setting<?> setting) {
+    return values.containsKey(setting);
   }
 
   /** Notes the token that asks for it; empty if the sender needs none. */
@@ -198,12 +173,13 @@ public final class SettingsChange {
 
   /** The rule for locks that it sets. */
   public Optional<LockRule> newLock() {
-    return Optional.ofNullable(lock);
+    return Optional.ofNullable((LockRule) values.get(Setting.LOCK));
   }
 
   /** Whether it is about the {@link WriteRules}. */
   public boolean concernsWrites() {
-    return concernsQuota() || versioning != null || lock != null || events != null;
+    return concernsQuota()
+        || values.keySet().stream().anyMatch(it -> it.is(Setting.Trait.OBEYED_BY_WRITES));
   }
 
   /** Whether it is about a quota. */
@@ -213,24 +189,21 @@ public final class SettingsChange {
 
   /** Whether it has a setting that only a folder with the name of a bucket can have. */
   public boolean needsBucket() {
-    return concernsWrites() || cors != null || tags != null || versionDays != null || block != null;
+    return concernsQuota()
+        || versionDays != null
+        || !values.keySet().stream().allMatch(it -> it.is(Setting.Trait.OF_PREFIXES));
   }
 
   BucketSettings appliedTo(String bucket, BucketSettings now) {
-    BucketSettings next =
-        new BucketSettings(
-            open == null ? now.open() : now.open().replacing(scope, open),
-            requireNonNullElse(expiries, now.expiries()),
-            new Quota(
-                requireNonNullElse(quotaBytes, now.quota().maxBytes()),
-                requireNonNullElse(quotaObjects, now.quota().maxObjects())),
-            requireNonNullElse(cors, now.cors()),
-            requireNonNullElse(tags, now.tags()),
-            requireNonNullElse(versioning, now.versioning()),
-            requireNonNullElse(lock, now.lock()),
-            now.restoredGaps(),
-            requireNonNullElse(block, now.block()),
-            requireNonNullElse(events, now.events()));
+    Map<Setting<?>, Object> changed = new HashMap<>(values);
+    changed.computeIfPresent(
+        Setting.PUBLIC_FOLDERS, (same, open) -> now.open().replacing(scope, (PublicPrefixes) open));
+    changed.put(
+        Setting.QUOTA,
+        new Quota(
+            requireNonNullElse(quotaBytes, now.quota().maxBytes()),
+            requireNonNullElse(quotaObjects, now.quota().maxObjects())));
+    BucketSettings next = now.withAll(changed);
     return versionDays == null ? next : next.keepingVersions(bucket, versionDays);
   }
 }

@@ -54,10 +54,11 @@ public record StoreGaps(
    */
   public List<Gap> below(String prefix, BucketSettings bucket) {
     List<Gap> beforeFounding =
-        bucket.restoredGaps().isEmpty()
+        bucket.get(Setting.RESTORED_GAPS).isEmpty()
             ? List.of(Gap.of("", new Span(0, founded)))
             : Lists.transform(
-                bucket.restoredGaps(), gap -> Gap.of(gap.prefix(), gap.span().before(founded)));
+                bucket.get(Setting.RESTORED_GAPS),
+                gap -> Gap.of(gap.prefix(), gap.span().before(founded)));
     return Stream.of(
             beforeFounding,
             List.of(Gap.of("", new Span(0, Math.max(completeFrom, undoFrom)))),

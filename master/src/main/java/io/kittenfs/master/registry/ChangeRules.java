@@ -9,6 +9,7 @@ import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.EventFilter;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.PublicPrefixes;
+import io.kittenfs.model.Setting;
 import io.kittenfs.model.SettingsChange;
 import io.kittenfs.model.Versioning;
 import io.kittenfs.wire.WireJson;
@@ -113,7 +114,8 @@ public record ChangeRules(SettingsChange change, Instant time, Duration keepDele
     if (settings.lock().enabled() && settings.versioning() != Versioning.ENABLED) {
       throw conflict("A bucket with object lock always keeps versions.");
     }
-    if (settings.block().keepsPrivate() && !settings.open().equals(PublicPrefixes.NONE)) {
+    if (settings.get(Setting.PUBLIC_ACCESS_BLOCK).keepsPrivate()
+        && !settings.open().equals(PublicPrefixes.NONE)) {
       throw new Refusal(
           ErrorCode.FORBIDDEN,
           "The bucket %1$s cannot have both public folders and a public access block. First run `kittenfs public kv:%1$s/ --off`, or `aws s3api delete-public-access-block --bucket %1$s`. Nothing was changed."

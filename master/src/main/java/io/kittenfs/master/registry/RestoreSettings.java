@@ -5,9 +5,9 @@ import com.fasterxml.jackson.annotation.Nulls;
 import io.kittenfs.access.AccessToken;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.model.BucketSettings;
-import io.kittenfs.model.LockRule;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.PublicPrefixes;
+import io.kittenfs.model.Setting;
 import io.kittenfs.model.Versioning;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,7 +18,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,8 +38,6 @@ public record RestoreSettings(
     boolean isForced,
     Instant time)
     implements RegistryCommand<RestoreSettings.Report> {
-
-  private static final String BLOCK = "public access block";
 
   /**
    * The tokens of a cluster at one time.
@@ -86,8 +83,10 @@ public record RestoreSettings(
     }
   }
 
-  /** What reports call the rules for events. */
-  public static final String EVENTS = "event rules";
+  /** What reports call a setting of a bucket. */
+  public static String nameOf(Setting<?> setting, String bucket) {
+    return setting.label() + " of the bucket " + bucket;
+  }
 
   /** What reports call a token. */
   public static String nameOf(AccessToken token) {
@@ -211,64 +210,54 @@ public record RestoreSettings(
     Map<String, BucketSettings> others = new TreeMap<>(own.buckets());
     buckets.forEach(
         (name, saved) ->
-            others.put(name, merged(name, own.ofBucket(name), saved, changed, leftOut)));
+            others.put(name, new Merge(name, saved, changed, leftOut).into(own.ofBucket(name))));
     NavigableMap<String, BucketSettings> next = PrefixRules.byBucket(both, all, others);
     next.replaceAll(
         (name, merged) -> {
-          if (!merged.block().keepsPrivate() || merged.open().equals(PublicPrefixes.NONE)) {
+          if (!merged.get(Setting.PUBLIC_ACCESS_BLOCK).keepsPrivate()
+              || merged.open().equals(PublicPrefixes.NONE)) {
             return merged;
           }
           changed.removeIf(
               it ->
                   it.startsWith("public folder kv:" + name + "/")
-                      || it.equals(BLOCK + " of the bucket " + name));
+                      || it.equals(nameOf(Setting.PUBLIC_ACCESS_BLOCK, name)));
           leftOut.add("public access of the bucket " + name + " (this cluster has the opposite)");
           return merged
-              .with(own.ofBucket(name).open(), merged.expiries())
-              .with(own.ofBucket(name).block());
+              .with(Setting.PUBLIC_FOLDERS, own.ofBucket(name).open())
+              .with(
+                  Setting.PUBLIC_ACCESS_BLOCK, own.ofBucket(name).get(Setting.PUBLIC_ACCESS_BLOCK));
         });
     return own.with(next, time);
   }
 
-  private static BucketSettings merged(
-      String bucket,
-      BucketSettings own,
-      BucketSettings saved,
-      List<String> changed,
-      List<String> leftOut) {
-    Merge merge = new Merge(bucket, own, saved, changed, leftOut);
-    LockRule lock = merge.of("object lock", BucketSettings::lock);
-    Versioning versioning = merge.of("versioning", BucketSettings::versioning);
-    return own.with(merge.of("quota", BucketSettings::quota))
-        .with(lock.enabled() ? Versioning.ENABLED : versioning)
-        .with(lock)
-        .with(merge.of(BLOCK, BucketSettings::block))
-        .withEvents(merge.of(EVENTS, BucketSettings::events))
-        .withRestoredGaps(own.restoredGaps().isEmpty() ? saved.restoredGaps() : own.restoredGaps())
-        .with(merge.of("CORS rules", BucketSettings::cors), merge.of("tags", BucketSettings::tags));
-  }
-
   /** Takes each saved setting of a bucket, unless the cluster has one of that kind. */
   private record Merge(
-      String bucket,
-      BucketSettings own,
-      BucketSettings saved,
-      List<String> changed,
-      List<String> leftOut) {
-    <T> T of(String kind, Function<BucketSettings, T> setting) {
-      T none = setting.apply(BucketSettings.NONE);
-      T ours = setting.apply(own);
-      T theirs = setting.apply(saved);
-      if (theirs.equals(none) || theirs.equals(ours)) {
-        return ours;
+      String bucket, BucketSettings saved, List<String> changed, List<String> leftOut) {
+    BucketSettings into(BucketSettings own) {
+      BucketSettings merged = own;
+      for (Setting<?> setting : Setting.ALL) {
+        if (setting.isRestoredWhole() && saved.has(setting)) {
+          merged = add(setting, merged);
+        }
       }
-      String name = kind + " of the bucket " + bucket;
-      if (ours.equals(none)) {
-        changed.add(name);
-        return theirs;
+      if (merged.lock().enabled()) {
+        merged = merged.with(Setting.VERSIONING, Versioning.ENABLED);
       }
-      leftOut.add(name + " (this cluster has others)");
-      return ours;
+      return own.has(Setting.RESTORED_GAPS)
+          ? merged
+          : merged.with(Setting.RESTORED_GAPS, saved.get(Setting.RESTORED_GAPS));
+    }
+
+    private <T> BucketSettings add(Setting<T> setting, BucketSettings own) {
+      if (!own.has(setting)) {
+        changed.add(nameOf(setting, bucket));
+        return own.with(setting, saved.get(setting));
+      }
+      if (!own.get(setting).equals(saved.get(setting))) {
+        leftOut.add(nameOf(setting, bucket) + " (this cluster has others)");
+      }
+      return own;
     }
   }
 

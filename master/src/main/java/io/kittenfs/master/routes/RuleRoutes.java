@@ -15,6 +15,7 @@ import io.kittenfs.master.notify.Notifier;
 import io.kittenfs.master.registry.ChangeAccounts;
 import io.kittenfs.master.registry.ChangeRules;
 import io.kittenfs.model.LockRule;
+import io.kittenfs.model.Setting;
 import io.kittenfs.model.SettingsChange;
 import java.io.IOException;
 import java.time.Duration;
@@ -93,7 +94,7 @@ public final class RuleRoutes implements RuleChanges {
       throw KittenException.invalid(LockRule.tooLong(maxRetention));
     }
     ChangeRules command = new ChangeRules(change, node.now(), settings.keepDeleted());
-    if (change.concernsEvents()) {
+    if (change.concerns(Setting.EVENTS)) {
       notifier.change(command, () -> nodes.change(node, command));
     } else {
       nodes.change(node, command);

@@ -24,6 +24,7 @@ import io.kittenfs.master.registry.RestoreSettings.Report;
 import io.kittenfs.master.registry.RestoreSettings.SavedTokens;
 import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.ListScope;
+import io.kittenfs.model.Setting;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.WireJson;
 import io.kittenfs.wire.backup.SavedSettings;
@@ -84,7 +85,8 @@ public record SettingsRoutes(
             view.prefixRules().expiries(),
             // A backup has the gaps with its history.
             Maps.transformValues(
-                view.prefixRules().further(), bucket -> bucket.withRestoredGaps(List.of()))));
+                view.prefixRules().further(),
+                bucket -> bucket.with(Setting.RESTORED_GAPS, List.of()))));
   }
 
   private void restore(Exchange exchange) throws IOException {
@@ -135,11 +137,12 @@ public record SettingsRoutes(
                       target ->
                           failures.add(
                               new Failure(
-                                  RestoreSettings.EVENTS + " of the bucket " + name,
+                                  RestoreSettings.nameOf(Setting.EVENTS, name),
                                   "Start the store with --webhook " + target + "=URL.")));
               usable.put(
                   name,
-                  settings.withEvents(
+                  settings.with(
+                      Setting.EVENTS,
                       settings.events().stream()
                           .filter(rule -> known.contains(rule.target()))
                           .toList()));

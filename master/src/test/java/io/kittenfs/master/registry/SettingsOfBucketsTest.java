@@ -13,12 +13,12 @@ import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.PublicAccessBlock;
 import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.model.Quota;
+import io.kittenfs.model.Setting;
 import io.kittenfs.model.SettingsChange;
 import io.kittenfs.model.Span;
 import io.kittenfs.wire.WireJson;
 import io.kittenfs.wire.backup.SavedSettings;
 import java.io.IOException;
-import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -38,13 +38,15 @@ class SettingsOfBucketsTest {
   /** Sets each setting but events. */
   private static SettingsChange everything(String name) {
     return SettingsChange.of(name)
-        .open(new PublicPrefixes(List.of(name + "/public/"), List.of()))
-        .expiries(
+        .set(Setting.PUBLIC_FOLDERS, new PublicPrefixes(List.of(name + "/public/"), List.of()))
+        .set(
+            Setting.LIFECYCLE,
             List.of(
                 new PrefixRules.Expiry("uploads", name + "/", 0, true, true, 0, 3, 0, false),
                 new PrefixRules.Expiry("tmp", name + "/tmp/", 30, true, true)))
         .quota(50_000_000_000L, 1_000L)
-        .cors(
+        .set(
+            Setting.CORS,
             List.of(
                 new CorsRule(
                     null,
@@ -53,9 +55,9 @@ class SettingsOfBucketsTest {
                     List.of("*"),
                     List.of("ETag"),
                     600)))
-        .tags(Map.of("team", name))
+        .set(Setting.TAGS, Map.of("team", name))
         .versionDays(30)
-        .block(new PublicAccessBlock(Map.of("BlockPublicAcls", true)))
+        .set(Setting.PUBLIC_ACCESS_BLOCK, new PublicAccessBlock(Map.of("BlockPublicAcls", true)))
         .lock(LockRule.renewing(30));
   }
 
@@ -69,7 +71,8 @@ class SettingsOfBucketsTest {
               with(
                   EMPTY,
                   everything("box")
-                      .events(
+                      .set(
+                          Setting.EVENTS,
                           List.of(
                               new EventRule(
                                   "",
@@ -83,17 +86,14 @@ class SettingsOfBucketsTest {
   private static RegistrySnapshot restored(RegistrySnapshot now) {
     NavigableMap<String, BucketSettings> all = new TreeMap<>(now.rules().buckets());
     all.replaceAll(
-        (name, bucket) -> bucket.withRestoredGaps(List.of(Gap.of(name + "/", new Span(0, 1000)))));
+        (name, bucket) ->
+            bucket.with(Setting.RESTORED_GAPS, List.of(Gap.of(name + "/", new Span(0, 1000)))));
     return now.with(now.rules().with(all, NOW));
   }
 
   @Test
-  void theExampleHasEachOfThem() throws ReflectiveOperationException {
-    for (RecordComponent setting : BucketSettings.class.getRecordComponents()) {
-      assertThat(setting.getAccessor().invoke(two.rules().ofBucket("box")))
-          .as(setting.getName())
-          .isNotEqualTo(setting.getAccessor().invoke(BucketSettings.NONE));
-    }
+  void theExampleHasEachOfThem() {
+    assertThat(Setting.ALL).allMatch(two.rules().ofBucket("box")::has);
   }
 
   @Test
@@ -107,7 +107,7 @@ class SettingsOfBucketsTest {
 
   @Test
   void onlyAQuotaConcernsTheStores() {
-    assertThat(with(two, SettingsChange.of("box").tags(Map.of())).rules().writeRules())
+    assertThat(with(two, SettingsChange.of("box").set(Setting.TAGS, Map.of())).rules().writeRules())
         .isEqualTo(two.rules().writeRules());
     assertThat(
             with(two, SettingsChange.of("box").quota(null, Quota.UNLIMITED))
@@ -174,7 +174,8 @@ class SettingsOfBucketsTest {
   void aFolderThatIsNoBucketKeepsItsRules() {
     PublicPrefixes open = new PublicPrefixes(List.of("My Photos/2026/"), List.of());
 
-    PrefixRules rules = with(two, new SettingsChange("My Photos/").open(open)).rules();
+    PrefixRules rules =
+        with(two, new SettingsChange("My Photos/").set(Setting.PUBLIC_FOLDERS, open)).rules();
 
     assertThat(rules.of("My Photos/2026/cat.jpg").open()).isEqualTo(open);
     assertThatThrownBy(() -> with(two, SettingsChange.of("My Photos").quota(1L, null)))

@@ -9,6 +9,7 @@ import io.kittenfs.http.server.HostNames;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.BucketDirectory;
 import io.kittenfs.model.LockRule;
+import io.kittenfs.model.Setting;
 import io.kittenfs.model.SettingsChange;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.Versioning;
@@ -102,11 +103,15 @@ public final class Buckets {
       directory.changes().apply(SettingsChange.of(bucket.bucket()).lock(LockRule.ON));
     }
     if (!tags.isEmpty()) {
-      Map<String, String> all = new TreeMap<>(directory.settings(bucket.bucket()).tags());
+      Map<String, String> all =
+          new TreeMap<>(directory.settings(bucket.bucket()).get(Setting.TAGS));
       all.putAll(tags);
       directory
           .changes()
-          .apply(SettingsChange.of(bucket.bucket()).tags(all).by(request.signer().token()));
+          .apply(
+              SettingsChange.of(bucket.bucket())
+                  .set(Setting.TAGS, all)
+                  .by(request.signer().token()));
     }
     if (request.signer().token().map(token -> isFor(token, bucket)).orElse(true)) {
       directory.forRequest(request.requestId()).create(bucket.bucket());
@@ -208,7 +213,7 @@ public final class Buckets {
     }
     if (lesser.isEmpty() || wanted == Versioning.ENABLED) {
       request.notes().administers();
-      directory.changes().apply(SettingsChange.of(bucket.bucket()).versioning(wanted));
+      directory.changes().apply(SettingsChange.of(bucket.bucket()).set(Setting.VERSIONING, wanted));
     }
     request.status(200);
   }

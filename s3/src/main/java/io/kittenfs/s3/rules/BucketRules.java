@@ -14,6 +14,7 @@ import io.kittenfs.model.LockRule;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.PublicAccessBlock;
 import io.kittenfs.model.PublicPrefixes;
+import io.kittenfs.model.Setting;
 import io.kittenfs.model.SettingsChange;
 import io.kittenfs.model.Versioning;
 import io.kittenfs.s3.body.CheckedBody;
@@ -58,7 +59,7 @@ public final class BucketRules {
         request.method().equals("PUT")
             ? BucketPolicy.parse(bucket.bucket(), CheckedBody.document(request), likeMinio)
             : PublicPrefixes.NONE;
-    change(request, SettingsChange.of(bucket.bucket()).open(open), 204);
+    change(request, SettingsChange.of(bucket.bucket()).set(Setting.PUBLIC_FOLDERS, open), 204);
   }
 
   public void lifecycle(S3Request request, Target bucket) throws IOException {
@@ -78,12 +79,15 @@ public final class BucketRules {
     boolean isPut = request.method().equals("PUT");
     List<PrefixRules.Expiry> rules =
         isPut ? Lifecycle.parse(bucket, CheckedBody.document(request)).rules() : List.of();
-    change(request, SettingsChange.of(bucket.bucket()).expiries(rules), isPut ? 200 : 204);
+    change(
+        request,
+        SettingsChange.of(bucket.bucket()).set(Setting.LIFECYCLE, rules),
+        isPut ? 200 : 204);
   }
 
   public void cors(S3Request request, Target bucket) throws IOException {
     if (request.method().equals("GET")) {
-      List<CorsRule> rules = settings(bucket).cors();
+      List<CorsRule> rules = settings(bucket).get(Setting.CORS);
       if (rules.isEmpty()) {
         throw new S3Error(404, "NoSuchCORSConfiguration", "This bucket has no rules for CORS.");
       }
@@ -93,12 +97,12 @@ public final class BucketRules {
     boolean isPut = request.method().equals("PUT");
     List<CorsRule> rules =
         isPut ? CorsConfiguration.parse(CheckedBody.document(request)) : List.of();
-    change(request, SettingsChange.of(bucket.bucket()).cors(rules), isPut ? 200 : 204);
+    change(request, SettingsChange.of(bucket.bucket()).set(Setting.CORS, rules), isPut ? 200 : 204);
   }
 
   public void tags(S3Request request, Target bucket) throws IOException {
     if (request.method().equals("GET")) {
-      Map<String, String> tags = settings(bucket).tags();
+      Map<String, String> tags = settings(bucket).get(Setting.TAGS);
       if (tags.isEmpty()) {
         throw new S3Error(404, "NoSuchTagSet", "This bucket has no tags.");
       }
@@ -108,7 +112,7 @@ public final class BucketRules {
     boolean isPut = request.method().equals("PUT");
     Map<String, String> tags =
         isPut ? Tags.ofBucket(CheckedBody.document(request)).values() : Map.of();
-    change(request, SettingsChange.of(bucket.bucket()).tags(tags), isPut ? 200 : 204);
+    change(request, SettingsChange.of(bucket.bucket()).set(Setting.TAGS, tags), isPut ? 200 : 204);
   }
 
   public void events(S3Request request, Target bucket) throws IOException {
@@ -127,7 +131,7 @@ public final class BucketRules {
           "The right safe_write changes no settings, because that cannot be undone.");
     }
     try {
-      change(request, SettingsChange.of(bucket.bucket()).events(rules), 200);
+      change(request, SettingsChange.of(bucket.bucket()).set(Setting.EVENTS, rules), 200);
     } catch (KittenException e) {
       throw e.code() == ErrorCode.INVALID_REQUEST ? S3Error.invalid(e.getMessage()) : e;
     }
@@ -153,7 +157,7 @@ public final class BucketRules {
 
   public void block(S3Request request, Target bucket) throws IOException {
     String root = "PublicAccessBlockConfiguration";
-    Map<String, Boolean> switches = settings(bucket).block().switches();
+    Map<String, Boolean> switches = settings(bucket).get(Setting.PUBLIC_ACCESS_BLOCK).switches();
     SettingsChange change = SettingsChange.of(bucket.bucket());
     if (request.method().equals("PUT")) {
       XmlBody.Element document = XmlBody.tree(CheckedBody.document(request), root);
@@ -161,7 +165,9 @@ public final class BucketRules {
           "a public access block", PublicAccessBlock.NAMES.toArray(String[]::new));
       change(
           request,
-          change.block(new PublicAccessBlock(Maps.toMap(PublicAccessBlock.NAMES, document::flag))),
+          change.set(
+              Setting.PUBLIC_ACCESS_BLOCK,
+              new PublicAccessBlock(Maps.toMap(PublicAccessBlock.NAMES, document::flag))),
           200);
     } else if (request.method().equals("GET")) {
       if (switches.isEmpty()) {
@@ -174,7 +180,7 @@ public final class BucketRules {
       request.status(204);
     } else {
       request.signer().token().ifPresent(token -> control.require(token, AccessToken.Right.ADMIN));
-      change(request, change.block(PublicAccessBlock.NONE), 204);
+      change(request, change.set(Setting.PUBLIC_ACCESS_BLOCK, PublicAccessBlock.NONE), 204);
     }
   }
 

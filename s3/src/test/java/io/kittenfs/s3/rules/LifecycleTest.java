@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.google.common.base.Splitter;
 import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.Setting;
 import io.kittenfs.model.SettingsChange;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Target;
@@ -65,7 +66,9 @@ class LifecycleTest {
   void accepted(String rules, int expirations, int uploadDays) throws IOException {
     PrefixRules sent =
         PrefixRules.NONE.with(
-            SettingsChange.of("box").expiries(parse(rules).rules()), Instant.EPOCH, Duration.ZERO);
+            SettingsChange.of("box").set(Setting.LIFECYCLE, parse(rules).rules()),
+            Instant.EPOCH,
+            Duration.ZERO);
     PrefixRules stored = WireJson.read(WireJson.write(sent), PrefixRules.class);
 
     assertThat(new Lifecycle(stored.ofBucket("box").expiries()).xml(BUCKET).element())

@@ -10,7 +10,6 @@ import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.model.Quota;
-import io.kittenfs.model.Versioning;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -85,9 +84,7 @@ public record SavedSettings(
 
   /** Whether any bucket has a setting that each write must obey. */
   public boolean hasWriteRules() {
-    return hasQuotas()
-        || buckets.values().stream()
-            .anyMatch(it -> it.versioning() != Versioning.OFF || !it.events().isEmpty());
+    return buckets.values().stream().anyMatch(BucketSettings::concernWrites);
   }
 
   /** Whether any bucket has a quota. */

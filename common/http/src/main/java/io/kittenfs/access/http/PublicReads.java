@@ -4,6 +4,7 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.http.ForwardingExchange;
 import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.PublicPrefixes;
+import io.kittenfs.model.Setting;
 import io.kittenfs.wire.KvProtocol;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +35,7 @@ final class PublicReads {
     if (!isPublic || PRIVATE.stream().anyMatch(name -> exchange.query().get(name).isPresent())) {
       return Optional.empty();
     }
-    CrossOrigin.share(exchange, bucket.cors());
+    CrossOrigin.share(exchange, bucket.get(Setting.CORS));
     if (!start.endsWith("/") || open.mayList(start)) {
       return Optional.of(exchange);
     }
