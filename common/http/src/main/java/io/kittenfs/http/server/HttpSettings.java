@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * The settings of a node's HTTP service.
@@ -65,84 +66,33 @@ public record HttpSettings(
 
   /** The same settings with this secret. */
   public HttpSettings withSecret(Optional<ClusterSecret> other) {
-    return new HttpSettings(
-        host,
-        port,
-        allowedHosts,
-        idleTimeout,
-        stopTimeout,
-        stopSilence,
-        other,
-        tls,
-        s3,
-        accessLog,
-        importing);
+    return copy(draft -> draft.secret = other);
   }
 
   /** The same with these files for TLS. */
   public HttpSettings withTls(TlsFiles files) {
-    return new HttpSettings(
-        host,
-        port,
-        allowedHosts,
-        idleTimeout,
-        stopTimeout,
-        stopSilence,
-        secret,
-        files,
-        s3,
-        accessLog,
-        importing);
+    return copy(draft -> draft.tls = files);
   }
 
   /** The same with these settings for S3. */
   public HttpSettings withS3(S3Settings other) {
-    return new HttpSettings(
-        host,
-        port,
-        allowedHosts,
-        idleTimeout,
-        stopTimeout,
-        stopSilence,
-        secret,
-        tls,
-        other,
-        accessLog,
-        importing);
+    return copy(draft -> draft.s3 = other);
   }
 
   /** The same with this access log. */
   public HttpSettings withAccessLog(Optional<Path> file) {
-    return new HttpSettings(
-        host,
-        port,
-        allowedHosts,
-        idleTimeout,
-        stopTimeout,
-        stopSilence,
-        secret,
-        tls,
-        s3,
-        file,
-        importing);
+    return copy(draft -> draft.accessLog = file);
   }
 
   /** The same for a service that closes connections without a request as soon as it stops. */
   public HttpSettings withoutStopSilence() {
     // Jetty takes zero for no limit.
-    Duration least = Duration.ofMillis(1);
-    return new HttpSettings(
-        host,
-        port,
-        allowedHosts,
-        idleTimeout,
-        stopTimeout,
-        least,
-        secret,
-        tls,
-        s3,
-        accessLog,
-        importing);
+    return copy(draft -> draft.stopSilence = Duration.ofMillis(1));
+  }
+
+  /** The same for a server with an import. */
+  public HttpSettings with(ImportState state) {
+    return copy(draft -> draft.importing = state);
   }
 
   /** The scheme in the URL of this service. */
@@ -150,19 +100,30 @@ public record HttpSettings(
     return tls.identity().isPresent() ? NodeUrl.Scheme.HTTPS : NodeUrl.Scheme.HTTP;
   }
 
-  /** The same for a server with an import. */
-  public HttpSettings with(ImportState state) {
+  private HttpSettings copy(Consumer<Draft> change) {
+    Draft draft = new Draft();
+    change.accept(draft);
     return new HttpSettings(
         host,
         port,
         allowedHosts,
         idleTimeout,
         stopTimeout,
-        stopSilence,
-        secret,
-        tls,
-        s3,
-        accessLog,
-        state);
+        draft.stopSilence,
+        draft.secret,
+        draft.tls,
+        draft.s3,
+        draft.accessLog,
+        draft.importing);
+  }
+
+  /** The components that a copy can change, starting with their present values. */
+  private final class Draft {
+    Duration stopSilence = stopSilence();
+    Optional<ClusterSecret> secret = secret();
+    TlsFiles tls = tls();
+    S3Settings s3 = s3();
+    Optional<Path> accessLog = accessLog();
+    ImportState importing = importing();
   }
 }
