@@ -28,6 +28,9 @@ import picocli.CommandLine.ParameterException;
  * The settings of the nodes of {@code kittenfs serve}. It takes each flag of a master or a worker,
  * and passes it on as its variable.
  *
+ * <p>The nodes read their variables only after {@code serve} has examined the disks, because the
+ * disks and {@code --minio} add defaults. Each node then checks its settings as it would alone.
+ *
  * @param flags the address and protection that {@code serve} has chosen
  * @param variables all other settings
  * @param command {@code serve}, whose flags are named in errors
@@ -149,7 +152,6 @@ record NodeSettings(
       variables.put("KITTEN_ENGINE", "java");
     }
     // A known port, for firewalls.
-
     if (placement.hasList()
         && flags.home().workers(0).size() == 1
         && EnvironmentDefaults.read(variables, "KITTEN_RAFT_PORT").isEmpty()) {
