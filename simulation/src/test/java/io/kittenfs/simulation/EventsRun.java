@@ -164,6 +164,8 @@ final class EventsRun {
     for (int second = 0; second < 120 && (second < 3 || !hasCaughtUp()); second++) {
       test.pause(Duration.ofSeconds(1));
     }
+    // What was reported as lost must not arrive after all.
+    test.pause(Duration.ofSeconds(2));
     owed.check(receiver.events(), problems())
         .forEach(bucket -> command("bucket", "drop-events", bucket, "--only-notice"));
     assertThat(problems()).doesNotContain("events-");

@@ -106,8 +106,16 @@ final class OwedEvents {
   /** Whether all has arrived, but for what these problems report as lost. */
   boolean areSettled(List<JsonNode> received, String problems) {
     List<MatchResult> losses = LOSS.matcher(problems).results().toList();
-    return missing(received).stream()
-        .allMatch(change -> losses.stream().anyMatch(loss -> covers(loss, change)));
+    List<Change> missing = missing(received);
+    return missing.stream()
+            .allMatch(change -> losses.stream().anyMatch(loss -> covers(loss, change)))
+        && losses.stream()
+            .allMatch(
+                loss -> count(loss, missing) <= Long.parseLong(loss.group(1).replace(",", "")));
+  }
+
+  private static long count(MatchResult loss, List<Change> missing) {
+    return missing.stream().filter(change -> covers(loss, change)).count();
   }
 
   private static boolean covers(MatchResult loss, Change change) {
@@ -123,9 +131,7 @@ final class OwedEvents {
     assertThat(problems).doesNotContain("events-stuck", "may have missed");
     List<MatchResult> losses = LOSS.matcher(problems).results().toList();
     for (MatchResult loss : losses) {
-      assertThat(missing.stream().filter(change -> covers(loss, change)).count())
-          .as("the events that are really missing of %s", loss.group())
-          .isBetween(1L, Long.parseLong(loss.group(1).replace(",", "")));
+      assertThat(count(loss, missing)).as("really missing of %s", loss.group()).isPositive();
     }
     excused.addAll(missing);
     ListMultimap<String, Event> expected =
