@@ -80,6 +80,7 @@ record NodeSettings(
         .converters(option.converters())
         .arity(option.arity())
         .splitRegex(option.splitRegex())
+        .splitRegexSynopsisLabel(option.splitRegexSynopsisLabel())
         .fallbackValue(option.fallbackValue())
         .defaultValue(option.defaultValue())
         .showDefaultValue(option.defaultValue() == null ? Visibility.NEVER : Visibility.ALWAYS)
