@@ -17,6 +17,7 @@ import io.kittenfs.http.server.LoopbackSettings;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.KeyCall;
 import io.kittenfs.keys.KeyOperations;
+import io.kittenfs.keys.KeyOutcome;
 import io.kittenfs.kv.ForwardedPuts;
 import io.kittenfs.kv.ListQuery;
 import io.kittenfs.kv.ValueHandler;
@@ -61,7 +62,8 @@ final class FailingOwner implements AutoCloseable {
   /**
    * Lets operations fail from now on.
    *
-   * @param operation a method of {@link KeyOperations}; empty for none
+   * @param operation a method of {@link KeyOperations}, or a {@link KeyCall.Change} in lower case;
+   *     empty for none
    * @param inTurn the codes of the failures; the last one is repeated
    */
   void fail(String operation, ErrorCode... inTurn) {
@@ -117,20 +119,19 @@ final class FailingOwner implements AutoCloseable {
             // Runs each call through this proxy.
             return InvocationHandler.invokeDefault(proxy, method, arguments);
           }
+          String operation =
+              method.getName().equals("run")
+                  ? arguments[0].getClass().getSimpleName().toLowerCase(Locale.ROOT)
+                  : method.getName().toLowerCase(Locale.ROOT).replace("try", "");
           try {
-            check(
-                switch (method.getName()) {
-                  case "remove" -> "delete";
-                  case "restore" -> "undo";
-                  default -> method.getName().toLowerCase(Locale.ROOT).replace("try", "");
-                });
+            check(operation);
           } catch (KittenException e) {
             if (e.code() != ErrorCode.NOT_FOUND) {
               throw e;
             }
             return switch (method.getName()) {
-              case "get", "undo", "remove", "restore" -> Optional.empty();
-              case "delete" -> false;
+              case "get" -> Optional.empty();
+              case "run" -> new KeyOutcome.Missing();
               default -> throw e;
             };
           }

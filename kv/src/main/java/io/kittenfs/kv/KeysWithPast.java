@@ -2,7 +2,6 @@ package io.kittenfs.kv;
 
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.NonBlockingRoute;
-import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.KeyCall;
 import io.kittenfs.keys.KeyListing;
@@ -16,15 +15,10 @@ import io.kittenfs.keys.WriteReceipt;
 import io.kittenfs.keys.WriteResult;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
-import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.PrefixRules;
-import io.kittenfs.model.Removal;
 import io.kittenfs.model.StoreGaps;
-import io.kittenfs.model.VersionId;
-import io.kittenfs.model.VersionTag;
 import io.kittenfs.wire.UsagePage;
 import io.kittenfs.wire.ValuePart;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Iterator;
@@ -110,29 +104,12 @@ record KeysWithPast(
   }
 
   @Override
-  public Optional<KeyOutcome.Removed> remove(Key key, ChangeOptions options, Removal removal) {
-    return real.remove(names.of(key.text()).isPresent() ? writable(key) : key, options, removal);
-  }
-
-  @Override
-  public Optional<WriteResult> touch(Key key, ChangeOptions options, Optional<Duration> ttl) {
-    return real.touch(writable(key), options, ttl);
-  }
-
-  @Override
-  public Optional<WriteResult> restore(Key key, ChangeOptions options, Optional<VersionId> id) {
-    return real.restore(writable(key), options, id);
-  }
-
-  @Override
-  public Optional<VersionTag> tag(Key key, Optional<VersionId> id, String tags) {
-    return real.tag(writable(key), id, tags);
-  }
-
-  @Override
-  public Optional<VersionTag> lock(
-      Key key, Optional<VersionId> id, ObjectLock change, boolean bypassesGovernance) {
-    return real.lock(writable(key), id, change, bypassesGovernance);
+  public KeyOutcome run(KeyCall.Change call) {
+    // A deletion cannot create a bucket, so it is refused only for a key of the past.
+    if (!(call instanceof KeyCall.Delete) || names.of(call.key().text()).isPresent()) {
+      names.requireWritable(call.key().text());
+    }
+    return real.run(call);
   }
 
   @Override

@@ -6,7 +6,9 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.Problem;
 import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.keys.KeyCall;
 import io.kittenfs.keys.KeyOperations;
+import io.kittenfs.keys.KeyOutcome;
 import io.kittenfs.keys.NotModifiedException;
 import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.keys.ReadSource;
@@ -14,9 +16,7 @@ import io.kittenfs.keys.Value;
 import io.kittenfs.keys.ValueHeaders;
 import io.kittenfs.keys.WriteResult;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.Removal;
-import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
@@ -166,8 +166,22 @@ public record ValueHandler(KeyOperations keys, BiPredicate<Exchange, String> sho
    */
   public void touch(Exchange exchange, Key key) throws IOException {
     Optional<Duration> ttl = TimeToLive.ofExisting(exchange);
-    Optional<WriteResult> touched = keys.touch(key, WriteHeaders.ofChange(exchange), ttl);
-    KvResponses.written(exchange, key, touched.orElseThrow(KvResponses::missing));
+    change(exchange, new KeyCall.Touch(key, WriteHeaders.ofChange(exchange), ttl));
+  }
+
+  /**
+   * Runs a change that is no deletion: 200 with the metadata of the value, 204 with the version
+   * whose tags or lock were changed, or 404 when there is none.
+   */
+  public void change(Exchange exchange, KeyCall.Change call) throws IOException {
+    KeyOutcome outcome = keys.run(call);
+    if (outcome instanceof KeyOutcome.Amended amended) {
+      ValueHeaders.write(amended.version(), exchange::header);
+      exchange.status(204);
+    } else {
+      KvResponses.written(
+          exchange, call.key(), outcome.written().orElseThrow(KvResponses::missing));
+    }
   }
 
   /**
@@ -196,23 +210,5 @@ public record ValueHandler(KeyOperations keys, BiPredicate<Exchange, String> sho
   private WriteResult restore(Exchange exchange, Key key) {
     return keys.restore(key, WriteHeaders.ofPut(exchange), version(exchange))
         .orElseThrow(KvResponses::nothingKept);
-  }
-
-  /** Replaces the tags of a value: 204, or 404 when there is none. */
-  public void tag(Exchange exchange, Key key) {
-    String tags = exchange.header(RepresentationFields.TAGS).orElse("");
-    ValueHeaders.write(
-        keys.tag(key, version(exchange), tags).orElseThrow(KvResponses::missing), exchange::header);
-    exchange.status(204);
-  }
-
-  /** Changes the lock of a version: 204, or 404 when there is none. */
-  public void lock(Exchange exchange, Key key) {
-    ObjectLock change = ObjectLock.parse(exchange.query().get(KvProtocol.LOCK).orElseThrow());
-    ValueHeaders.write(
-        keys.lock(key, version(exchange), change, exchange.query().flag(KvProtocol.BYPASS))
-            .orElseThrow(KvResponses::missing),
-        exchange::header);
-    exchange.status(204);
   }
 }

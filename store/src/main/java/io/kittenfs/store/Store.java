@@ -7,6 +7,7 @@ import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.error.SlotFrozenException;
 import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.keys.KeyCall;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.log.LogFactory;
 import io.kittenfs.log.LogStatus;
@@ -16,7 +17,6 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.Metadata;
-import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
@@ -306,6 +306,23 @@ public final class Store implements Closeable {
   }
 
   /**
+   * Runs a change of one key.
+   *
+   * @return the metadata of the value or delete marker that it has changed; empty when there is
+   *     none and the condition allows that
+   * @throws KittenException as {@link #remove}
+   */
+  public Optional<Metadata> change(KeyCall.Change call) {
+    if (call instanceof KeyCall.Delete delete) {
+      return remove(delete.key(), delete.change(), delete.removal());
+    }
+    if (call instanceof KeyCall.Undo undo) {
+      return undo(undo.key(), undo.change(), undo.id());
+    }
+    return parts.writer.change(call);
+  }
+
+  /**
    * Deletes a key, or removes entries of its history.
    *
    * @return the delete marker that it has added, or else a value that it has removed; empty when
@@ -332,21 +349,6 @@ public final class Store implements Closeable {
   }
 
   /**
-   * Replaces the tags of a value, whose ETag stays. Returns its metadata; empty without a value.
-   *
-   * @param id empty for the present value
-   */
-  public Optional<Metadata> tag(Key key, Optional<VersionId> id, String tags) {
-    return parts.writer.tag(key, id, tags);
-  }
-
-  /** As {@link io.kittenfs.keys.KeyOperations#lock}, but returns the metadata. */
-  public Optional<Metadata> lock(
-      Key key, Optional<VersionId> id, ObjectLock change, boolean bypassesGovernance) {
-    return parts.writer.lock(key, id, change, bypassesGovernance).run();
-  }
-
-  /**
    * Brings back a former value of a key. The present one goes into the history.
    *
    * @param id empty for the newest former value, so that a second undo reverts the first
@@ -370,24 +372,6 @@ public final class Store implements Closeable {
         .ofPut(key, RepresentationFields.NONE, 0, false)
         .filter(any -> parts.slots.isHere(key.hash().slot(parts.slotReader.slots())))
         .flatMap(any -> parts.restores.demand(key, id, author));
-  }
-
-  /**
-   * Sets the time to live of a key. Its value and its ETag do not change.
-   *
-   * @param ttl the time from now until the key expires, 1 ms to 100 years; empty for never
-   * @return the new metadata of the key; empty when there is no such key and the condition allows
-   *     that
-   * @throws KittenException as {@link #remove}
-   */
-  public Optional<Metadata> touch(Key key, Precondition condition, Optional<Duration> ttl) {
-    return touch(key, condition, ttl, Optional.empty());
-  }
-
-  /** The same for a request that gets the same result when it is repeated. */
-  public Optional<Metadata> touch(
-      Key key, Precondition condition, Optional<Duration> ttl, Optional<IdempotencyKey> once) {
-    return parts.writer.touch(key, condition, ttl, once);
   }
 
   /**

@@ -59,7 +59,7 @@ public final class StoreBatch {
     return parts.restores.prepare(key, options, id, false);
   }
 
-  /** As {@link Store#lock}, for the present value. */
+  /** As {@link Store#change}, for a lock. */
   public PreparedWrite<Optional<Metadata>> lock(KeyCall.Lock call) {
     return parts.writer.lock(call.key(), call.id(), call.change(), call.bypasses());
   }

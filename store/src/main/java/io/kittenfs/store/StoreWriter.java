@@ -7,6 +7,8 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.SlotFrozenException;
 import io.kittenfs.files.SpaceGuard;
+import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.keys.KeyCall;
 import io.kittenfs.model.EventType;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
@@ -41,7 +43,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** Writes, touches and tags keys by submitting commands. Thread-safe. */
+/** Turns puts and changes of keys into commands, and submits them. Thread-safe. */
 final class StoreWriter {
   private static final Duration TTL_MIN = Duration.ofMillis(1);
   private static final Duration MAX_TTL = Duration.ofDays(36_525);
@@ -191,8 +193,22 @@ final class StoreWriter {
     }
   }
 
-  /** As {@link Store#tag}. */
-  Optional<Metadata> tag(Key key, Optional<VersionId> id, String tags) {
+  /** As {@link Store#change}, except for a deletion or an undo. */
+  Optional<Metadata> change(KeyCall.Change call) {
+    if (call instanceof KeyCall.Tag tag) {
+      return tag(tag.key(), tag.id(), tag.tags());
+    }
+    if (call instanceof KeyCall.Lock lock) {
+      return lock(lock.key(), lock.id(), lock.change(), lock.bypasses()).run();
+    }
+    if (call instanceof KeyCall.Touch touch) {
+      ChangeOptions options = touch.change();
+      return touch(touch.key(), options.condition(), touch.ttl(), options.idempotencyKey());
+    }
+    throw new IllegalArgumentException("no command for " + call.getClass());
+  }
+
+  private Optional<Metadata> tag(Key key, Optional<VersionId> id, String tags) {
     values.checkSpace();
     int slot = commands.slotOf(key);
     byte[] text = tags.getBytes(StandardCharsets.US_ASCII);
@@ -203,7 +219,7 @@ final class StoreWriter {
         new TagVersionCommand(slot, key, id.get().value(), text, submitter.nowMillis()));
   }
 
-  /** As {@link Store#lock}. */
+  /** Prepares a {@link KeyCall.Lock}. */
   PreparedWrite<Optional<Metadata>> lock(
       Key key, Optional<VersionId> id, ObjectLock change, boolean bypasses) {
     if (change.daysAfter() > 0 && !view.hasFormat6()) {
@@ -224,8 +240,7 @@ final class StoreWriter {
                 submitter.nowMillis())));
   }
 
-  /** As {@link Store#touch}. */
-  Optional<Metadata> touch(
+  private Optional<Metadata> touch(
       Key key, Precondition condition, Optional<Duration> ttl, Optional<IdempotencyKey> once) {
     ttl.ifPresent(StoreWriter::checkTtl);
     values.checkSpace();

@@ -111,7 +111,8 @@ class ClockThatWasWrongTest {
     assertEndsInTime("lock", lock);
 
     Metadata touched =
-        store.touch(Key.of("touched"), new Precondition.None(), Optional.of(TTL)).orElseThrow();
+        TestStores.touch(store, Key.of("touched"), new Precondition.None(), Optional.of(TTL))
+            .orElseThrow();
     assertEndsInTime("touched", touched);
 
     close();

@@ -82,12 +82,12 @@ class FeedOfAStoreIT {
   void everyKindOfChange(boolean isRestarted) throws IOException {
     List.of("same", "deleted", "expired", "touched", "tagged", "again")
         .forEach(name -> TestStores.put(store, "a/" + name, "x"));
-    store.touch(Key.of("a/expired"), ANY, Optional.of(Duration.ofSeconds(5)));
+    TestStores.touch(store, Key.of("a/expired"), ANY, Optional.of(Duration.ofSeconds(5)));
     assertThat(readAll()).isEmpty();
     List.of("a/deleted", "a/again").forEach(this::delete);
     List.of("a/again", "b").forEach(key -> TestStores.put(store, key, "y"));
-    store.touch(Key.of("a/touched"), ANY, Optional.of(Duration.ofDays(1)));
-    store.tag(Key.of("a/tagged"), Optional.empty(), "k=v");
+    TestStores.touch(store, Key.of("a/touched"), ANY, Optional.of(Duration.ofDays(1)));
+    TestStores.tag(store, Key.of("a/tagged"), Optional.empty(), "k=v");
     now.set(now.get().plusSeconds(10));
     assertThat(store.metadata(Key.of("a/expired"))).isEmpty();
     if (isRestarted) {

@@ -193,7 +193,9 @@ class HistoryModelTest {
                 .filter(Entry::isVersion)
                 .ifPresent(
                     version ->
-                        assertThat(store.tag(key, Optional.of(version.versionId()), "step=" + step))
+                        assertThat(
+                                TestStores.tag(
+                                    store, key, Optional.of(version.versionId()), "step=" + step))
                             .isPresent());
         case REPAIR ->
             entry.filter(it -> it.text() != null).ifPresent(wrong -> repair(key, history, wrong));

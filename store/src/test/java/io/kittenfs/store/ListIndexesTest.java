@@ -128,8 +128,8 @@ class ListIndexesTest {
             case DELETE_FOREVER -> store.delete(key, NONE, true);
             case FORGET_HELD -> store.remove(key, ChangeOptions.NONE, Removal.HELD).isPresent();
             case UNDO -> store.undo(key, ChangeOptions.NONE.when(NONE), Optional.empty());
-            case SET_TTL -> store.touch(key, NONE, ttl);
-            case REMOVE_TTL -> store.touch(key, NONE, Optional.empty());
+            case SET_TTL -> TestStores.touch(store, key, NONE, ttl);
+            case REMOVE_TTL -> TestStores.touch(store, key, NONE, Optional.empty());
             case WAIT -> now.addAndGet(2_000);
             case CLEAR -> store.clear();
           };

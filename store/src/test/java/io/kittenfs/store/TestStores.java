@@ -2,6 +2,8 @@ package io.kittenfs.store;
 
 import com.google.common.hash.Hashing;
 import io.kittenfs.files.SpaceGuard;
+import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.keys.KeyCall;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.leveldb.TestEngine;
@@ -10,8 +12,10 @@ import io.kittenfs.log.Fsync;
 import io.kittenfs.log.LocalLog;
 import io.kittenfs.log.LogFactory;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.VersionId;
 import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.blob.BlobFiles;
 import io.kittenfs.store.blob.BlobPeers;
@@ -122,6 +126,17 @@ public final class TestStores {
   /** Puts text, whatever the key has. */
   public static Stored put(Store store, String key, String value) {
     return put(store, key, value.getBytes(StandardCharsets.UTF_8), new Precondition.None());
+  }
+
+  /** Sets the time to live of a key if the condition holds. */
+  public static Optional<Metadata> touch(
+      Store store, Key key, Precondition condition, Optional<Duration> ttl) {
+    return store.change(new KeyCall.Touch(key, ChangeOptions.NONE.when(condition), ttl));
+  }
+
+  /** Replaces the tags of a version, or of the present value. */
+  public static Optional<Metadata> tag(Store store, Key key, Optional<VersionId> id, String tags) {
+    return store.change(new KeyCall.Tag(key, id, tags));
   }
 
   /** Puts bytes if the condition holds. */

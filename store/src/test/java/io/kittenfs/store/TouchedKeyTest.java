@@ -71,14 +71,15 @@ class TouchedKeyTest {
   void itLivesLongerWithTheSameValue(int size) throws IOException {
     Metadata before = put(size);
     after(TTL.dividedBy(2));
-    Metadata touched = store.touch(KEY, ANY, Optional.of(TTL)).orElseThrow();
+    Metadata touched = TestStores.touch(store, KEY, ANY, Optional.of(TTL)).orElseThrow();
     assertThat(touched.expires()).contains(now.get().plus(TTL));
     assertThat(touched.etag()).isEqualTo(before.etag());
     assertThat(touched.modified()).isEqualTo(before.modified());
     assertThat(store.metadata(KEY)).contains(touched);
     after(TTL);
     assertThat(TestStores.get(store, "key")).contains(new byte[size]);
-    assertThat(store.touch(KEY, ANY, Optional.empty()).orElseThrow().expires()).isEmpty();
+    assertThat(TestStores.touch(store, KEY, ANY, Optional.empty()).orElseThrow().expires())
+        .isEmpty();
     store.close();
     open();
     after(TTL.multipliedBy(9));
@@ -90,7 +91,7 @@ class TouchedKeyTest {
   @Test
   void itGoesAtTheNewTimeWithAllItHas() throws IOException {
     put(100_000);
-    store.touch(KEY, ANY, Optional.of(TTL.dividedBy(2)));
+    TestStores.touch(store, KEY, ANY, Optional.of(TTL.dividedBy(2)));
     after(TTL.dividedBy(2));
     await().until(() -> store.stats().keys() == 0);
     await()
@@ -102,7 +103,7 @@ class TouchedKeyTest {
   @Test
   void aLargeValueKeepsItsFile() {
     put(100_000);
-    store.touch(KEY, ANY, Optional.empty());
+    TestStores.touch(store, KEY, ANY, Optional.empty());
     assertThat(new StoreCounts(store).droppedBlobs()).isZero();
     assertThat(TestStores.get(store, "key")).isPresent();
   }
@@ -111,20 +112,22 @@ class TouchedKeyTest {
   void itIsNotRaisedFromTheDead() {
     put(5);
     after(TTL);
-    assertThat(store.touch(KEY, ANY, Optional.of(TTL))).isEmpty();
+    assertThat(TestStores.touch(store, KEY, ANY, Optional.of(TTL))).isEmpty();
     after(Duration.ZERO);
     assertThat(store.metadata(KEY)).isEmpty();
-    assertThat(store.touch(Key.of("none"), ANY, Optional.empty())).isEmpty();
+    assertThat(TestStores.touch(store, Key.of("none"), ANY, Optional.empty())).isEmpty();
   }
 
   @Test
   void conditionsHold() {
     Metadata before = put(5);
     assertThatThrownBy(
-            () -> store.touch(KEY, new Precondition.Matches(List.of("\"0\"")), Optional.empty()))
+            () ->
+                TestStores.touch(
+                    store, KEY, new Precondition.Matches(List.of("\"0\"")), Optional.empty()))
         .isInstanceOf(PreconditionFailedException.class);
     assertThat(store.metadata(KEY)).contains(before);
     Precondition same = new Precondition.Matches(List.of(before.etag()));
-    assertThat(store.touch(KEY, same, Optional.empty())).isPresent();
+    assertThat(TestStores.touch(store, KEY, same, Optional.empty())).isPresent();
   }
 }

@@ -205,7 +205,7 @@ class VersionsOfAStoreTest {
     put(KEY, 2, Optional.of(Duration.ofMillis(1)), GivenTimes.NONE, false);
     tick();
 
-    assertThat(store.tag(KEY, Optional.of(new VersionId(old.id())), "a=b")).isPresent();
+    assertThat(TestStores.tag(store, KEY, Optional.of(new VersionId(old.id())), "a=b")).isPresent();
     assertThat(sizes(KEY)).containsExactly(-1L, 1L);
   }
 

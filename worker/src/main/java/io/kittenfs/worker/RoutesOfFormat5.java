@@ -4,9 +4,13 @@ import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.KeyRoute;
 import io.kittenfs.http.server.Routes;
+import io.kittenfs.keys.KeyCall;
 import io.kittenfs.kv.ValueHandler;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.Removal;
+import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.VersionId;
 import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
 import java.util.Optional;
@@ -60,9 +64,13 @@ record RoutesOfFormat5(KeysOfWorker keys, AccessControl control) {
     if (exchange.query().flag(KvProtocol.UNDO)) {
       values.undo(exchange, key);
     } else if (exchange.query().flag(KvProtocol.TAGS)) {
-      values.tag(exchange, key);
+      String tags = exchange.header(RepresentationFields.TAGS).orElse("");
+      values.change(exchange, new KeyCall.Tag(key, ValueHandler.version(exchange), tags));
     } else if (exchange.query().get(KvProtocol.LOCK).isPresent()) {
-      values.lock(exchange, key);
+      ObjectLock lock = ObjectLock.parse(exchange.query().get(KvProtocol.LOCK).orElseThrow());
+      Optional<VersionId> id = ValueHandler.version(exchange);
+      values.change(
+          exchange, new KeyCall.Lock(key, id, lock, exchange.query().flag(KvProtocol.BYPASS)));
     } else {
       values.touch(exchange, key);
     }

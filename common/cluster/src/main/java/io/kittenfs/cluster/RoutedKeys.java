@@ -6,7 +6,6 @@ import io.kittenfs.error.NotLeaderException;
 import io.kittenfs.error.NotOwnerException;
 import io.kittenfs.error.SlotFrozenException;
 import io.kittenfs.http.request.MediaTypes;
-import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.KeyCall;
 import io.kittenfs.keys.KeyListing;
@@ -24,19 +23,14 @@ import io.kittenfs.keys.WriteReceipt;
 import io.kittenfs.keys.WriteResult;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
-import io.kittenfs.model.ObjectLock;
-import io.kittenfs.model.Removal;
 import io.kittenfs.model.StoreGaps;
 import io.kittenfs.model.ValueSource;
-import io.kittenfs.model.VersionId;
-import io.kittenfs.model.VersionTag;
 import io.kittenfs.transport.NodeStream;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.UsagePage;
 import io.kittenfs.wire.ValuePart;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -153,49 +147,12 @@ public final class RoutedKeys implements ClusterKeys {
   }
 
   @Override
-  public Optional<KeyOutcome.Removed> remove(Key key, ChangeOptions options, Removal removal) {
-    return run(new KeyCall.Delete(key, options, removal), KeyOutcome.Removed.class);
-  }
-
-  @Override
-  public Optional<WriteResult> touch(Key key, ChangeOptions options, Optional<Duration> ttl) {
-    return written(new KeyCall.Touch(key, options, ttl));
-  }
-
-  @Override
-  public Optional<WriteResult> restore(Key key, ChangeOptions options, Optional<VersionId> id) {
-    return written(new KeyCall.Undo(key, options, id));
-  }
-
-  @Override
-  public Optional<VersionTag> tag(Key key, Optional<VersionId> id, String tags) {
-    return amended(new KeyCall.Tag(key, id, tags));
-  }
-
-  @Override
-  public Optional<VersionTag> lock(
-      Key key, Optional<VersionId> id, ObjectLock change, boolean bypassesGovernance) {
-    return amended(new KeyCall.Lock(key, id, change, bypassesGovernance));
-  }
-
-  private Optional<WriteResult> written(KeyCall call) {
-    return run(call, KeyOutcome.Written.class).map(it -> it.ifAlone().orElseThrow());
-  }
-
-  private Optional<VersionTag> amended(KeyCall call) {
-    return run(call, KeyOutcome.Amended.class).map(KeyOutcome.Amended::version);
-  }
-
-  /** Empty for a missing key. */
-  private <T extends KeyOutcome> Optional<T> run(KeyCall call, Class<T> expected) {
-    KeyOutcome outcome =
-        call(
-            call::runOn,
-            KvRequests.runAll(List.of(call)),
-            response -> KeyCallsJson.readOutcomes(response, 1).get(0));
-    return outcome.orThrow() instanceof KeyOutcome.Missing
-        ? Optional.empty()
-        : Optional.of(expected.cast(outcome));
+  public KeyOutcome run(KeyCall.Change change) {
+    return call(
+            change::runOn,
+            KvRequests.runAll(List.of(change)),
+            response -> KeyCallsJson.readOutcomes(response, 1).get(0))
+        .orThrow();
   }
 
   @Override

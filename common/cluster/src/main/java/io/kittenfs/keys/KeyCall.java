@@ -1,6 +1,7 @@
 package io.kittenfs.keys;
 
 import io.kittenfs.model.Key;
+import io.kittenfs.model.Metadata;
 import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
@@ -9,15 +10,15 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * An operation on one key as a value, so that {@link KeyOperations#runAll} can run many together.
- * Immutable; bytes must not be changed.
+ * An operation on one key as a value, which can be sent to the key's owner or run together with
+ * others. Immutable; bytes must not be changed.
  */
 public sealed interface KeyCall {
 
   /** The key that it reads or changes. */
   Key key();
 
-  /** Runs it by itself, and throws as the same method of these keys does. */
+  /** Runs this call by itself. A failure is thrown, not returned. */
   KeyOutcome runOn(KeyOperations keys);
 
   /** Reads what is known of a value, without its bytes. */
@@ -67,59 +68,69 @@ public sealed interface KeyCall {
     }
   }
 
+  /**
+   * A call that changes a key without sending a value. The layers between a route and the store
+   * pass all of these on in one method, {@link KeyOperations#run}.
+   */
+  sealed interface Change extends KeyCall {
+    @Override
+    default KeyOutcome runOn(KeyOperations keys) {
+      return keys.run(this);
+    }
+
+    /** The outcome of this call after a store has changed the value with this metadata. */
+    default KeyOutcome outcomeOf(Metadata changed) {
+      return KeyOutcome.of(Optional.of(WriteResult.of(changed, false)));
+    }
+  }
+
   /** As {@link KeyOperations#remove}. */
-  record Delete(Key key, ChangeOptions change, Removal removal) implements KeyCall {
+  record Delete(Key key, ChangeOptions change, Removal removal) implements Change {
     /** As {@link KeyOperations#delete}. */
     public Delete(Key key, ChangeOptions change, boolean forever) {
       this(key, change, forever && !change.holds() ? Removal.FOREVER : Removal.PRESENT);
     }
 
     @Override
-    public KeyOutcome runOn(KeyOperations keys) {
-      return KeyOutcome.ofRemoval(keys.remove(key, change, removal));
+    public KeyOutcome outcomeOf(Metadata changed) {
+      return new KeyOutcome.Removed(changed.versionTag());
     }
   }
 
   /** As {@link KeyOperations#restore}. */
-  record Undo(Key key, ChangeOptions change, Optional<VersionId> id) implements KeyCall {
+  record Undo(Key key, ChangeOptions change, Optional<VersionId> id) implements Change {
     /** As {@link KeyOperations#undo}. */
     public Undo(Key key, ChangeOptions change) {
       this(key, change, Optional.empty());
     }
-
-    @Override
-    public KeyOutcome runOn(KeyOperations keys) {
-      return KeyOutcome.of(keys.restore(key, change, id));
-    }
   }
 
-  /** As {@link KeyOperations#lock}, for the present value. */
+  /** As {@link KeyOperations#lock}. */
   record Lock(Key key, Optional<VersionId> id, ObjectLock change, boolean bypasses)
-      implements KeyCall {
+      implements Change {
     /** For the present value. */
     public Lock(Key key, ObjectLock change) {
       this(key, Optional.empty(), change, false);
     }
 
     @Override
-    public KeyOutcome runOn(KeyOperations keys) {
-      return KeyOutcome.ofVersion(keys.lock(key, id, change, bypasses));
+    public KeyOutcome outcomeOf(Metadata changed) {
+      return KeyOutcome.Amended.of(changed);
     }
   }
 
   /** As {@link KeyOperations#tag}. */
-  record Tag(Key key, Optional<VersionId> id, String tags) implements KeyCall {
+  record Tag(Key key, Optional<VersionId> id, String tags) implements Change {
     @Override
-    public KeyOutcome runOn(KeyOperations keys) {
-      return KeyOutcome.ofVersion(keys.tag(key, id, tags));
+    public KeyOutcome outcomeOf(Metadata changed) {
+      return KeyOutcome.Amended.of(changed);
     }
   }
 
-  /** As {@link KeyOperations#touch}. */
-  record Touch(Key key, ChangeOptions change, Optional<Duration> ttl) implements KeyCall {
-    @Override
-    public KeyOutcome runOn(KeyOperations keys) {
-      return KeyOutcome.of(keys.touch(key, change, ttl));
-    }
-  }
+  /**
+   * Sets the time to live of a key, if there is one. Its value and its ETag do not change.
+   *
+   * @param ttl the time from now until the key expires, 1 ms to 100 years; empty for never
+   */
+  record Touch(Key key, ChangeOptions change, Optional<Duration> ttl) implements Change {}
 }

@@ -10,7 +10,6 @@ import io.kittenfs.model.Removal;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.VersionTag;
 import io.kittenfs.wire.ValuePart;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -66,8 +65,13 @@ public interface KeyOperations {
    */
   WriteResult join(Key key, PutOptions options, List<ValuePart> parts);
 
+  /** Runs one change. A failure is thrown, not returned. */
+  KeyOutcome run(KeyCall.Change call);
+
   /** Deletes a key, or removes entries of its history. Empty if there was nothing to remove. */
-  Optional<KeyOutcome.Removed> remove(Key key, ChangeOptions options, Removal removal);
+  default Optional<KeyOutcome.Removed> remove(Key key, ChangeOptions options, Removal removal) {
+    return run(new KeyCall.Delete(key, options, removal)).as(KeyOutcome.Removed.class);
+  }
 
   /**
    * Deletes a key, and returns whether there was one.
@@ -75,23 +79,17 @@ public interface KeyOperations {
    * @param forever whether its history goes, too
    */
   default boolean delete(Key key, ChangeOptions options, boolean forever) {
-    return remove(key, options, forever && !options.holds() ? Removal.FOREVER : Removal.PRESENT)
-        .isPresent();
+    return run(new KeyCall.Delete(key, options, forever)).hasChanged();
   }
-
-  /**
-   * Sets the time to live of a key, if there is one.
-   *
-   * @param ttl empty for never
-   */
-  Optional<WriteResult> touch(Key key, ChangeOptions options, Optional<Duration> ttl);
 
   /**
    * Brings back a former value of a key, if it is kept.
    *
    * @param id empty for the value before the key was last deleted or replaced
    */
-  Optional<WriteResult> restore(Key key, ChangeOptions options, Optional<VersionId> id);
+  default Optional<WriteResult> restore(Key key, ChangeOptions options, Optional<VersionId> id) {
+    return run(new KeyCall.Undo(key, options, id)).written();
+  }
 
   /** The same for the newest former value. */
   default Optional<WriteResult> undo(Key key, ChangeOptions options) {
@@ -104,7 +102,9 @@ public interface KeyOperations {
    * @param id empty for the present value. A delete marker is returned, and gets no tags
    * @param tags as {@link io.kittenfs.model.RepresentationFields#TAGS}; empty for none
    */
-  Optional<VersionTag> tag(Key key, Optional<VersionId> id, String tags);
+  default Optional<VersionTag> tag(Key key, Optional<VersionId> id, String tags) {
+    return amend(new KeyCall.Tag(key, id, tags));
+  }
 
   /**
    * Changes the period or the legal hold of a version. Returns it as {@link #tag} does.
@@ -112,8 +112,14 @@ public interface KeyOperations {
    * @param change as {@link ObjectLock#changedBy} takes it
    * @throws KittenException FORBIDDEN if that would weaken its lock
    */
-  Optional<VersionTag> lock(
-      Key key, Optional<VersionId> id, ObjectLock change, boolean bypassesGovernance);
+  default Optional<VersionTag> lock(
+      Key key, Optional<VersionId> id, ObjectLock change, boolean bypassesGovernance) {
+    return amend(new KeyCall.Lock(key, id, change, bypassesGovernance));
+  }
+
+  private Optional<VersionTag> amend(KeyCall.Change call) {
+    return run(call).as(KeyOutcome.Amended.class).map(KeyOutcome.Amended::version);
+  }
 
   /**
    * Runs many calls, which share syncs and requests to other nodes. It is no transaction: each call

@@ -19,12 +19,7 @@ public sealed interface KeyOutcome {
    *
    * @param version the marker that was added, or else what was removed; empty for the version null
    */
-  record Removed(Optional<VersionTag> version) implements KeyOutcome {
-    /** That of a store. */
-    public static Removed of(Metadata result) {
-      return new Removed(result.versionTag());
-    }
-  }
+  record Removed(Optional<VersionTag> version) implements KeyOutcome {}
 
   /**
    * A value was stored, or brought back.
@@ -34,7 +29,11 @@ public sealed interface KeyOutcome {
   record Written(boolean isNew, String etag, Optional<WriteResult> ifAlone) implements KeyOutcome {}
 
   /** The tags or the lock of this version were changed, unless it is a delete marker. */
-  record Amended(VersionTag version) implements KeyOutcome {}
+  record Amended(VersionTag version) implements KeyOutcome {
+    static Amended of(Metadata changed) {
+      return new Amended(new VersionTag(changed.versionId(), changed.isMarker()));
+    }
+  }
 
   /**
    * A value was read.
@@ -51,16 +50,6 @@ public sealed interface KeyOutcome {
     return result
         .<KeyOutcome>map(it -> new Written(it.isNew(), it.etag(), result))
         .orElseGet(Missing::new);
-  }
-
-  /** The outcome of a change of tags or of a lock. */
-  static KeyOutcome ofVersion(Optional<VersionTag> result) {
-    return result.<KeyOutcome>map(Amended::new).orElseGet(Missing::new);
-  }
-
-  /** That of a deletion. */
-  static KeyOutcome ofRemoval(Optional<Removed> result) {
-    return result.<KeyOutcome>map(it -> it).orElseGet(Missing::new);
   }
 
   /** Runs a call, and turns its failure into an outcome. */
@@ -92,6 +81,16 @@ public sealed interface KeyOutcome {
   default boolean hasChanged() {
     return !(orThrow() instanceof Missing)
         && !(this instanceof Amended amended && amended.version().isMarker());
+  }
+
+  /** This outcome as the kind that its call has; empty if it is missing. A failure is thrown. */
+  default <T extends KeyOutcome> Optional<T> as(Class<T> kind) {
+    return orThrow() instanceof Missing ? Optional.empty() : Optional.of(kind.cast(this));
+  }
+
+  /** The result of a write that ran by itself; empty if it is missing. A failure is thrown. */
+  default Optional<WriteResult> written() {
+    return as(Written.class).map(it -> it.ifAlone().orElseThrow());
   }
 
   /** What is known of the value that a read has found. A failure is thrown. */

@@ -60,6 +60,10 @@ public abstract class ClusterKeysContract {
     return keys().put(to, options, ReplayableBody.of(value.getBytes(UTF_8)));
   }
 
+  private Optional<WriteResult> touch(ChangeOptions options, Optional<Duration> ttl) {
+    return keys().run(new KeyCall.Touch(key, options, ttl)).written();
+  }
+
   private Optional<String> read(ReadOptions options) {
     return keys()
         .get(key, options)
@@ -95,7 +99,7 @@ public abstract class ClusterKeysContract {
     assertThat(read()).isEmpty();
     assertThat(keys().head(key)).isEmpty();
     assertThat(keys().delete(key, ChangeOptions.NONE, false)).isFalse();
-    assertThat(keys().touch(key, ChangeOptions.NONE, Optional.empty())).isEmpty();
+    assertThat(touch(ChangeOptions.NONE, Optional.empty())).isEmpty();
     assertThat(keys().undo(key, ChangeOptions.NONE)).isEmpty();
   }
 
@@ -196,7 +200,7 @@ public abstract class ClusterKeysContract {
     Optional<String> etag = Optional.of(put(key, TEXT, "second").etag());
     assertConditionFails(etag, () -> put(key, TEXT.with(ChangeOptions.IF_ABSENT), "no"));
     assertConditionFails(etag, () -> keys().delete(key, IF_OTHER, false));
-    assertConditionFails(etag, () -> keys().touch(key, IF_OTHER, Optional.empty()));
+    assertConditionFails(etag, () -> touch(IF_OTHER, Optional.empty()));
     assertConditionFails(etag, () -> keys().undo(key, ChangeOptions.IF_ABSENT));
     assertThat(read()).contains("second");
   }
@@ -232,12 +236,11 @@ public abstract class ClusterKeysContract {
     WriteResult stored = put(key, TEXT.withTtl(Optional.of(ttl)), "kitten");
     assertThat(stored.expires()).contains(stored.modified().plus(ttl));
     WriteResult touched =
-        keys().touch(key, ChangeOptions.NONE, Optional.of(Duration.ofDays(3650))).orElseThrow();
+        touch(ChangeOptions.NONE, Optional.of(Duration.ofDays(3650))).orElseThrow();
     assertThat(touched.etag()).isEqualTo(stored.etag());
     assertThat(touched.expires().orElseThrow())
         .isAfter(stored.modified().plus(Duration.ofDays(3649)));
-    assertThat(keys().touch(key, ChangeOptions.NONE, Optional.empty()).orElseThrow().expires())
-        .isEmpty();
+    assertThat(touch(ChangeOptions.NONE, Optional.empty()).orElseThrow().expires()).isEmpty();
   }
 
   @Test
@@ -314,7 +317,11 @@ public abstract class ClusterKeysContract {
             key -> new KeyCall.Lock(key, ObjectLock.parse("legal-hold=on")),
             each -> new KeyCall.Delete(each, ChangeOptions.NONE, Removal.HELD));
     assertThat(kinds.stream().map(kind -> kind.apply(Key.of(name)).getClass()).distinct())
-        .hasSameSizeAs(KeyCall.class.getPermittedSubclasses());
+        .hasSameSizeAs(
+            Stream.of(KeyCall.class, KeyCall.Change.class)
+                .flatMap(type -> Stream.of(type.getPermittedSubclasses()))
+                .filter(Class::isRecord)
+                .toList());
     Function<Key, KeyCall> kind = kinds.get(choices.nextInt(kinds.size()));
     return start -> kind.apply(Key.of(start + name));
   }

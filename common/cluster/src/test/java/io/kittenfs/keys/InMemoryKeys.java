@@ -13,7 +13,6 @@ import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.Metadata;
-import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.SlotRange;
@@ -208,7 +207,27 @@ public final class InMemoryKeys implements ClusterKeys {
   }
 
   @Override
-  public Optional<KeyOutcome.Removed> remove(Key key, ChangeOptions options, Removal removal) {
+  public KeyOutcome run(KeyCall.Change call) {
+    if (call instanceof KeyCall.Delete delete) {
+      return removeValue(delete.key(), delete.change(), delete.removal())
+          .orElseGet(KeyOutcome.Missing::new);
+    }
+    if (call instanceof KeyCall.Touch touch) {
+      return KeyOutcome.of(touch(touch.key(), touch.change(), touch.ttl()));
+    }
+    if (call instanceof KeyCall.Undo undo) {
+      return KeyOutcome.of(bringBack(undo.key(), undo.change(), undo.id()));
+    }
+    if (call instanceof KeyCall.Tag tag) {
+      return replaceTags(tag.key(), tag.id(), tag.tags()).orElseGet(KeyOutcome.Missing::new);
+    }
+    if (call instanceof KeyCall.Lock) {
+      throw KittenException.invalid("This bucket has no object lock.");
+    }
+    throw new UnsupportedOperationException(call.toString());
+  }
+
+  private Optional<KeyOutcome> removeValue(Key key, ChangeOptions options, Removal removal) {
     boolean forever = removal.kind() == Removal.Kind.FOREVER;
     if (!forever && !removal.isOrdinaryWithoutVersions()) {
       return Optional.empty();
@@ -230,8 +249,7 @@ public final class InMemoryKeys implements ClusterKeys {
         .map(any -> new KeyOutcome.Removed(Optional.empty()));
   }
 
-  @Override
-  public Optional<WriteResult> touch(Key key, ChangeOptions options, Optional<Duration> ttl) {
+  private Optional<WriteResult> touch(Key key, ChangeOptions options, Optional<Duration> ttl) {
     return change(
         key,
         options,
@@ -246,8 +264,7 @@ public final class InMemoryKeys implements ClusterKeys {
                             false)));
   }
 
-  @Override
-  public Optional<WriteResult> restore(Key key, ChangeOptions options, Optional<VersionId> id) {
+  private Optional<WriteResult> bringBack(Key key, ChangeOptions options, Optional<VersionId> id) {
     return change(
         key,
         options,
@@ -263,18 +280,12 @@ public final class InMemoryKeys implements ClusterKeys {
   }
 
   @Override
-  public Optional<VersionTag> lock(
-      Key key, Optional<VersionId> id, ObjectLock change, boolean bypassesGovernance) {
-    throw KittenException.invalid("This bucket has no object lock.");
-  }
-
-  @Override
   public boolean areDisksEncrypted() {
     return false;
   }
 
-  @Override
-  public synchronized Optional<VersionTag> tag(Key key, Optional<VersionId> id, String tags) {
+  private synchronized Optional<KeyOutcome> replaceTags(
+      Key key, Optional<VersionId> id, String tags) {
     return find(key)
         .filter(any -> id.isEmpty())
         .map(
@@ -283,7 +294,7 @@ public final class InMemoryKeys implements ClusterKeys {
                     entry.metadata().withFields(entry.metadata().fields().withTags(tags)),
                     entry.bytes(),
                     false))
-        .map(any -> new VersionTag(VersionId.NULL, false));
+        .map(any -> new KeyOutcome.Amended(new VersionTag(VersionId.NULL, false)));
   }
 
   private synchronized Optional<WriteResult> change(

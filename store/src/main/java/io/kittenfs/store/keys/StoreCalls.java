@@ -10,9 +10,8 @@ import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.keys.Value;
 import io.kittenfs.keys.ValueInfo;
-import io.kittenfs.keys.WriteResult;
+import io.kittenfs.model.Metadata;
 import io.kittenfs.model.RepresentationFields;
-import io.kittenfs.model.VersionTag;
 import io.kittenfs.store.Admission;
 import io.kittenfs.store.PreparedWrite;
 import io.kittenfs.store.QuotaGuard;
@@ -46,11 +45,7 @@ record StoreCalls(Store store, BodyRules bodies, KeyOperations singly) {
           .ofPut(put.key(), put.fields(), put.value().length, put.change().holds())
           .filter(any -> !StoreKeys.isRepeat(store, put.key(), put.change()));
     }
-    return call instanceof KeyCall.Undo undo
-        ? store
-            .demandOfUndo(undo.key(), undo.id(), undo.change().author())
-            .filter(any -> !StoreKeys.isRepeat(store, undo.key(), undo.change()))
-        : Optional.empty();
+    return call instanceof KeyCall.Undo undo ? StoreKeys.demandOf(store, undo) : Optional.empty();
   }
 
   private List<KeyOutcome> runAll(List<? extends KeyCall> calls, Admission admission) {
@@ -94,24 +89,21 @@ record StoreCalls(Store store, BodyRules bodies, KeyOperations singly) {
       return put(batch, put);
     }
     if (call instanceof KeyCall.Delete delete) {
-      return batch
-          .remove(delete.key(), delete.change(), delete.removal())
-          .then(result -> KeyOutcome.ofRemoval(result.get().map(KeyOutcome.Removed::of)));
+      return withOutcome(delete, batch.remove(delete.key(), delete.change(), delete.removal()));
     }
     if (call instanceof KeyCall.Lock lock) {
-      return batch
-          .lock(lock)
-          .then(
-              result ->
-                  KeyOutcome.ofVersion(
-                      result.get().map(it -> new VersionTag(it.versionId(), it.isMarker()))));
+      return withOutcome(lock, batch.lock(lock));
     }
-    if (!(call instanceof KeyCall.Undo undo)) {
-      return () -> () -> call.runOn(singly);
+    if (call instanceof KeyCall.Undo undo) {
+      return withOutcome(undo, batch.undo(undo.key(), undo.change(), undo.id()));
     }
-    return batch
-        .undo(undo.key(), undo.change(), undo.id())
-        .then(result -> KeyOutcome.of(result.get().map(value -> WriteResult.of(value, false))));
+    // Any other change runs by itself, when its outcome is awaited.
+    return () -> () -> call.runOn(singly);
+  }
+
+  private static PreparedWrite<KeyOutcome> withOutcome(
+      KeyCall.Change change, PreparedWrite<Optional<Metadata>> write) {
+    return write.then(result -> StoreKeys.outcome(change, result.get()));
   }
 
   private static Optional<Value> open(StoreBatch batch, KeyCall.Read read) {

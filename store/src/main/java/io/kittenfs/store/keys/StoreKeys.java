@@ -21,14 +21,10 @@ import io.kittenfs.keys.WriteResult;
 import io.kittenfs.model.BucketName;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
-import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.Precondition;
-import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.model.UploadName;
-import io.kittenfs.model.VersionId;
-import io.kittenfs.model.VersionTag;
 import io.kittenfs.store.Admission;
 import io.kittenfs.store.PutRequest;
 import io.kittenfs.store.QuotaGuard;
@@ -44,12 +40,10 @@ import io.kittenfs.store.record.Stored;
 import io.kittenfs.wire.ValuePart;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
@@ -347,53 +341,32 @@ public final class StoreKeys implements KeyOperations {
   }
 
   @Override
-  public Optional<KeyOutcome.Removed> remove(Key key, ChangeOptions options, Removal removal) {
-    return change(store -> store.remove(key, options, removal)).map(KeyOutcome.Removed::of);
+  public KeyOutcome run(KeyCall.Change change) {
+    return outcome(
+        change, call(store -> frozen.write(store.slots(), () -> admitAndRun(store, change))));
   }
 
-  @Override
-  public Optional<WriteResult> touch(Key key, ChangeOptions options, Optional<Duration> ttl) {
-    return change(store -> store.touch(key, options.condition(), ttl, options.idempotencyKey()))
-        .map(touched -> WriteResult.of(touched, false));
+  private static Optional<Metadata> admitAndRun(Store store, KeyCall.Change change) {
+    return admitted(store, change.key(), demandOf(store, change), () -> store.change(change));
   }
 
-  @Override
-  public Optional<WriteResult> restore(Key key, ChangeOptions options, Optional<VersionId> id) {
-    return change(
-            store ->
-                admitted(
-                    store,
-                    key,
-                    store
-                        .demandOfUndo(key, id, options.author())
-                        .filter(any -> !isRepeat(store, key, options)),
-                    () -> store.undo(key, options, id)))
-        .map(restored -> WriteResult.of(restored, false));
+  /** What a change adds to a bucket with a quota; empty if it needs no room there. */
+  static Optional<QuotaGuard.Demand> demandOf(Store store, KeyCall.Change change) {
+    if (change instanceof KeyCall.Undo undo) {
+      return store
+          .demandOfUndo(undo.key(), undo.id(), undo.change().author())
+          .filter(any -> !isRepeat(store, undo.key(), undo.change()));
+    }
+    if (change instanceof KeyCall.Tag tag) {
+      return BucketName.of(tag.key())
+          .map(bucket -> new Overhead(bucket, tag.tags().length()))
+          .flatMap(overhead -> store.buckets().quotas().ofOverhead(tag.key(), overhead));
+    }
+    return Optional.empty();
   }
 
-  @Override
-  public Optional<VersionTag> tag(Key key, Optional<VersionId> id, String tags) {
-    return change(
-            store ->
-                admitted(
-                    store,
-                    key,
-                    BucketName.of(key)
-                        .flatMap(
-                            bucket ->
-                                store
-                                    .buckets()
-                                    .quotas()
-                                    .ofOverhead(key, new Overhead(bucket, tags.length()))),
-                    () -> store.tag(key, id, tags)))
-        .map(tagged -> new VersionTag(tagged.versionId(), tagged.isMarker()));
-  }
-
-  @Override
-  public Optional<VersionTag> lock(
-      Key key, Optional<VersionId> id, ObjectLock change, boolean bypassesGovernance) {
-    return change(store -> store.lock(key, id, change, bypassesGovernance))
-        .map(locked -> new VersionTag(locked.versionId(), locked.isMarker()));
+  static KeyOutcome outcome(KeyCall.Change change, Optional<Metadata> changed) {
+    return changed.map(change::outcomeOf).orElseGet(KeyOutcome.Missing::new);
   }
 
   /**
@@ -405,10 +378,6 @@ public final class StoreKeys implements KeyOperations {
     return calls.isEmpty()
         ? List.of()
         : call(store -> new StoreCalls(store, bodies, this).runAll(calls));
-  }
-
-  private Optional<Metadata> change(Function<Store, Optional<Metadata>> change) {
-    return call(store -> frozen.write(store.slots(), () -> change.apply(store)));
   }
 
   private <T> T call(StoreAccess.Call<T> call) {
