@@ -175,7 +175,10 @@ final class FailingOwner implements AutoCloseable {
     List<KeyCall> calls =
         KeyCallsJson.readCalls(JsonBodies.body(exchange, KeyCallsJson.MAX_BYTES, "Too many."));
     KeyOperations keys = failing(worker.keys(calls.get(0).key().slot()));
-    Json.writeBytes(exchange, 200, KeyCallsJson.writeOutcomes(keys.runAll(calls)));
+    // As in PeerRoutes, the refusal of a single call is that of the request.
+    List<KeyOutcome> outcomes =
+        calls.size() == 1 ? List.of(calls.get(0).runOn(keys)) : keys.runAll(calls);
+    Json.writeBytes(exchange, 200, KeyCallsJson.writeOutcomes(outcomes));
   }
 
   private void list(Exchange exchange, ListScope scope) throws IOException {
