@@ -49,7 +49,7 @@ class LastUseOfTokensTest {
         "{\"days\": {\"%s\": \"%s\", \"unknown\": \"2026-05-06\"}}"
             .formatted(token.path("id").asText(), day);
     String node = "Authorization: " + GuardedRoutes.CLUSTER.nodeCredentials();
-    assertThat(master.client().sendText("POST", TokenUses.PATH, body, node).status())
+    assertThat(master.client().sendText("POST", TokenUses.REPORT.path(), body, node).status())
         .isEqualTo(204);
   }
 

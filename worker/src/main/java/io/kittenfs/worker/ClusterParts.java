@@ -29,6 +29,7 @@ import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.transport.CancellableCalls;
+import io.kittenfs.transport.Endpoints;
 import io.kittenfs.transport.NodeClient;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.HeartbeatReply;
@@ -417,7 +418,7 @@ final class ClusterParts implements Closeable {
     new MoveRoutes(replicas::ofGroup, tellMaster)
         .addTo(ofNodes.reportingProgress(scheduler, this::isPassingOn, SYNC_TIMEOUT));
     peers.addTo(ofNodes);
-    ofNodes.command("/local/heartbeat", this::heartbeat);
+    ofNodes.serve(Endpoints.REQUEST_HEARTBEAT, this::heartbeat);
     routes.command("/adopt", new Adoption(own, new RoutedKeys(client), clock)::adopt);
   }
 

@@ -22,6 +22,7 @@ import io.kittenfs.store.blob.BlobReader;
 import io.kittenfs.store.keys.StoreAccess;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.transfer.StoreSnapshot;
+import io.kittenfs.transport.Endpoints;
 import io.kittenfs.wire.CommandCount;
 import io.kittenfs.worker.groups.ReplicaReports;
 import java.io.FilterInputStream;
@@ -67,7 +68,7 @@ final class GroupBlobRoutes {
         .delete("/local/groups/{group}/blobs/{id}", this::discard)
         .delete("/local/groups/{group}/kept", this::purgeUndoValues, "up_to")
         .get("/local/groups/{group}/copy", this::sendRows)
-        .get("/local/groups/{group}/commands", this::commands)
+        .serve(Endpoints.COMMANDS, this::commands)
         .get("/local/groups/{group}/status", this::status);
   }
 
@@ -256,7 +257,9 @@ final class GroupBlobRoutes {
    */
   private void commands(Exchange exchange) throws IOException {
     copy(exchange)
-        .with(store -> Json.write(exchange, 200, new CommandCount(store.acknowledgedCommands())));
+        .with(
+            store ->
+                Endpoints.COMMANDS.reply(exchange, new CommandCount(store.acknowledgedCommands())));
   }
 
   private void status(Exchange exchange) throws IOException {

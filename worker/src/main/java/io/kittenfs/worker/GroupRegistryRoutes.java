@@ -3,11 +3,10 @@ package io.kittenfs.worker;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.http.Json;
-import io.kittenfs.http.JsonBodies;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.kv.NamedIds;
 import io.kittenfs.model.NodeUrl;
+import io.kittenfs.transport.Endpoints;
 import io.kittenfs.wire.RegistryLease;
 import io.kittenfs.wire.SavedRegistry;
 import io.kittenfs.worker.groups.Replica;
@@ -21,7 +20,6 @@ import java.util.function.LongSupplier;
  * Thread-safe.
  */
 final class GroupRegistryRoutes {
-  private static final String PATH = "/local/groups/{group}/registry";
   private static final Duration LEASE = Duration.ofSeconds(3);
 
   private final Replicas replicas;
@@ -38,23 +36,19 @@ final class GroupRegistryRoutes {
 
   void addTo(Routes routes) {
     routes
-        .get(PATH, this::read)
-        .put(PATH, this::replace, "uuid", "expected")
-        .command(PATH + "/lease", this::lease, "uuid", "master");
+        .serve(Endpoints.READ_REGISTRY, this::read)
+        .serve(Endpoints.REPLACE_REGISTRY, this::replace)
+        .serve(Endpoints.LEASE_REGISTRY, this::lease);
   }
 
   private void read(Exchange exchange) throws IOException {
-    replica(exchange).with(store -> Json.write(exchange, 200, store.registry().read()));
+    replica(exchange)
+        .with(store -> Endpoints.READ_REGISTRY.reply(exchange, store.registry().read()));
   }
 
   private void replace(Exchange exchange) throws IOException {
     long expected = exchange.query().requiredNumber("expected", 0);
-    SavedRegistry next =
-        JsonBodies.read(
-            exchange,
-            SavedRegistry.class,
-            2 * SavedRegistry.MAX_BYTES,
-            "The body is not a registry. Only masters use this route.");
+    SavedRegistry next = Endpoints.REPLACE_REGISTRY.read(exchange);
     replica(exchange).with(store -> store.registry().replace(expected, next));
     exchange.status(204);
   }
@@ -69,7 +63,7 @@ final class GroupRegistryRoutes {
         .with(
             store -> {
               long version = store.registry().knownVersion();
-              Json.write(exchange, 200, new RegistryLease(grant(master), version));
+              Endpoints.LEASE_REGISTRY.reply(exchange, new RegistryLease(grant(master), version));
             });
   }
 

@@ -2,9 +2,9 @@ package io.kittenfs.worker;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.http.Json;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.kv.NamedIds;
+import io.kittenfs.transport.Endpoints;
 import io.kittenfs.wire.ReplicaContents;
 import io.kittenfs.worker.groups.ReplicaReports;
 import io.kittenfs.worker.groups.Replicas;
@@ -30,17 +30,16 @@ final class GroupScrubRoutes {
   /** Adds the routes. */
   void addTo(Routes routes) {
     routes
-        .get("/local/groups/{group}/contents", this::contents)
-        .get("/local/groups/{group}/digest", this::digest)
-        .command("/local/groups/{group}/quarantine", this::quarantine, "checkpoint", "keep")
-        .command("/local/groups/{group}/scrub", this::scrub, "verify");
+        .serve(Endpoints.CONTENTS, this::contents)
+        .serve(Endpoints.DIGEST, this::digest)
+        .serve(Endpoints.QUARANTINE, this::quarantine)
+        .serve(Endpoints.SCRUB, this::scrub);
   }
 
   private void contents(Exchange exchange) throws IOException {
     int group = NamedIds.groupInPath(exchange);
-    Json.write(
+    Endpoints.CONTENTS.reply(
         exchange,
-        200,
         keeper
             .retired(group)
             .map(former -> new ReplicaContents(former.uuid(), null, true))
@@ -56,9 +55,8 @@ final class GroupScrubRoutes {
     int group = NamedIds.groupInPath(exchange);
     long checkpoint = exchange.query().requiredNumber("checkpoint", 0);
     // Not NOT_FOUND, which means that the copy may still reach the checkpoint.
-    Json.write(
+    Endpoints.DIGEST.reply(
         exchange,
-        200,
         ReplicaReports.digest(replicas.ofReplicated(group, ErrorCode.UNAVAILABLE), checkpoint));
   }
 

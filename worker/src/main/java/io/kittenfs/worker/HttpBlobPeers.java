@@ -7,6 +7,7 @@ import io.kittenfs.model.NodeAddress;
 import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.store.blob.OutgoingBlob;
 import io.kittenfs.store.record.BlobId;
+import io.kittenfs.transport.Endpoints;
 import io.kittenfs.transport.NodeHttp;
 import io.kittenfs.transport.NodeStream;
 import io.kittenfs.transport.RequestTarget;
@@ -218,10 +219,7 @@ final class HttpBlobPeers implements BlobPeers {
   }
 
   private CompletableFuture<Long> commandsAt(NodeAddress member) {
-    return http.ask(
-            http.request(member, "GET", RequestTarget.ofGroup(group, "commands")),
-            QUESTION,
-            CommandCount.class)
+    return http.ask(member, Endpoints.COMMANDS.with(group), QUESTION)
         .thenApply(CommandCount::commands);
   }
 

@@ -38,6 +38,7 @@ import io.kittenfs.model.ListScope;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.store.keys.StoreAccess;
+import io.kittenfs.transport.Endpoints;
 import io.kittenfs.wire.EventRequest;
 import io.kittenfs.wire.FeedRequest;
 import io.kittenfs.wire.KvProtocol;
@@ -116,13 +117,13 @@ final class PeerRoutes {
             answering((exchange, key) -> values(key).get(exchange, key, ReadSource.HELD)))
         .post(KvProtocol.MANY_VALUES, exchange -> answer(exchange, this::runAll), "key")
         .get(KvProtocol.UPLOADS, exchange -> answer(exchange, this::listUploads))
-        .get(KvProtocol.USAGE, exchange -> answer(exchange, this::usage))
-        .get(KvProtocol.GAPS, exchange -> answer(exchange, this::gaps))
+        .serve(Endpoints.USAGE, exchange -> answer(exchange, this::usage))
+        .serve(Endpoints.GAPS, exchange -> answer(exchange, this::gaps))
         .getKey("/local/explain", answering(this::explain))
-        .post("/local/changes", exchange -> answer(exchange, this::changes), KvProtocol.GROUP)
-        .post(KvProtocol.EVENTS, exchange -> answer(exchange, this::events), KvProtocol.GROUP)
+        .serve(Endpoints.CHANGES, exchange -> answer(exchange, this::changes))
+        .serve(Endpoints.EVENTS, exchange -> answer(exchange, this::events))
         .getLater("/local/hints", this::hints)
-        .get("/local/slots", exchange -> answer(exchange, this::slots));
+        .serve(Endpoints.SLOTS, exchange -> answer(exchange, this::slots));
     new RoutesOfFormat5(keys, routes.control()).addTo(routes, this::answering);
   }
 
@@ -295,14 +296,14 @@ final class PeerRoutes {
     int limit = exchange.query().number("limit", 1, 1, UsagePage.MAX_BUCKETS);
     keys.replicas()
         .ofGroup(NamedIds.group(exchange))
-        .with(store -> Json.write(exchange, 200, store.buckets().usage(from, limit)));
+        .with(store -> Endpoints.USAGE.reply(exchange, store.buckets().usage(from, limit)));
   }
 
   private void gaps(Exchange exchange) throws IOException {
     String prefix = ListQuery.of(exchange).scope().prefix();
     keys.replicas()
         .ofGroup(NamedIds.group(exchange))
-        .with(store -> Json.write(exchange, 200, store.buckets().gaps(prefix)));
+        .with(store -> Endpoints.GAPS.reply(exchange, store.buckets().gaps(prefix)));
   }
 
   private void explain(Exchange exchange, Key key) throws IOException {
@@ -321,20 +322,13 @@ final class PeerRoutes {
   }
 
   private void changes(Exchange exchange) throws IOException {
-    FeedRequest request =
-        JsonBodies.read(
-            exchange,
-            FeedRequest.class,
-            (int) MAX_PAGE_BYTES,
-            "Only nodes use this route. See GET /kv:changes.");
-    pages.run(() -> Json.write(exchange, 200, keys.changes(group(exchange), request)));
+    FeedRequest request = Endpoints.CHANGES.read(exchange);
+    pages.run(() -> Endpoints.CHANGES.reply(exchange, keys.changes(group(exchange), request)));
   }
 
   private void events(Exchange exchange) throws IOException {
-    EventRequest request =
-        JsonBodies.read(
-            exchange, EventRequest.class, (int) MAX_PAGE_BYTES, "Only nodes use this route.");
-    pages.run(() -> Json.write(exchange, 200, keys.events(group(exchange), request)));
+    EventRequest request = Endpoints.EVENTS.read(exchange);
+    pages.run(() -> Endpoints.EVENTS.reply(exchange, keys.events(group(exchange), request)));
   }
 
   private CompletableFuture<?> hints(AsyncExchange exchange) throws IOException {

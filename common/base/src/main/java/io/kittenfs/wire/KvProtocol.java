@@ -14,12 +14,6 @@ public final class KvProtocol {
   /** The route of an owner for its list of uploads. */
   public static final String UPLOADS = "/local/uploads";
 
-  /** The route of a leader for a {@link UsagePage}. */
-  public static final String USAGE = "/local/usage";
-
-  /** The route of a leader for a {@link GapsPage}. */
-  public static final String GAPS = "/local/gaps";
-
   /** The route that locks the objects which a bucket had before its lock. */
   public static final String PROTECT = "/kv:protect";
 
@@ -127,9 +121,6 @@ public final class KvProtocol {
 
   /** Header field between nodes: the name of an {@link io.kittenfs.model.EventType}. */
   public static final String EVENT = "Kitten-Event";
-
-  /** The route of a leader for an {@link EventPage}. */
-  public static final String EVENTS = "/local/events";
 
   /**
    * Header field between nodes with a {@link io.kittenfs.model.Removal}, if it is an ordinary

@@ -7,10 +7,9 @@ import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.SlotRange;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.model.StoreGaps;
+import io.kittenfs.transport.Endpoints;
 import io.kittenfs.transport.NodeHttp;
-import io.kittenfs.transport.RequestTarget;
 import io.kittenfs.wire.GapsPage;
-import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.UsagePage;
 import java.io.IOException;
 import java.time.Duration;
@@ -91,10 +90,7 @@ record AllGroups(NodeHttp http, KnownCluster known, RetryPolicy retries) {
     @Override
     public CompletableFuture<UsagePage> remotely(
         NodeAddress worker, OptionalInt group, Duration deadline) {
-      RequestTarget target =
-          RequestTarget.of(KvProtocol.USAGE).with("from", from).with("limit", limit);
-      group.ifPresent(id -> target.with(KvProtocol.GROUP, id));
-      return http.ask(http.request(worker, "GET", target), deadline, UsagePage.class);
+      return http.ask(worker, Endpoints.USAGE.with(from, limit, group), deadline);
     }
   }
 
@@ -108,9 +104,7 @@ record AllGroups(NodeHttp http, KnownCluster known, RetryPolicy retries) {
     @Override
     public CompletableFuture<GapsPage> remotely(
         NodeAddress worker, OptionalInt group, Duration deadline) {
-      RequestTarget target = RequestTarget.of(KvProtocol.GAPS).with("prefix", prefix);
-      group.ifPresent(id -> target.with(KvProtocol.GROUP, id));
-      return http.ask(http.request(worker, "GET", target), deadline, GapsPage.class);
+      return http.ask(worker, Endpoints.GAPS.with(prefix, group), deadline);
     }
   }
 }

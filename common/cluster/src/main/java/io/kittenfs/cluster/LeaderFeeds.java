@@ -5,6 +5,8 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.keys.GroupFeeds;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.NodeAddress;
+import io.kittenfs.transport.Endpoint;
+import io.kittenfs.transport.Endpoints;
 import io.kittenfs.transport.NodeHttp;
 import io.kittenfs.transport.RequestTarget;
 import io.kittenfs.wire.ChangeHints;
@@ -61,9 +63,7 @@ final class LeaderFeeds implements GroupFeeds {
   public FeedPage page(int group, FeedRequest request) {
     return post(
         group,
-        "/local/changes",
-        request,
-        FeedPage.class,
+        Endpoints.CHANGES.sending(request, group),
         (worker, id) -> worker.changes(id, request));
   }
 
@@ -71,9 +71,7 @@ final class LeaderFeeds implements GroupFeeds {
   public EventPage events(int group, EventRequest request) {
     return post(
         group,
-        KvProtocol.EVENTS,
-        request,
-        EventPage.class,
+        Endpoints.EVENTS.sending(request, group),
         (worker, id) -> worker.events(id, request));
   }
 
@@ -82,7 +80,7 @@ final class LeaderFeeds implements GroupFeeds {
     T answer(LocalWorker worker, int group) throws IOException;
   }
 
-  private <T> T post(int group, String path, Object body, Class<T> type, LocalCall<T> local) {
+  private <T> T post(int group, Endpoint.Call<T> call, LocalCall<T> local) {
     return ask(
         group,
         new GroupLeaders.Question<>() {
@@ -94,11 +92,7 @@ final class LeaderFeeds implements GroupFeeds {
           @Override
           public CompletableFuture<T> remotely(
               NodeAddress worker, OptionalInt id, Duration deadline) {
-            return http.ask(
-                http.command(worker, RequestTarget.of(path).with(KvProtocol.GROUP, group))
-                    .body(http.body(body)),
-                deadline.plus(PAGE_TIME),
-                type);
+            return http.ask(worker, call, deadline.plus(PAGE_TIME));
           }
         });
   }

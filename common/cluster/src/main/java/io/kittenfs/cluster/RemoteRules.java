@@ -7,9 +7,9 @@ import io.kittenfs.keys.RuleChanges;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.model.SettingsChange;
+import io.kittenfs.transport.Endpoint;
 import io.kittenfs.transport.NodeHttp;
 import io.kittenfs.transport.NodeUnreachableException;
-import io.kittenfs.transport.RequestTarget;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -24,8 +24,17 @@ public final class RemoteRules implements RuleChanges {
   /** The same route under the name to which nodes of 1.2.0 send some changes. */
   public static final String PATH_OF_FORMAT_6 = "/local/rules/6";
 
-  /** The route for an {@link AccountChange}. */
-  public static final String ACCOUNTS = "/local/accounts";
+  private static final int MAX_BODY_BYTES = 200_000;
+
+  /** Changes the settings of a bucket. */
+  public static final Endpoint<SettingsChange, Void> SETTINGS =
+      Endpoint.of("POST " + PATH)
+          .taking(SettingsChange.class, MAX_BODY_BYTES, "These rules are too many, or malformed.");
+
+  /** Changes users or their credentials. */
+  public static final Endpoint<AccountChange, Void> ACCOUNTS =
+      Endpoint.of("POST /local/accounts")
+          .taking(AccountChange.class, MAX_BODY_BYTES, "Only nodes use this route.");
 
   /** Enough for a takeover, and for all nodes to learn of the change. */
   private static final Duration DEADLINE = Duration.ofSeconds(30);
@@ -53,7 +62,7 @@ public final class RemoteRules implements RuleChanges {
 
   @Override
   public void apply(SettingsChange change) {
-    send(PATH, change);
+    send(SETTINGS, change);
   }
 
   @Override
@@ -62,13 +71,10 @@ public final class RemoteRules implements RuleChanges {
   }
 
   /** Sends a change of either kind to its route. */
-  public void send(String path, Object change) {
+  public <B> void send(Endpoint<B, Void> endpoint, B change) {
     NodeUrl url = master.get().orElseThrow(() -> unavailable("This node has no master."));
     try {
-      sender.accept(
-          http.request(NodeAddress.ofMaster(url), "POST", RequestTarget.of(path))
-              .body(http.body(change)),
-          DEADLINE);
+      sender.accept(http.request(NodeAddress.ofMaster(url), endpoint.sending(change)), DEADLINE);
     } catch (NodeUnreachableException e) {
       throw e.neverSent() || e.isSomebodyElse()
           ? unavailable(e.getMessage())

@@ -4,8 +4,8 @@ import io.kittenfs.access.AccessToken;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.transport.Endpoint;
 import io.kittenfs.transport.NodeHttp;
-import io.kittenfs.transport.RequestTarget;
 import java.io.Closeable;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import org.eclipse.jetty.client.Request;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,8 +22,10 @@ import org.slf4j.LoggerFactory;
  * the master has taken it. Requests never wait for that. Safe for use by many threads.
  */
 public final class TokenUses implements Closeable {
-  /** The route on masters. */
-  public static final String PATH = "/local/token-uses";
+  /** Sends a report to a master. */
+  public static final Endpoint<Report, Void> REPORT =
+      Endpoint.of("POST /local/token-uses")
+          .taking(Report.class, 1 << 20, "The body is not a report. Only nodes use this route.");
 
   private static final Logger LOG = LoggerFactory.getLogger(TokenUses.class);
   private static final Duration DEADLINE = Duration.ofSeconds(10);
@@ -62,8 +63,7 @@ public final class TokenUses implements Closeable {
 
   /** Sends a report to another node. Throws as {@link NodeHttp#call}. */
   public static void send(NodeHttp http, NodeUrl master, Report report) {
-    Request request = http.request(NodeAddress.ofMaster(master), "POST", RequestTarget.of(PATH));
-    byte[] unused = http.call(request.body(http.body(report)), DEADLINE);
+    http.call(NodeAddress.ofMaster(master), REPORT.sending(report), DEADLINE);
   }
 
   /** Notes that a token is used now. */

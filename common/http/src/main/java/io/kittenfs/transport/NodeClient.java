@@ -181,7 +181,7 @@ public final class NodeClient implements Closeable {
    * Failures complete the future.
    */
   public CompletableFuture<Boolean> hasActingMaster(NodeAddress master, Duration deadline) {
-    return http.ask(get(master, RequestTarget.of("/local/acting")), deadline, Boolean.class);
+    return http.ask(master, Endpoints.ACTING.with(), deadline);
   }
 
   /**
@@ -238,8 +238,7 @@ public final class NodeClient implements Closeable {
    * @param group the id of the group
    */
   public List<SlotFigures> slots(NodeAddress leader, int group, Duration deadline) {
-    RequestTarget url = RequestTarget.of("/local/slots").with(KvProtocol.GROUP, group);
-    return List.of(http.call(get(leader, url), deadline, SlotFigures[].class));
+    return List.of(http.call(leader, Endpoints.SLOTS.with(group), deadline));
   }
 
   /**
@@ -247,7 +246,7 @@ public final class NodeClient implements Closeable {
    * response as unparsed JSON.
    */
   public byte[] adopt(NodeAddress worker, Duration deadline) {
-    return http.call(command(worker, "/adopt"), deadline);
+    return http.call(http.command(worker, RequestTarget.of("/adopt")), deadline);
   }
 
   /**
@@ -255,8 +254,7 @@ public final class NodeClient implements Closeable {
    * /local/groups/{group}/scrub}.
    */
   public void scrub(NodeAddress leader, int group, Duration deadline) {
-    RequestTarget url = RequestTarget.ofGroup(group, "scrub").with("verify", "true");
-    byte[] unused = http.call(http.command(leader, url), deadline);
+    http.call(leader, Endpoints.SCRUB.with(group, true), deadline);
   }
 
   /**
@@ -264,8 +262,7 @@ public final class NodeClient implements Closeable {
    * /local/groups/{group}/contents}.
    */
   public ReplicaContents contents(NodeAddress worker, int group, Duration deadline) {
-    RequestTarget url = RequestTarget.ofGroup(group, "contents");
-    return http.call(get(worker, url), deadline, ReplicaContents.class);
+    return http.call(worker, Endpoints.CONTENTS.with(group), deadline);
   }
 
   /**
@@ -276,11 +273,7 @@ public final class NodeClient implements Closeable {
    * @return completes when nothing more will come from the worker; how it completes does not matter
    */
   public CompletableFuture<?> requestHeartbeat(NodeAddress worker) {
-    return http.ask(command(worker, "/local/heartbeat"), HEARTBEAT_REQUEST, Object.class);
-  }
-
-  private Request command(NodeAddress worker, String path) {
-    return http.command(worker, RequestTarget.of(path));
+    return http.ask(worker, Endpoints.REQUEST_HEARTBEAT.with(), HEARTBEAT_REQUEST);
   }
 
   private boolean delete(NodeAddress worker, RequestTarget url, Duration deadline) {

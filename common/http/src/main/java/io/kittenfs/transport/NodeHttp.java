@@ -75,6 +75,15 @@ public final class NodeHttp implements Closeable {
         .headers(fields -> identify(node, fields));
   }
 
+  /** The request for a call of an {@link Endpoint}. */
+  public Request request(NodeAddress node, Endpoint.Call<?> call) {
+    Request request =
+        call.method().equals("POST")
+            ? command(node, call.target())
+            : request(node, call.method(), call.target());
+    return call.body().map(this::body).map(request::body).orElse(request);
+  }
+
   private void identify(NodeAddress node, HttpFields.Mutable fields) {
     cluster.get().ifPresent(id -> fields.put(NodeIdentity.CLUSTER, id.toString()));
     node.worker().ifPresent(id -> fields.put(NodeIdentity.WORKER, id.toString()));
@@ -159,6 +168,11 @@ public final class NodeHttp implements Closeable {
     }
   }
 
+  /** Calls an {@link Endpoint} without a waiting thread. */
+  public <T> CompletableFuture<T> ask(NodeAddress node, Endpoint.Call<T> call, Duration deadline) {
+    return ask(request(node, call), deadline, call.answer());
+  }
+
   /** Sends a request without a waiting thread. The response is JSON of this type. */
   public <T> CompletableFuture<T> ask(Request request, Duration deadline, Class<T> type) {
     CompletableFuture<T> answer = new CompletableFuture<>();
@@ -192,6 +206,11 @@ public final class NodeHttp implements Closeable {
     return new NodeUnreachableException(NodeAnswers.nodeOf(request), cause);
   }
 
+  /** Calls an {@link Endpoint}, and returns its answer; null if it declares none. */
+  public <T> T call(NodeAddress node, Endpoint.Call<T> call, Duration deadline) {
+    return call(request(node, call), deadline, call.answer());
+  }
+
   /** Sends a request and parses the whole response as this type. */
   public <T> T call(Request request, Duration deadline, Class<T> type) {
     return read(request, call(request, deadline), type);
@@ -202,9 +221,9 @@ public final class NodeHttp implements Closeable {
     return call(request, Timeouts.within(deadline), new CancellableCalls());
   }
 
-  /** Parses the whole response to a request as this type. */
+  /** Parses the whole response to a request as this type; ignores it for Void. */
   public <T> T read(Request request, byte[] answer, Class<T> type) {
-    return NodeAnswers.read(request, answer, type);
+    return type == Void.class ? null : NodeAnswers.read(request, answer, type);
   }
 
   /**

@@ -2,7 +2,6 @@ package io.kittenfs.access.routes;
 
 import io.kittenfs.cluster.TokenUses;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.http.JsonBodies;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.master.node.MasterNode;
 import io.kittenfs.master.node.MasterStore;
@@ -19,8 +18,6 @@ import java.time.ZoneOffset;
  * threads.
  */
 public final class TokenUseRoutes {
-  private static final int MAX_BODY_BYTES = 1 << 20;
-
   /** Lets a node whose clock is a little ahead report the day that is about to begin. */
   private static final Duration CLOCKS_APART = Duration.ofHours(1);
 
@@ -33,16 +30,11 @@ public final class TokenUseRoutes {
   }
 
   public void addTo(Routes forwarded) {
-    forwarded.post(TokenUses.PATH, this::answer);
+    forwarded.serve(TokenUses.REPORT, this::answer);
   }
 
   private void answer(Exchange exchange) throws IOException {
-    save(
-        JsonBodies.read(
-            exchange,
-            TokenUses.Report.class,
-            MAX_BODY_BYTES,
-            "The body is not a report. Only nodes use this route."));
+    save(TokenUses.REPORT.read(exchange));
     exchange.status(204);
   }
 

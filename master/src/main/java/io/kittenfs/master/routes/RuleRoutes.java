@@ -4,7 +4,6 @@ import io.kittenfs.access.AccountChange;
 import io.kittenfs.cluster.RemoteRules;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.http.JsonBodies;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.RuleChanges;
 import io.kittenfs.master.node.MasterNode;
@@ -26,8 +25,6 @@ import java.util.function.Consumer;
  * Changes the settings of buckets, for other nodes and for this master's own clients. Thread-safe.
  */
 public final class RuleRoutes implements RuleChanges {
-  private static final int MAX_BODY_BYTES = 200_000;
-
   private final MasterNode node;
   private final MasterProxy proxy;
   private final ViewPropagation nodes;
@@ -57,24 +54,19 @@ public final class RuleRoutes implements RuleChanges {
   }
 
   public void addTo(Routes forwarded) {
-    forwarded.post(RemoteRules.PATH, this::answer).post(RemoteRules.PATH_OF_FORMAT_6, this::answer);
-    forwarded.post(
+    forwarded
+        .serve(RemoteRules.SETTINGS, this::answer)
+        .post(RemoteRules.PATH_OF_FORMAT_6, this::answer);
+    forwarded.serve(
         RemoteRules.ACCOUNTS,
         exchange -> {
-          decideAbout(
-              JsonBodies.read(
-                  exchange, AccountChange.class, MAX_BODY_BYTES, "Only nodes use this route."));
+          decideAbout(RemoteRules.ACCOUNTS.read(exchange));
           exchange.status(204);
         });
   }
 
   private void answer(Exchange exchange) throws IOException {
-    decide(
-        JsonBodies.read(
-            exchange,
-            SettingsChange.class,
-            MAX_BODY_BYTES,
-            "These rules are too many, or malformed."));
+    decide(RemoteRules.SETTINGS.read(exchange));
     exchange.status(204);
   }
 

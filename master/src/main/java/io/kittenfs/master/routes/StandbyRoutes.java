@@ -4,19 +4,17 @@ import io.kittenfs.access.http.Access;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.http.JsonBodies;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.master.events.StatsHistory;
 import io.kittenfs.master.node.MasterNode;
 import io.kittenfs.master.registry.RegistryCodec;
 import io.kittenfs.master.standby.MasterPeers;
 import io.kittenfs.master.standby.MasterReport;
+import io.kittenfs.transport.Endpoints;
 import java.io.IOException;
 
 /** The routes by which masters find each other, and by which an operator makes one act. */
 public final class StandbyRoutes {
-  private static final int MAX_REPORT_BYTES = 4 << 20;
-
   private final MasterNode node;
   private final StatsHistory history;
 
@@ -32,21 +30,16 @@ public final class StandbyRoutes {
    */
   public void addTo(Routes own, Routes forwarded) {
     own.openTo(Access.NODES)
-        .post(MasterPeers.REPORTS, this::exchangeReports)
+        .serve(MasterPeers.EXCHANGE_REPORTS, this::exchangeReports)
         .get(MasterPeers.REGISTRY, this::sendRegistry)
-        .get(
-            "/local/acting",
+        .serve(
+            Endpoints.ACTING,
             exchange -> node.answer(exchange, store -> store.election().role().reachesActing()));
     forwarded.command("/takeover", this::takeOver, "accept_loss");
   }
 
   private void exchangeReports(Exchange exchange) throws IOException {
-    MasterReport other =
-        JsonBodies.read(
-            exchange,
-            MasterReport.class,
-            MAX_REPORT_BYTES,
-            "The body is not a report. Only masters use this route.");
+    MasterReport other = MasterPeers.EXCHANGE_REPORTS.read(exchange);
     history.add(other.url(), other.details().traffic());
     node.answer(
         exchange,

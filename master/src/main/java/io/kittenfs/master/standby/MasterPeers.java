@@ -8,6 +8,7 @@ import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.tasks.Job;
 import io.kittenfs.tasks.TaskQueue;
+import io.kittenfs.transport.Endpoint;
 import io.kittenfs.transport.NodeHttp;
 import io.kittenfs.transport.NodeRefusedException;
 import io.kittenfs.transport.RequestTarget;
@@ -30,6 +31,13 @@ import org.eclipse.jetty.client.Request;
 public final class MasterPeers implements AutoCloseable {
   /** The route for reports. */
   public static final String REPORTS = "/local/masters";
+
+  /** Sends this master's report to another master, which answers with its own. */
+  public static final Endpoint<MasterReport, MasterReport> EXCHANGE_REPORTS =
+      Endpoint.of("POST " + REPORTS)
+          .taking(
+              MasterReport.class, 4 << 20, "The body is not a report. Only masters use this route.")
+          .returning(MasterReport.class);
 
   /** The route for the whole registry. */
   public static final String REGISTRY = "/local/registry";
@@ -151,10 +159,7 @@ public final class MasterPeers implements AutoCloseable {
     if (!contact.isBeingAsked) {
       contact.isBeingAsked = true;
       Future<?> unused =
-          http.ask(
-                  request(url, "POST", REPORTS).body(http.body(own.get())),
-                  DEADLINE,
-                  MasterReport.class)
+          http.ask(address(url), EXCHANGE_REPORTS.sending(own.get()), DEADLINE)
               .whenComplete((report, failure) -> answered(contact, report, failure));
     }
   }
@@ -175,13 +180,14 @@ public final class MasterPeers implements AutoCloseable {
     changed.run();
   }
 
-  private Request request(String url, String method, String path) {
-    return http.request(NodeAddress.ofMaster(NodeUrl.parse(url)), method, RequestTarget.of(path));
+  private static NodeAddress address(String url) {
+    return NodeAddress.ofMaster(NodeUrl.parse(url));
   }
 
   /** The registry of another master. */
   RegistrySnapshot fetch(Peer peer) {
-    return RegistryCodec.decode(http.call(request(peer.url(), "GET", REGISTRY), DEADLINE));
+    Request request = http.request(address(peer.url()), "GET", RequestTarget.of(REGISTRY));
+    return RegistryCodec.decode(http.call(request, DEADLINE));
   }
 
   /** The other masters that have answered in the last seconds, sorted by URL. */

@@ -8,8 +8,9 @@ import io.kittenfs.master.registry.SharedRegistry;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.transport.Endpoint;
+import io.kittenfs.transport.Endpoints;
 import io.kittenfs.transport.NodeHttp;
-import io.kittenfs.transport.RequestTarget;
 import io.kittenfs.wire.RegistryLease;
 import io.kittenfs.wire.SavedRegistry;
 import java.time.Duration;
@@ -74,15 +75,13 @@ public final class RegistryGroup implements SharedRegistry {
    * @throws KittenException UNAVAILABLE without a leader
    */
   Grant tryLease(RegistrySnapshot now, Group group) {
-    RequestTarget target =
-        RequestTarget.ofGroup(group.id(), "registry/lease")
-            .with("uuid", group.uuid())
-            .with("master", seeds.self());
+    Endpoint.Call<RegistryLease> call =
+        Endpoints.LEASE_REGISTRY.with(group.id(), group.uuid(), seeds.self());
     CompletableFuture<Grant> granted = new CompletableFuture<>();
     CompletableFuture<?>[] answers =
         group.members().stream()
             .flatMap(member -> now.worker(member).stream())
-            .map(member -> ask(member.address(), target).thenApply(granted::complete))
+            .map(member -> ask(member.address(), call).thenApply(granted::complete))
             .toArray(CompletableFuture<?>[]::new);
     Future<?> unused =
         CompletableFuture.allOf(answers)
@@ -101,22 +100,18 @@ public final class RegistryGroup implements SharedRegistry {
         : grant;
   }
 
-  private CompletableFuture<Grant> ask(NodeAddress member, RequestTarget target) {
-    return http.ask(http.command(member, target), DEADLINE, RegistryLease.class)
+  private CompletableFuture<Grant> ask(NodeAddress member, Endpoint.Call<RegistryLease> call) {
+    return http.ask(member, call, DEADLINE)
         .thenApply(lease -> new Grant(member, lease.holder(), lease.version()));
   }
 
   /** The latest registry. */
   SavedRegistry read(RegistrySnapshot now, Grant grant) {
-    return http.call(
-        http.request(grant.leader(), "GET", target(now)),
-        DEADLINE.multipliedBy(2),
-        SavedRegistry.class);
-  }
-
-  private static RequestTarget target(RegistrySnapshot now) {
     Group group = now.registryGroup().orElseThrow();
-    return RequestTarget.ofGroup(group.id(), "registry").with("uuid", group.uuid());
+    return http.call(
+        grant.leader(),
+        Endpoints.READ_REGISTRY.with(group.id(), group.uuid()),
+        DEADLINE.multipliedBy(2));
   }
 
   @Override
@@ -143,14 +138,10 @@ public final class RegistryGroup implements SharedRegistry {
 
   @Override
   public void replace(RegistrySnapshot now, long expected, SavedRegistry next) {
-    RequestTarget target = target(now).with("expected", expected);
-    untilDone(
-        now,
-        true,
-        grant ->
-            http.call(
-                http.request(grant.leader(), "PUT", target).body(http.body(next)),
-                DEADLINE.multipliedBy(2)));
+    Group group = now.registryGroup().orElseThrow();
+    Endpoint.Call<Void> call =
+        Endpoints.REPLACE_REGISTRY.sending(next, group.id(), group.uuid(), expected);
+    untilDone(now, true, grant -> http.call(grant.leader(), call, DEADLINE.multipliedBy(2)));
   }
 
   /** Repeats a request while the group elects a leader. If it fails, this master stops acting. */

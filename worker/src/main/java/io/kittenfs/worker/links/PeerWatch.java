@@ -4,13 +4,11 @@ import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.http.Json;
-import io.kittenfs.http.JsonBodies;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
+import io.kittenfs.transport.Endpoint;
 import io.kittenfs.transport.NodeHttp;
-import io.kittenfs.transport.RequestTarget;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.Reach;
 import io.kittenfs.worker.groups.Replica;
@@ -34,8 +32,11 @@ import java.util.stream.Stream;
  * groups, and knows which of them answer. Never waits. Safe for use by many threads.
  */
 public final class PeerWatch {
-  private static final String ROUTE = "/local/peers";
-  private static final int MAX_REPORT_BYTES = 1 << 20;
+  private static final Endpoint<PeerReport, PeerReport> EXCHANGE_REPORTS =
+      Endpoint.of("POST /local/peers")
+          .taking(
+              PeerReport.class, 1 << 20, "The body is not a report. Only workers use this route.")
+          .returning(PeerReport.class);
 
   /** In a larger cluster, calls to all leaders would grow with the square of its size. */
   private static final int MAX_LEADERS = 10;
@@ -74,19 +75,13 @@ public final class PeerWatch {
 
   /** Adds the route at which the others call. */
   public void addTo(Routes routes) {
-    routes.post(ROUTE, this::answer);
+    routes.serve(EXCHANGE_REPORTS, this::answer);
   }
 
   private void answer(Exchange exchange) throws IOException {
-    note(
-        JsonBodies.read(
-            exchange,
-            PeerReport.class,
-            MAX_REPORT_BYTES,
-            "The body is not a report. Only workers use this route."));
-    Json.write(
+    note(EXCHANGE_REPORTS.read(exchange));
+    EXCHANGE_REPORTS.reply(
         exchange,
-        200,
         report()
             .orElseThrow(
                 () -> new KittenException(ErrorCode.UNAVAILABLE, "This worker has no index yet.")));
@@ -141,11 +136,7 @@ public final class PeerWatch {
     }
     long began = now();
     Future<?> unused =
-        http.ask(
-                http.request(member.address(), "POST", RequestTarget.of(ROUTE))
-                    .body(http.body(own)),
-                PeerLinks.TIMEOUT,
-                PeerReport.class)
+        http.ask(member.address(), EXCHANGE_REPORTS.sending(own), PeerLinks.TIMEOUT)
             .whenComplete((report, failure) -> peer.called(began, failure))
             .thenAccept(this::note);
     probeRaftPort(peer);

@@ -1,6 +1,5 @@
 package io.kittenfs.worker.moves;
 
-import com.google.common.collect.ImmutableMap;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.SlotArrival;
@@ -8,6 +7,7 @@ import io.kittenfs.model.SlotDigest;
 import io.kittenfs.model.StoreGaps;
 import io.kittenfs.model.WriteRules;
 import io.kittenfs.transport.CancellableCalls;
+import io.kittenfs.transport.Endpoint;
 import io.kittenfs.transport.NodeHttp;
 import io.kittenfs.transport.NodeRefusedException;
 import io.kittenfs.transport.RequestTarget;
@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import org.eclipse.jetty.client.Request;
 
@@ -29,6 +28,26 @@ import org.eclipse.jetty.client.Request;
  * sent once. Safe for use by many threads.
  */
 public final class HttpDestination implements Destination {
+  static final String NO_ARRIVALS =
+      "The body must be a list of moving slots, each as [slot, epoch, move].";
+
+  static final Endpoint<Void, Void> BEGIN =
+      Endpoint.of("POST /local/slots/{slot}/import?group&epoch&move&from");
+  static final Endpoint<Void, Void> ABANDON =
+      Endpoint.of("POST /local/slots/{slot}/abandon?group&epoch&move");
+  static final Endpoint<SlotArrival[], SlotArrival[]> IMPORT_EMPTY =
+      ofManySlots("POST /local/slots/import-empty?group&from");
+  static final Endpoint<SlotArrival[], SlotArrival[]> OWN =
+      ofManySlots("POST /local/slots/own?group&version&horizon");
+  static final Endpoint<Void, Long> RULES_VERSION =
+      Endpoint.of("POST /local/slots/rules-version?group").returning(Long.class);
+  static final Endpoint<WriteRules, Void> OBEY =
+      Endpoint.of("POST /local/slots/rules?group")
+          .taking(WriteRules.class, 2 << 20, "The body must be the rules for writes to buckets.");
+  static final Endpoint<StoreGaps, Void> MERGE_GAPS =
+      Endpoint.of("POST /local/slots/gaps?group")
+          .taking(StoreGaps.class, 2 << 20, "The body must be the gaps of a store.");
+
   private static final Timeouts STEP = Timeouts.within(Duration.ofSeconds(5));
 
   private static final int BUFFER_BYTES = 16 << 10;
@@ -60,12 +79,15 @@ public final class HttpDestination implements Destination {
     this.notLeader = notLeader;
   }
 
+  private static Endpoint<SlotArrival[], SlotArrival[]> ofManySlots(String declaration) {
+    return Endpoint.of(declaration)
+        .taking(SlotArrival[].class, 64 << 10, NO_ARRIVALS)
+        .returning(SlotArrival[].class);
+  }
+
   @Override
   public void begin(SlotArrival arrival, int from) {
-    step(
-        arrival,
-        "import",
-        Map.of("epoch", arrival.epoch(), "move", arrival.move(), "from", (long) from));
+    step(BEGIN.with(arrival.slot(), group, arrival.epoch(), arrival.move(), from));
   }
 
   @Override
@@ -82,51 +104,41 @@ public final class HttpDestination implements Destination {
 
   @Override
   public List<SlotArrival> importEmpty(List<SlotArrival> arrivals, int from) {
-    return stepOfMany("import-empty", Map.of("from", (long) from), arrivals);
+    return List.of(step(IMPORT_EMPTY.sending(arrivals.toArray(SlotArrival[]::new), group, from)));
   }
 
   /** Asks first, because the destination nearly always has them from its master. */
   @Override
   public void obey(WriteRules rules) {
-    Request question = http.command(address, target("rules-version", Map.of()));
-    if (http.read(question, call(question, STEP), Long.class) < rules.version()) {
-      byte[] unused =
-          call(http.command(address, target("rules", Map.of())).body(http.body(rules)), STEP);
+    if (step(RULES_VERSION.with(group)) < rules.version()) {
+      step(OBEY.sending(rules, group));
     }
   }
 
   @Override
   public void merge(StoreGaps gaps) {
     for (StoreGaps part : gaps.parts(GAPS_PER_REQUEST)) {
-      byte[] unused =
-          call(http.command(address, target("gaps", Map.of())).body(http.body(part)), STEP);
+      step(MERGE_GAPS.sending(part, group));
     }
   }
 
   @Override
   public List<SlotArrival> own(List<SlotArrival> arrivals, long lastVersion, long horizon) {
-    return stepOfMany(
-        "own",
+    SlotArrival[] slots = arrivals.toArray(SlotArrival[]::new);
+    return List.of(
         horizon == 0
-            ? Map.of("version", lastVersion)
-            : ImmutableMap.of("version", lastVersion, "horizon", horizon),
-        arrivals);
+            ? step(OWN.sending(slots, group, lastVersion))
+            : step(OWN.sending(slots, group, lastVersion, horizon)));
   }
 
   @Override
   public void abandon(SlotArrival arrival) {
-    step(arrival, "abandon", parameters(arrival));
+    step(ABANDON.with(arrival.slot(), group, arrival.epoch(), arrival.move()));
   }
 
-  private void step(SlotArrival arrival, String step, Map<String, Long> parameters) {
-    byte[] unused =
-        call(http.command(address, target(arrival.slot() + "/" + step, parameters)), STEP);
-  }
-
-  private List<SlotArrival> stepOfMany(
-      String step, Map<String, Long> parameters, List<SlotArrival> arrivals) {
-    Request request = http.command(address, target(step, parameters)).body(http.body(arrivals));
-    return List.of(http.read(request, call(request, STEP), SlotArrival[].class));
+  private <A> A step(Endpoint.Call<A> step) {
+    Request request = http.request(address, step);
+    return http.read(request, call(request, STEP), step.answer());
   }
 
   private byte[] call(Request request, Timeouts timeouts) {
@@ -141,23 +153,17 @@ public final class HttpDestination implements Destination {
   }
 
   private Request stream(SlotArrival arrival, String step, Records records) {
-    return http.command(address, target(arrival.slot() + "/" + step, parameters(arrival)))
-        .body(new StreamedBody(-1, out -> write(records, out)));
+    RequestTarget target =
+        RequestTarget.of("/local/slots/" + arrival.slot() + "/" + step)
+            .with(KvProtocol.GROUP, group)
+            .with("epoch", arrival.epoch())
+            .with("move", arrival.move());
+    return http.command(address, target).body(new StreamedBody(-1, out -> write(records, out)));
   }
 
   private static void write(Records records, OutputStream out) throws IOException {
     OutputStream buffered = new BufferedOutputStream(out, BUFFER_BYTES);
     records.writeTo(buffered);
     buffered.flush();
-  }
-
-  private RequestTarget target(String path, Map<String, Long> parameters) {
-    RequestTarget target = RequestTarget.of("/local/slots/" + path).with(KvProtocol.GROUP, group);
-    parameters.forEach(target::with);
-    return target;
-  }
-
-  private static Map<String, Long> parameters(SlotArrival arrival) {
-    return Map.of("epoch", arrival.epoch(), "move", arrival.move());
   }
 }

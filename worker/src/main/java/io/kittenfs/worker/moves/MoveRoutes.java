@@ -1,10 +1,17 @@
 package io.kittenfs.worker.moves;
 
 import static io.kittenfs.error.KittenException.invalid;
+import static io.kittenfs.worker.moves.HttpDestination.ABANDON;
+import static io.kittenfs.worker.moves.HttpDestination.BEGIN;
+import static io.kittenfs.worker.moves.HttpDestination.IMPORT_EMPTY;
+import static io.kittenfs.worker.moves.HttpDestination.MERGE_GAPS;
+import static io.kittenfs.worker.moves.HttpDestination.NO_ARRIVALS;
+import static io.kittenfs.worker.moves.HttpDestination.OBEY;
+import static io.kittenfs.worker.moves.HttpDestination.OWN;
+import static io.kittenfs.worker.moves.HttpDestination.RULES_VERSION;
 
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
-import io.kittenfs.http.JsonBodies;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.kv.NamedIds;
 import io.kittenfs.model.Group;
@@ -26,12 +33,7 @@ import java.util.function.Function;
 /** The routes of a move's destination, called by its source. Safe for many threads. */
 public final class MoveRoutes {
   private static final int BUFFER_BYTES = 64 << 10;
-  private static final int ARRIVALS_BYTES = 64 << 10;
-  private static final int RULES_BYTES = 2 << 20;
   private static final String GROUP = KvProtocol.GROUP;
-
-  private static final String NO_ARRIVALS =
-      "The body must be a list of moving slots, each as [slot, epoch, move].";
 
   private final Function<OptionalInt, StoreAccess> stores;
   private final Runnable arrived;
@@ -49,15 +51,15 @@ public final class MoveRoutes {
   /** Adds the routes. */
   public void addTo(Routes routes) {
     routes
-        .command("/local/slots/{slot}/import", this::begin, "epoch", "move", "from", GROUP)
+        .serve(BEGIN, this::begin)
         .post("/local/slots/{slot}/records", this::receive, "epoch", "move", GROUP)
         .post("/local/slots/{slot}/last-records", this::receiveLast, "epoch", "move", GROUP)
-        .command("/local/slots/{slot}/abandon", this::abandon, "epoch", "move", GROUP)
-        .post("/local/slots/import-empty", this::importEmpty, "from", GROUP)
-        .command("/local/slots/rules-version", this::rulesVersion, GROUP)
-        .post("/local/slots/rules", this::obey, GROUP)
-        .post("/local/slots/gaps", this::merge, GROUP)
-        .post("/local/slots/own", this::own, "horizon", "version", GROUP);
+        .serve(ABANDON, this::abandon)
+        .serve(IMPORT_EMPTY, this::importEmpty)
+        .serve(RULES_VERSION, this::rulesVersion)
+        .serve(OBEY, this::obey)
+        .serve(MERGE_GAPS, this::merge)
+        .serve(OWN, this::own);
   }
 
   private void begin(Exchange exchange) throws IOException {
@@ -101,39 +103,31 @@ public final class MoveRoutes {
   }
 
   private void importEmpty(Exchange exchange) throws IOException {
-    List<SlotArrival> arrivals = arrivals(exchange);
+    List<SlotArrival> arrivals = checked(IMPORT_EMPTY.read(exchange));
     int from = from(exchange);
-    Json.write(
-        exchange,
-        200,
-        store(exchange).call(store -> store.slots().incoming().importEmpty(arrivals, from)));
+    List<SlotArrival> imported =
+        store(exchange).call(store -> store.slots().incoming().importEmpty(arrivals, from));
+    IMPORT_EMPTY.reply(exchange, imported.toArray(SlotArrival[]::new));
   }
 
   private void rulesVersion(Exchange exchange) throws IOException {
-    Json.write(exchange, 200, store(exchange).call(store -> store.slots().rules().catchUp()));
+    RULES_VERSION.reply(exchange, store(exchange).call(store -> store.slots().rules().catchUp()));
   }
 
   private void obey(Exchange exchange) throws IOException {
-    WriteRules rules =
-        JsonBodies.read(
-            exchange,
-            WriteRules.class,
-            RULES_BYTES,
-            "The body must be the rules for writes to buckets.");
+    WriteRules rules = OBEY.read(exchange);
     store(exchange).with(store -> store.slots().rules().obey(rules));
     exchange.status(204);
   }
 
   private void merge(Exchange exchange) throws IOException {
-    StoreGaps gaps =
-        JsonBodies.read(
-            exchange, StoreGaps.class, RULES_BYTES, "The body must be the gaps of a store.");
+    StoreGaps gaps = MERGE_GAPS.read(exchange);
     store(exchange).with(store -> store.slots().gaps().merge(gaps));
     exchange.status(204);
   }
 
   private void own(Exchange exchange) throws IOException {
-    List<SlotArrival> arrivals = arrivals(exchange);
+    List<SlotArrival> arrivals = checked(OWN.read(exchange));
     long lastVersion = exchange.query().requiredNumber("version", 0);
     long horizon =
         exchange.query().get("horizon").isEmpty()
@@ -142,7 +136,7 @@ public final class MoveRoutes {
     List<SlotArrival> owned =
         store(exchange).call(store -> store.slots().incoming().own(arrivals, lastVersion, horizon));
     arrived.run();
-    Json.write(exchange, 200, owned);
+    OWN.reply(exchange, owned.toArray(SlotArrival[]::new));
   }
 
   /** The store of the group that receives the slots. */
@@ -150,9 +144,7 @@ public final class MoveRoutes {
     return stores.apply(NamedIds.group(exchange));
   }
 
-  private List<SlotArrival> arrivals(Exchange exchange) throws IOException {
-    SlotArrival[] arrivals =
-        JsonBodies.read(exchange, SlotArrival[].class, ARRIVALS_BYTES, NO_ARRIVALS);
+  private static List<SlotArrival> checked(SlotArrival[] arrivals) {
     for (SlotArrival arrival : arrivals) {
       if (arrival == null || arrival.slot() >= SlotTable.SLOTS) {
         throw invalid(NO_ARRIVALS);

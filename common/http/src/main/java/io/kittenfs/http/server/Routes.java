@@ -23,6 +23,7 @@ import io.kittenfs.http.request.Accept;
 import io.kittenfs.model.GivenVersion;
 import io.kittenfs.model.PastBucket;
 import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.transport.Endpoint;
 import io.kittenfs.wire.Traffic;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import java.io.IOException;
@@ -259,6 +260,19 @@ public final class Routes {
   /** Sets what ends waiting requests when the node stops. It must not block. */
   public void onStop(Runnable action) {
     keys.onStop(action);
+  }
+
+  /** Adds the route of a call between nodes, as its endpoint declares it. */
+  public Routes serve(Endpoint<?, ?> endpoint, Route route) {
+    String path = endpoint.path();
+    String[] parameters = endpoint.parameters().toArray(String[]::new);
+    boolean hasBody = endpoint.body().isPresent();
+    return switch (endpoint.method()) {
+      case "GET" -> get(path, route);
+      case "POST" -> hasBody ? post(path, route, parameters) : command(path, route, parameters);
+      case "PUT" -> hasBody ? put(path, route, parameters) : set(path, route, parameters);
+      default -> throw new IllegalArgumentException("no method of a call: " + endpoint.method());
+    };
   }
 
   /** Adds a POST without a body. */

@@ -1,8 +1,8 @@
 package io.kittenfs.worker.groups.scrub;
 
 import io.kittenfs.model.NodeAddress;
+import io.kittenfs.transport.Endpoints;
 import io.kittenfs.transport.NodeHttp;
-import io.kittenfs.transport.RequestTarget;
 import io.kittenfs.wire.ReplicaDigest;
 import java.time.Duration;
 
@@ -12,30 +12,21 @@ record ScrubRequests(NodeHttp http) {
 
   /** The digest of a member's copy at a checkpoint. */
   ReplicaDigest digest(NodeAddress member, int group, long checkpoint) {
-    RequestTarget digest = RequestTarget.ofGroup(group, "digest").with("checkpoint", checkpoint);
-    return http.call(http.request(member, "GET", digest), DEADLINE, ReplicaDigest.class);
+    return http.call(member, Endpoints.DIGEST.with(group, checkpoint), DEADLINE);
   }
 
   /** Tells a member that its copy was wrong at a checkpoint. */
   void quarantine(NodeAddress member, int group, long checkpoint) {
-    command(member, RequestTarget.ofGroup(group, "quarantine").with("checkpoint", checkpoint));
+    http.call(member, Endpoints.QUARANTINE.with(group, checkpoint), DEADLINE);
   }
 
   /** Tells a member that its copy has diverged. Earlier releases refuse this, and keep it, too. */
   void keep(NodeAddress member, int group, long checkpoint) {
-    command(
-        member,
-        RequestTarget.ofGroup(group, "quarantine")
-            .with("checkpoint", checkpoint)
-            .with("keep", "true"));
+    http.call(member, Endpoints.QUARANTINE.with(group, checkpoint, true), DEADLINE);
   }
 
   /** Asks the leader to compare the copies. */
   void scrub(NodeAddress leader, int group) {
-    command(leader, RequestTarget.ofGroup(group, "scrub"));
-  }
-
-  private void command(NodeAddress member, RequestTarget target) {
-    byte[] unused = http.call(http.command(member, target), DEADLINE);
+    http.call(leader, Endpoints.SCRUB.with(group), DEADLINE);
   }
 }

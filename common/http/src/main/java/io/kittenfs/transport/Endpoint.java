@@ -1,0 +1,96 @@
+package io.kittenfs.transport;
+
+import com.google.common.base.CharMatcher;
+import com.google.common.base.Preconditions;
+import com.google.common.base.Splitter;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.Json;
+import io.kittenfs.http.JsonBodies;
+import java.io.IOException;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.regex.Pattern;
+
+/**
+ * The declaration of a small call between nodes, which its sender and its route share. Nodes of the
+ * previous release send and serve the same calls, so a declaration must not change. Immutable.
+ *
+ * @param <B> the JSON body of the request; Void for none
+ * @param <A> the JSON answer; Void for none
+ */
+public record Endpoint<B, A>(
+    String method, String path, List<String> parameters, Optional<Body<B>> body, Class<A> answer) {
+  private static final Pattern VARIABLE = Pattern.compile("\\{\\w+}");
+
+  /** The arguments of {@link JsonBodies#read}. */
+  public record Body<B>(Class<B> type, int maxBytes, String refusal) {}
+
+  /** A request to an endpoint, which {@link NodeHttp} can send to any node. */
+  public record Call<A>(String method, RequestTarget target, Optional<?> body, Class<A> answer) {}
+
+  /**
+   * Declares a call without a body or an answer.
+   *
+   * @param declaration such as {@code POST /local/groups/{group}/quarantine?checkpoint&keep}
+   */
+  public static Endpoint<Void, Void> of(String declaration) {
+    List<String> words = Splitter.on(CharMatcher.anyOf(" ?&")).splitToList(declaration);
+    return new Endpoint<>(
+        words.get(0), words.get(1), words.subList(2, words.size()), Optional.empty(), Void.class);
+  }
+
+  /** The same call with a body. Its route refuses a longer or malformed one with this message. */
+  public <T> Endpoint<T, A> taking(Class<T> type, int maxBytes, String refusal) {
+    return new Endpoint<>(
+        method, path, parameters, Optional.of(new Body<>(type, maxBytes, refusal)), answer);
+  }
+
+  /** The same call with an answer. */
+  public <T> Endpoint<B, T> returning(Class<T> type) {
+    return new Endpoint<>(method, path, parameters, body, type);
+  }
+
+  /**
+   * A request without a body.
+   *
+   * @param values the numbers in the path, then the parameters in their declared order. The last
+   *     parameters may be left out, and an empty OptionalInt is not sent
+   */
+  public Call<A> with(Object... values) {
+    return new Call<>(method, target(values), Optional.empty(), answer);
+  }
+
+  /** A request with a body, and with values as in {@link #with}. */
+  public Call<A> sending(B document, Object... values) {
+    return new Call<>(method, target(values), Optional.of(document), answer);
+  }
+
+  private RequestTarget target(Object... values) {
+    Iterator<Object> rest = List.of(values).iterator();
+    RequestTarget target =
+        RequestTarget.of(VARIABLE.matcher(path).replaceAll(any -> rest.next().toString()));
+    for (String name : parameters) {
+      Object value = rest.hasNext() ? rest.next() : OptionalInt.empty();
+      if (value instanceof OptionalInt optional) {
+        optional.ifPresent(number -> target.with(name, number));
+      } else {
+        target.with(name, value);
+      }
+    }
+    Preconditions.checkArgument(!rest.hasNext(), "too many values for %s", path);
+    return target;
+  }
+
+  /** Reads the body of a request, on the receiving node. */
+  public B read(Exchange exchange) throws IOException {
+    Body<B> expected = body.orElseThrow();
+    return JsonBodies.read(exchange, expected.type(), expected.maxBytes(), expected.refusal());
+  }
+
+  /** Sends the answer with the status 200, on the receiving node. */
+  public void reply(Exchange exchange, A document) throws IOException {
+    Json.write(exchange, 200, document);
+  }
+}
