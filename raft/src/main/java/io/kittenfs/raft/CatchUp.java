@@ -1,6 +1,6 @@
 package io.kittenfs.raft;
 
-import com.google.common.collect.Comparators;
+import io.kittenfs.tasks.Backoff;
 import io.kittenfs.tasks.Scheduler;
 import java.io.Closeable;
 import java.io.IOException;
@@ -15,8 +15,7 @@ import org.slf4j.LoggerFactory;
  */
 final class CatchUp implements Closeable {
   private static final Logger LOGGER = LoggerFactory.getLogger(CatchUp.class);
-  private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
-  private static final Duration MAX_PAUSE = Duration.ofMinutes(5);
+  private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(5));
 
   private final int group;
   private final SnapshotSource source;
@@ -25,7 +24,7 @@ final class CatchUp implements Closeable {
   private CompletableFuture<Void> running = CompletableFuture.completedFuture(null);
 
   /** The pause after a failure; used only by the running thread. */
-  private Duration pause = FIRST_PAUSE;
+  private Duration pause = BACKOFF.first();
 
   CatchUp(int group, SnapshotSource source, Scheduler scheduler) {
     this.scheduler = scheduler;
@@ -50,7 +49,7 @@ final class CatchUp implements Closeable {
     try {
       source.copy(this::isClosed, switchover);
       LOGGER.info("The copy of group {} is complete", group);
-      pause = FIRST_PAUSE;
+      pause = BACKOFF.first();
     } catch (IOException | RuntimeException | Error e) {
       if (!isClosed()) {
         LOGGER.warn(
@@ -59,7 +58,7 @@ final class CatchUp implements Closeable {
             pause.toSeconds(),
             e);
         boolean unused = scheduler.awaitUninterruptibly(closed, pause);
-        pause = Comparators.min(pause.multipliedBy(2), MAX_PAUSE);
+        pause = BACKOFF.after(pause);
       }
     }
   }

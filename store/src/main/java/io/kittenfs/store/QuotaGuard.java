@@ -20,6 +20,7 @@ import io.kittenfs.store.record.Overhead;
 import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.record.StoredRecord;
 import io.kittenfs.store.runtime.StoreOptions;
+import io.kittenfs.tasks.Backoff;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.UsagePage;
 import java.time.Duration;
@@ -56,8 +57,7 @@ public final class QuotaGuard {
   private static final int SMALL_BYTES = 64 << 10;
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
-  private static final int FIRST_PAUSE_MILLIS = 8;
-  private static final int MAX_PAUSE_MILLIS = 500;
+  private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(8), Duration.ofMillis(500));
 
   private final StoreView view;
   private final CommandLog log;
@@ -259,7 +259,7 @@ public final class QuotaGuard {
         () ->
             tryAllowance(bucket, size, admission)
                 || (!isLate.getAsBoolean() && ask(bucket, demands, size, admission));
-    int pause = FIRST_PAUSE_MILLIS;
+    Duration pause = BACKOFF.first();
     while (!tryAllowance(bucket, size, admission)
         && !waitingForOthers(() -> account(bucket).asking.call(attempt))) {
       if (isLate.getAsBoolean()) {
@@ -271,8 +271,9 @@ public final class QuotaGuard {
                         "Other writes are taking the last room of the bucket " + bucket + ".")));
         return;
       }
-      scheduler.sleepUninterruptibly(Duration.ofMillis(1L + random.nextInt(pause)));
-      pause = Math.min(2 * pause, MAX_PAUSE_MILLIS);
+      scheduler.sleepUninterruptibly(
+          Duration.ofMillis(1L + random.nextInt((int) pause.toMillis())));
+      pause = BACKOFF.after(pause);
     }
   }
 

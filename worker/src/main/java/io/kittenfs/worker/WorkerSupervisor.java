@@ -2,13 +2,13 @@ package io.kittenfs.worker;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Throwables;
-import com.google.common.collect.Comparators;
 import com.google.common.primitives.Longs;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.Directories;
 import io.kittenfs.files.PinnedDirectory;
 import io.kittenfs.files.TrialWrite;
+import io.kittenfs.tasks.Backoff;
 import io.kittenfs.tasks.Job;
 import io.kittenfs.tasks.TaskFailures;
 import io.kittenfs.tasks.TaskQueue;
@@ -41,7 +41,7 @@ public final class WorkerSupervisor implements Closeable {
   private static final Logger LOGGER = LoggerFactory.getLogger(WorkerSupervisor.class);
   private static final Duration INTERVAL = Duration.ofSeconds(1);
   private static final int RETRY_ROUNDS = 60;
-  private static final Duration MAX_PAUSE = Duration.ofSeconds(16);
+  private static final Backoff BACKOFF = new Backoff(INTERVAL, Duration.ofSeconds(16));
   private static final Duration SLOW_START = Duration.ofSeconds(10);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
@@ -214,10 +214,7 @@ public final class WorkerSupervisor implements Closeable {
     }
     Optional<Exception> failure =
         running().isPresent() || queue.isStopped() ? Optional.empty() : tryToStart();
-    pause =
-        failure.isPresent() && health.is(Cause.REFUSED)
-            ? Comparators.min(pause.multipliedBy(2), MAX_PAUSE)
-            : INTERVAL;
+    pause = failure.isPresent() && health.is(Cause.REFUSED) ? BACKOFF.after(pause) : INTERVAL;
     updateDisk();
     report();
     failure.ifPresentOrElse(firstStart::completeExceptionally, () -> firstStart.complete(null));

@@ -2,18 +2,18 @@ package io.kittenfs.app.mirror;
 
 import com.google.common.collect.Comparators;
 import io.kittenfs.app.client.ClientCommand;
+import io.kittenfs.tasks.Backoff;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.function.Consumer;
 
 /** Pauses after failures, ever longer, and says why. Not thread-safe. */
 final class Retries {
-  private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
-  private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
+  private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
 
   private final PrintWriter messages;
   private final Consumer<Duration> sleep;
-  private Duration pause = FIRST_PAUSE;
+  private Duration pause = BACKOFF.first();
 
   Retries(PrintWriter messages, Consumer<Duration> sleep) {
     this.messages = messages;
@@ -28,10 +28,10 @@ final class Retries {
     Duration time = Comparators.max(pause, atLeast);
     messages.println(ClientCommand.printable(why) + " Next attempt in " + time.toSeconds() + " s.");
     sleep.accept(time);
-    pause = Comparators.min(MAX_PAUSE, pause.multipliedBy(2));
+    pause = BACKOFF.after(pause);
   }
 
   void succeeded() {
-    pause = FIRST_PAUSE;
+    pause = BACKOFF.first();
   }
 }

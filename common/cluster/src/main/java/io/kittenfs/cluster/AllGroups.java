@@ -51,7 +51,7 @@ record AllGroups(NodeHttp http, KnownCluster known, RetryPolicy retries) {
   private <T> List<T> ask(GroupLeaders.Question<T> question, Function<T, List<SlotRange>> slots) {
     GroupsToAsk groups = new GroupsToAsk(known);
     GroupLeaders leaders = new GroupLeaders(known);
-    Backoff deadline = new Backoff(retries);
+    Deadline deadline = new Deadline(retries);
     while (true) {
       Map<Integer, CompletableFuture<T>> asked =
           Maps.toMap(groups.now(), group -> leaders.ask(group, question));

@@ -173,7 +173,7 @@ public final class ClusterClient {
   /** The same with an action that runs before the request waits for another node, and may throw. */
   Optional<NodeStream> send(KvRequest request, LocalHandler handler, Runnable beforeWaiting)
       throws IOException {
-    return new RoutedCall(known, calls, search, request, handler, new Backoff(retries))
+    return new RoutedCall(known, calls, search, request, handler, new Deadline(retries))
         .run(beforeWaiting);
   }
 

@@ -99,7 +99,7 @@ public final class ClusterListing implements KeyListing {
   }
 
   private void fetchAll() {
-    Backoff deadline = new Backoff(retries);
+    Deadline deadline = new Deadline(retries);
     OverlappingPages rounds = new OverlappingPages(source::slotOf);
     rest = Optional.empty();
     while (true) {

@@ -34,7 +34,7 @@ final class RoutedCall {
   private final KvRequest request;
   private final ClusterClient.LocalHandler handler;
   private final int slot;
-  private final Backoff deadline;
+  private final Deadline deadline;
   private final ReplicaSelector members;
   private final Set<Integer> askedBefore = new HashSet<>();
   private Integer waitingFor;
@@ -61,7 +61,7 @@ final class RoutedCall {
       LeaderSearch search,
       KvRequest request,
       ClusterClient.LocalHandler handler,
-      Backoff deadline) {
+      Deadline deadline) {
     this.known = known;
     this.calls = calls;
     this.search = search;

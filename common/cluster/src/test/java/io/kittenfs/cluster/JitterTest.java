@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 /** Pauses between attempts differ, so that nodes that failed together do not try again together. */
 class JitterTest {
   private static List<Duration> pauses(long seed) {
-    Backoff deadline =
-        new Backoff(
+    Deadline deadline =
+        new Deadline(
             new RetryPolicy(
                 Duration.ofSeconds(5), new Jitter(new Random(seed)), new VirtualScheduler()));
     return IntStream.range(0, 20).mapToObj(i -> deadline.nextPause()).toList();

@@ -1,11 +1,11 @@
 package io.kittenfs.master.notify;
 
-import com.google.common.collect.Comparators;
 import io.kittenfs.api.ClusterProblem;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.LogText;
 import io.kittenfs.model.EventQueue;
 import io.kittenfs.s3.events.S3Event;
+import io.kittenfs.tasks.Backoff;
 import io.kittenfs.tasks.Job;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;
@@ -27,8 +27,7 @@ import java.util.function.Supplier;
  * receiver does not take holds up no other bucket. Thread-safe.
  */
 final class EventSender implements Closeable {
-  private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
-  private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
+  private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
 
   /** So many failures in a row are a problem. */
   private static final int STUCK_AFTER = 3;
@@ -55,6 +54,7 @@ final class EventSender implements Closeable {
     volatile boolean isCancelled;
     volatile Optional<ClusterProblem> problem = Optional.empty();
     int failures;
+    Duration pause = Duration.ZERO;
     long notBefore;
 
     Lane(String bucket, EventSource source, long now) {
@@ -74,7 +74,7 @@ final class EventSender implements Closeable {
     this.skipped = skipped;
     this.scheduler = scheduler;
     this.queue = new TaskQueue(scheduler, "events");
-    this.job = queue.job(MAX_PAUSE, this::run);
+    this.job = queue.job(BACKOFF.longest(), this::run);
     job.start(Job.UNTIL_WOKEN);
   }
 
@@ -181,17 +181,17 @@ final class EventSender implements Closeable {
 
   private static void succeeded(Lane lane) {
     lane.failures = 0;
+    lane.pause = Duration.ZERO;
     lane.problem = Optional.empty();
   }
 
   private void failed(Lane lane, ClusterProblem problem, Duration retryAfter) {
     long now = scheduler.nanoTime();
-    Duration pause =
-        Comparators.min(MAX_PAUSE, FIRST_PAUSE.multipliedBy(1L << Math.min(lane.failures++, 10)));
-    if (lane.failures >= STUCK_AFTER || retryAfter.compareTo(MAX_PAUSE) > 0) {
+    lane.pause = BACKOFF.after(lane.pause);
+    if (++lane.failures >= STUCK_AFTER || retryAfter.compareTo(BACKOFF.longest()) > 0) {
       lane.problem = Optional.of(problem);
     }
-    lane.notBefore = now + pause.toNanos();
+    lane.notBefore = now + lane.pause.toNanos();
     long asked = now + retryAfter.toNanos();
     lanes().stream()
         .filter(other -> other.bucket.equals(lane.bucket) && other.notBefore - asked < 0)
@@ -200,7 +200,7 @@ final class EventSender implements Closeable {
 
   @Override
   public void close() {
-    queue.close(FIRST_PAUSE);
+    queue.close(BACKOFF.first());
     receiver.ifPresent(Webhook::close);
   }
 }

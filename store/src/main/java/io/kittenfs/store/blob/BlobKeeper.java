@@ -1,6 +1,5 @@
 package io.kittenfs.store.blob;
 
-import com.google.common.collect.Comparators;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.ObjectLock;
@@ -9,6 +8,7 @@ import io.kittenfs.store.database.Damage;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.record.StoredRecord;
 import io.kittenfs.store.runtime.Upkeep;
+import io.kittenfs.tasks.Backoff;
 import io.kittenfs.tasks.Job;
 import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
@@ -45,8 +45,7 @@ public final class BlobKeeper implements AutoCloseable {
   /** So many failures end a round: most likely no other copy can be reached. */
   private static final int MAX_FAILURES = 8;
 
-  private static final Duration PAUSE_MIN = Duration.ofSeconds(1);
-  private static final Duration MAX_PAUSE = Duration.ofSeconds(16);
+  private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(16));
 
   /** A record may overtake the leader's request with its file. */
   private static final Duration GRACE = Duration.ofMillis(500);
@@ -406,7 +405,7 @@ public final class BlobKeeper implements AutoCloseable {
         }
       }
     }
-    pause = failed.get() > 0 && fetched.get() == 0 ? longer(pause) : Duration.ZERO;
+    pause = failed.get() > 0 && fetched.get() == 0 ? BACKOFF.after(pause) : Duration.ZERO;
     pausedAt = now;
   }
 
@@ -426,10 +425,6 @@ public final class BlobKeeper implements AutoCloseable {
     }
     missing.postpone(blob);
     return false;
-  }
-
-  private static Duration longer(Duration pause) {
-    return Comparators.max(PAUSE_MIN, Comparators.min(pause.multipliedBy(2), MAX_PAUSE));
   }
 
   /**

@@ -1,6 +1,6 @@
 package io.kittenfs.worker.groups.lifecycle;
 
-import com.google.common.collect.Comparators;
+import io.kittenfs.tasks.Backoff;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -11,9 +11,7 @@ import java.util.function.LongSupplier;
  * further one twice as long as the last. Used by one thread.
  */
 public final class ReopenBackoff {
-  private static final Duration FIRST = Duration.ofSeconds(10);
-
-  private final Duration longest;
+  private final Backoff backoff;
   private final LongSupplier nanoTime;
   private final Map<Integer, Pause> pauses = new HashMap<>();
 
@@ -27,7 +25,7 @@ public final class ReopenBackoff {
    * @param nanoTime as {@link System#nanoTime}
    */
   public ReopenBackoff(Duration longest, LongSupplier nanoTime) {
-    this.longest = longest;
+    this.backoff = new Backoff(Duration.ofSeconds(10), longest);
     this.nanoTime = nanoTime;
   }
 
@@ -40,14 +38,13 @@ public final class ReopenBackoff {
     long now = nanoTime.getAsLong();
     Pause pause = pauses.get(group);
     if (pause == null) {
-      pauses.put(group, new Pause(now, FIRST));
+      pauses.put(group, new Pause(now, backoff.first()));
       return false;
     }
     if (!pause.hasPassed(1, now)) {
       return false;
     }
-    Duration longer = pause.length().multipliedBy(2);
-    pauses.put(group, new Pause(now, Comparators.min(longer, longest)));
+    pauses.put(group, new Pause(now, backoff.after(pause.length())));
     return true;
   }
 

@@ -2,21 +2,21 @@ package io.kittenfs.cluster;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.tasks.Backoff;
 import io.kittenfs.tasks.Scheduler;
 import java.time.Duration;
 
 /** Limits how long something is tried again, with random pauses that grow. Used by one thread. */
-final class Backoff {
-  private static final long FIRST_PAUSE_MILLIS = 5;
-  private static final long MAX_PAUSE_MILLIS = 100;
+final class Deadline {
+  private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(5), Duration.ofMillis(100));
 
   private final Jitter jitter;
   private final Scheduler scheduler;
   private final long start;
   private final long end;
-  private long pauseMillis = FIRST_PAUSE_MILLIS;
+  private Duration meanPause = BACKOFF.first();
 
-  Backoff(RetryPolicy retries) {
+  Deadline(RetryPolicy retries) {
     this.jitter = retries.jitter();
     this.scheduler = retries.scheduler();
     this.start = scheduler.nanoTime();
@@ -34,7 +34,7 @@ final class Backoff {
 
   /** Whether the pauses have reached their full length: by then, waiting alone may not help. */
   boolean isLong() {
-    return pauseMillis == MAX_PAUSE_MILLIS;
+    return meanPause.equals(BACKOFF.longest());
   }
 
   /** Waits for something. */
@@ -69,8 +69,8 @@ final class Backoff {
 
   /** How long to wait now; the next time about twice as long. */
   Duration nextPause() {
-    Duration pause = jitter.spread(Duration.ofMillis(pauseMillis));
-    pauseMillis = Math.min(2 * pauseMillis, MAX_PAUSE_MILLIS);
+    Duration pause = jitter.spread(meanPause);
+    meanPause = BACKOFF.after(meanPause);
     return pause;
   }
 }
