@@ -374,7 +374,7 @@ public final class Restore extends ClientCommand {
             unlessZero(failures.count(), "failed"),
             unlessZero(held.count(Outcome.RESTORED), "held versions")
                 + unlessZero(versions.count(Outcome.RESTORED), "old versions"),
-            run.isStopped() ? "; any others were not tried" : "");
+            failures.isStopped() ? "; any others were not tried" : "");
     int leftOut = versions.count(Outcome.LEFT_OUT) + markers.count(Outcome.LEFT_OUT);
     if (leftOut > 0) {
       failures.add(

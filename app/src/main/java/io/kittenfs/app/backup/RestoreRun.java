@@ -39,9 +39,6 @@ final class RestoreRun {
   private final Chain chain;
   private final FailureLog failures;
 
-  /** Set by a failure that all further keys would have, too. */
-  private volatile boolean isStopped;
-
   RestoreRun(Chain chain, FailureLog failures) {
     this.chain = chain;
     this.failures = failures;
@@ -60,10 +57,6 @@ final class RestoreRun {
         "the backup could not read it. Restore an earlier one with --missing.");
   }
 
-  boolean isStopped() {
-    return isStopped;
-  }
-
   /** Applies a step to some values of a part. */
   Multiset<Outcome> forEach(Part part, Predicate<Line> which, Step step) throws IOException {
     Multiset<Outcome> outcomes = ConcurrentHashMultiset.create();
@@ -73,7 +66,7 @@ final class RestoreRun {
           part,
           (line, source) -> {
             if (!which.test(line)) {
-              return !isStopped;
+              return !failures.isStopped();
             }
             try {
               SavedValue value =
@@ -92,7 +85,7 @@ final class RestoreRun {
             } catch (CommandFailure e) {
               failures.add(name(line, part), e);
             }
-            return !isStopped;
+            return !failures.isStopped();
           });
     }
     return outcomes;
@@ -100,16 +93,12 @@ final class RestoreRun {
 
   private boolean store(String name, SavedValue value, Step step, Multiset<Outcome> outcomes) {
     try (value) {
-      if (!isStopped) {
+      if (!failures.isStopped()) {
         outcomes.add(step.apply(value));
       }
       return true;
     } catch (IOException | RuntimeException | Error e) {
-      // Errors, too: the key must not be missing unnoticed.
-      failures.add(name, e);
-      if (CommandFailure.of(e).concernsAllKeys()) {
-        isStopped = true;
-      }
+      failures.addFromTask(name, e);
       return false;
     }
   }

@@ -8,6 +8,7 @@ public final class FailureLog {
   private final PrintWriter messages;
   private long count;
   private int exitCode = ExitCode.OK;
+  private volatile boolean isStopped;
 
   public FailureLog(PrintWriter messages) {
     this.messages = messages;
@@ -29,6 +30,22 @@ public final class FailureLog {
             ? refusal.getMessage()
             : name + ": " + refusal.getMessage();
     messages.println(ClientCommand.printable(line));
+  }
+
+  /**
+   * Reports the failure of one task of a parallel run, and stops the run if all other keys would
+   * fail, too. A task must report an {@link Error} as well, or its key would be missing unnoticed.
+   */
+  public void addFromTask(String name, Throwable failure) {
+    add(name, failure);
+    if (CommandFailure.of(failure).concernsAllKeys()) {
+      isStopped = true;
+    }
+  }
+
+  /** Whether the run must begin no further task. */
+  public boolean isStopped() {
+    return isStopped;
   }
 
   public synchronized long count() {

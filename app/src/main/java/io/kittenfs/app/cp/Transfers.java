@@ -1,6 +1,6 @@
 package io.kittenfs.app.cp;
 
-import com.google.common.util.concurrent.Uninterruptibles;
+import io.kittenfs.app.client.BoundedPool;
 import io.kittenfs.app.client.ClientCommand;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.FailureLog;
@@ -8,9 +8,6 @@ import io.kittenfs.app.client.Selection;
 import io.kittenfs.app.client.Sequence;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import me.tongfei.progressbar.DelegatingProgressBarConsumer;
@@ -26,9 +23,6 @@ final class Transfers {
   private final AtomicInteger copied = new AtomicInteger();
   private final AtomicInteger there = new AtomicInteger();
   private final AtomicInteger skipped = new AtomicInteger();
-
-  /** Set by a failure that all further files would meet, too. */
-  private volatile boolean isStopped;
 
   private final FailureLog failures;
   private final String verb;
@@ -60,19 +54,9 @@ final class Transfers {
   int run(Sequence<? extends Transfer> transfers) throws IOException {
     LongAdder bytes = new LongAdder();
     transfers.forEach(transfer -> bytes.add(transfer.size()));
-    ExecutorService threads = Executors.newFixedThreadPool(PARALLELISM);
-    Semaphore room = new Semaphore(2 * PARALLELISM);
-    try (ProgressBar progress = progress(bytes.sum())) {
-      try {
-        transfers.forEach(
-            transfer -> {
-              room.acquireUninterruptibly();
-              threads.execute(() -> run(transfer, progress, room));
-            });
-      } finally {
-        threads.shutdown();
-        Uninterruptibles.awaitTerminationUninterruptibly(threads);
-      }
+    try (ProgressBar progress = progress(bytes.sum());
+        BoundedPool threads = new BoundedPool(PARALLELISM, 2 * PARALLELISM)) {
+      transfers.forEach(transfer -> threads.taking(1).execute(() -> run(transfer, progress)));
     }
     messages.printf(
         "%,d %s, %,d there already, %,d failed%n",
@@ -118,17 +102,13 @@ final class Transfers {
         : progress.setConsumer(new DelegatingProgressBarConsumer(line -> {}, 80)).build();
   }
 
-  private void run(Transfer transfer, ProgressBar progress, Semaphore room) {
+  private void run(Transfer transfer, ProgressBar progress) {
     try {
-      (isStopped ? skipped : transfer.run() ? copied : there).incrementAndGet();
+      (failures.isStopped() ? skipped : transfer.run() ? copied : there).incrementAndGet();
     } catch (IOException | RuntimeException | Error e) {
-      // Errors, too: the file must not be missing unnoticed.
-      failures.add(transfer.name(), e);
-      if (CommandFailure.of(e).concernsAllKeys()) {
-        isStopped = true;
-      }
+      failures.addFromTask(transfer.name(), e);
     } finally {
-      room.release();
+
       progress.stepBy(transfer.size());
     }
   }

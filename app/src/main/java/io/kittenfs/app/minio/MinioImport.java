@@ -58,7 +58,6 @@ public final class MinioImport {
   private final AtomicLong doneBytes = new AtomicLong();
   private final Set<String> refusedSettings = new HashSet<>();
   private Instant reported;
-  private volatile boolean isStopped;
 
   private interface Step {
     Proof apply(ImportedVersion version, BucketSettings bucket) throws IOException;
@@ -224,7 +223,7 @@ public final class MinioImport {
   }
 
   private void requireWhole(String outcome) throws IOException {
-    if (!isStopped && drives.fingerprint() != survey.fingerprint) {
+    if (!failures.isStopped() && drives.fingerprint() != survey.fingerprint) {
       throw new CommandFailure(
           "MinIO has written meanwhile. Stop it, and import into an empty store.");
     }
@@ -278,7 +277,7 @@ public final class MinioImport {
         drives.walk(
             bucket.getKey(),
             (key, found) -> {
-              if (isStopped) {
+              if (failures.isStopped()) {
                 throw new CommandFailure(
                     "The import is not complete; repeat it to continue.", failures.exitCode());
               }
@@ -325,11 +324,7 @@ public final class MinioImport {
           next = MinioImport::prove;
         }
       } catch (IOException | RuntimeException | Error e) {
-        // Errors, too: the key must not be missing unnoticed.
-        failures.add(version.name(), e);
-        if (CommandFailure.of(e).concernsAllKeys()) {
-          isStopped = true;
-        }
+        failures.addFromTask(version.name(), e);
         return;
       }
     }

@@ -6,6 +6,7 @@ import io.kittenfs.app.client.ClientCommand;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.FailureLog;
 import io.kittenfs.error.ErrorCode;
+import io.kittenfs.files.IoAction;
 import io.kittenfs.text.WireName;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -20,11 +21,6 @@ final class RepairReport {
     WRONG,
     /** It may be right or wrong. */
     UNKNOWN
-  }
-
-  /** A step that may fail. */
-  interface Step {
-    void run() throws IOException;
   }
 
   private final PrintWriter messages;
@@ -63,7 +59,7 @@ final class RepairReport {
   }
 
   /** Runs a step, and names its failure. */
-  void attempt(String name, Step step) {
+  void attempt(String name, IoAction step) {
     try {
       step.run();
     } catch (IOException | RuntimeException | Error e) {
