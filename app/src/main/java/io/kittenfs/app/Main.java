@@ -29,6 +29,7 @@ import io.kittenfs.app.disks.PurgeToken;
 import io.kittenfs.app.disks.ReplaceDisk;
 import io.kittenfs.app.home.Certificate;
 import io.kittenfs.app.minio.RepairImport;
+import io.kittenfs.app.minio.RestoreFromMinio;
 import io.kittenfs.app.mirror.Mirror;
 import io.kittenfs.app.mirror.Watch;
 import io.kittenfs.app.serve.Serve;
@@ -146,7 +147,7 @@ public final class Main {
     all.put("token", () -> TokenCommands.all(context));
     all.put("public", () -> new Public(context));
     all.put("backup", () -> new Backup(context));
-    all.put("restore", () -> new Restore(context));
+    all.put("restore", () -> new Restore(context, new RestoreFromMinio()));
     all.put("mirror", () -> new Mirror(context));
     all.put("watch", () -> new Watch(context));
     all.put("serve", () -> Serve.commandLine(environment));

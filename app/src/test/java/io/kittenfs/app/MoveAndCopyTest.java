@@ -125,8 +125,7 @@ class MoveAndCopyTest {
 
   @Test
   void onlyTheListedVersionIsCopiedOrDeleted(@TempDir Path home) throws IOException {
-    RemoteKeys cluster =
-        RemoteKeys.withAllRights(new Home(home), "http://localhost:" + machine.client().port());
+    RemoteKeys cluster = new Home(home).client("http://localhost:" + machine.client().port());
     List<RemoteKeys.Entry> listed = new ArrayList<>();
     cluster.walk("c", listed::add);
     machine.put("c", "newer");

@@ -57,8 +57,8 @@ class LayersTest {
               master.plan master.registry master.membership master.rebalance master.standby
                 master.health master.events master.node access.routes master.notify master.routes
                 master
-              app.home app.client app.background app.cp app.disks app.minio app.backup app.mirror
-                app.serve app
+              app.client app.cp app.backup app.mirror
+              app.home app.background app.disks app.minio app.serve app
               junit
               """);
 

@@ -2,7 +2,7 @@ package io.kittenfs.e2e;
 
 import static org.awaitility.Awaitility.await;
 
-import io.kittenfs.access.routes.ClientSetup;
+import io.kittenfs.access.ClientSetup;
 import io.kittenfs.e2e.cluster.Cluster;
 import io.kittenfs.e2e.doors.Programs;
 import io.kittenfs.fixture.LeasedPorts;

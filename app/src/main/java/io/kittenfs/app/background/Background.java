@@ -97,7 +97,7 @@ public final class Background {
 
   /** A client with all rights for a node on this machine. */
   RemoteKeys client(String url) throws IOException {
-    return RemoteKeys.withAllRights(home, url);
+    return home.client(url);
   }
 
   /** Whether a node answers at this URL. */

@@ -4,7 +4,6 @@ import com.google.common.collect.Iterables;
 import com.google.common.io.Closer;
 import io.kittenfs.app.client.ClientCommand;
 import io.kittenfs.app.client.CommandFailure;
-import io.kittenfs.app.home.ThisProgram;
 import io.kittenfs.model.GivenVersion;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -127,9 +126,9 @@ record Chain(List<Archive> archives, Predicate<String> isWanted) {
   private static String flagsFor(Manifest backup) {
     return (backup.folder().isEmpty()
             ? ""
-            : " --only " + ThisProgram.quoted("kv:" + backup.folder()))
+            : " --only " + ClientCommand.quoted("kv:" + backup.folder()))
         + backup.excluded().stream()
-            .map(pattern -> " --exclude " + ThisProgram.quoted(pattern))
+            .map(pattern -> " --exclude " + ClientCommand.quoted(pattern))
             .collect(Collectors.joining());
   }
 

@@ -13,23 +13,14 @@ import io.kittenfs.app.client.FailureLog;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.client.Selection;
 import io.kittenfs.app.client.Sequence;
-import io.kittenfs.app.minio.Ellipses;
-import io.kittenfs.app.minio.Loss;
-import io.kittenfs.app.minio.MinioDrives;
-import io.kittenfs.app.minio.MinioImport;
-import io.kittenfs.error.KittenException;
 import io.kittenfs.model.GivenVersion;
 import io.kittenfs.wire.backup.SavedSettings;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -84,13 +75,7 @@ public final class Restore extends ClientCommand {
       description = "Do not ask before replacing objects that undo cannot bring back.")
   private boolean isSure;
 
-  @Option(
-      names = Loss.FLAG,
-      split = ",",
-      paramLabel = "KIND",
-      converter = Loss.Name.class,
-      description = "Import from MinIO without what --check has named.")
-  private Set<Loss> accepted = new HashSet<>();
+  @Mixin private final Importer importer;
 
   @Mixin private Selection selection;
 
@@ -99,15 +84,22 @@ public final class Restore extends ClientCommand {
 
   private boolean hasAsked;
 
-  public Restore(CommandContext context) {
+  /**
+   * Reads the files of another program instead of a backup. Its flags join those of the command.
+   */
+  public interface Importer {
+    /** Imports or checks these files. Returns false if they are not of that program. */
+    boolean run(Restore command, RemoteKeys keys, List<Path> files) throws IOException;
+  }
+
+  public Restore(CommandContext context, Importer importer) {
     super(context);
+    this.importer = importer;
   }
 
   @Override
   protected int run(RemoteKeys keys) throws IOException {
-    List<Path> drives = directories();
-    if (drives.stream().anyMatch(MinioDrives::isDrive)) {
-      importMinio(keys, drives);
+    if (importer.run(this, keys, files)) {
       return 0;
     }
     String named = only == null ? "" : keyOrFolder(only);
@@ -145,37 +137,18 @@ public final class Restore extends ClientCommand {
     return failures.exitCode();
   }
 
-  private List<Path> directories() {
-    try {
-      return Files.isRegularFile(files.get(0)) ? List.of() : Ellipses.expandAll(files);
-    } catch (KittenException e) {
-      throw wrong(e.getMessage());
-    }
-  }
-
-  private void importMinio(RemoteKeys keys, List<Path> drives) throws IOException {
-    if (only != null
+  /** Whether a flag chooses what to restore. */
+  public boolean isSelective() {
+    return only != null
         || isOnlyMissing
         || isWithoutVersions
         || wantsSettings != null
-        || selection.excludesAny()) {
-      throw wrong(
-          "An import from MinIO brings everything. It takes only --check and " + Loss.FLAG + ".");
-    }
-    MinioImport work =
-        new MinioImport(
-            new MinioDrives(drives),
-            accepted,
-            Optional.ofNullable(context().environment().get("MINIO_ROOT_USER")),
-            messages(),
-            context().clock(),
-            new SecureRandom());
-    if (isCheck || selection.isDryRun()) {
-      work.check();
-    } else {
-      work.prepare(keys, Optional.empty());
-      work.run(keys);
-    }
+        || selection.excludesAny();
+  }
+
+  /** Whether a flag forbids all writes. */
+  public boolean isReadOnly() {
+    return isCheck || selection.isDryRun();
   }
 
   private static Sequence<String> namesBelow(String folder, Archive backup) {

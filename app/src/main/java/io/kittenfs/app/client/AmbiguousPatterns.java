@@ -1,6 +1,5 @@
 package io.kittenfs.app.client;
 
-import io.kittenfs.app.home.ThisProgram;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -50,8 +49,8 @@ public record AmbiguousPatterns(ClientCommand command, Selection selection) {
                             pattern.text(),
                             further.get(),
                             pattern.choices().get(0),
-                            ThisProgram.quoted(literal.text()),
-                            ThisProgram.quoted(
+                            ClientCommand.quoted(literal.text()),
+                            ClientCommand.quoted(
                                 pattern.rewritten(AmbiguousPatterns::inOtherWords)))));
           }
         });

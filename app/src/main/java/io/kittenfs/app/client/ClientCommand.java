@@ -9,6 +9,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.BucketName;
 import io.kittenfs.wire.KvProtocol;
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
@@ -214,6 +215,11 @@ public abstract class ClientCommand implements Callable<Integer> {
   /** Text of users that cannot control the terminal. */
   public static String printable(String text) {
     return SafeText.UNSAFE.replaceFrom(text, '?');
+  }
+
+  /** Any text as one word of a shell. On Windows, the shell is PowerShell. */
+  public static String quoted(String text) {
+    return "'" + text.replace("'", File.separatorChar == '\\' ? "''" : "'\\''") + "'";
   }
 
   /** Asks a question; no answer is a no. */

@@ -1,8 +1,8 @@
 package io.kittenfs.app.client;
 
 import io.kittenfs.client.internal.Call;
-import io.kittenfs.master.rebalance.GroupRecovery;
 import io.kittenfs.model.MemberState;
+import io.kittenfs.wire.GroupRecovery;
 import io.kittenfs.wire.WireJson;
 import io.kittenfs.wire.WorkerStatus;
 import java.io.IOException;

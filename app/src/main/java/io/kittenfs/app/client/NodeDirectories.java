@@ -1,15 +1,18 @@
 package io.kittenfs.app.client;
 
-import io.kittenfs.app.home.Home;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Recognizes the files of nodes, running or not. No client command writes or deletes them. */
 public final class NodeDirectories {
+  /** The name of a directory in {@code data}: the role and the port of its node. */
+  public static final Pattern NODE = Pattern.compile("(master|worker)-([0-9]{1,5})");
+
   /** What a directory of {@code serve} or {@code up} has beside the directories of its nodes. */
   private static final Set<String> OF_HOME =
       Set.of("cluster-secret", "tokens-required", "disks.json", "tls", "data", "run", "logs");
@@ -66,12 +69,12 @@ public final class NodeDirectories {
     if (isDataOfNode(directory.resolve("master")) || isDataOfNode(directory.resolve("worker"))) {
       return true;
     }
-    if (!Files.isDirectory(directory.resolve("run"))
-        || !Files.isDirectory(directory.resolve("logs"))) {
+    if (!Stream.of("run", "logs", "data").map(directory::resolve).allMatch(Files::isDirectory)) {
       return false;
     }
-    Home home = new Home(directory);
-    return Stream.concat(home.masters(0).stream(), home.workers(0).stream())
-        .anyMatch(node -> isDataOfNode(node.data()));
+    try (Stream<Path> nodes = Files.list(directory.resolve("data"))) {
+      return nodes.anyMatch(
+          it -> NODE.matcher(it.getFileName().toString()).matches() && isDataOfNode(it));
+    }
   }
 }

@@ -5,7 +5,6 @@ import com.google.common.hash.HashCode;
 import io.kittenfs.api.ListingEntry;
 import io.kittenfs.api.internal.KeyPage;
 import io.kittenfs.api.internal.NodeInfo;
-import io.kittenfs.app.home.Home;
 import io.kittenfs.client.Body;
 import io.kittenfs.client.KittenClient;
 import io.kittenfs.client.KittenClientException;
@@ -14,7 +13,6 @@ import io.kittenfs.client.internal.Call;
 import io.kittenfs.client.internal.CheckedStream;
 import io.kittenfs.client.internal.Transport;
 import io.kittenfs.error.ErrorCode;
-import io.kittenfs.files.TextFile;
 import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.wire.BucketInfo;
@@ -24,10 +22,8 @@ import io.kittenfs.wire.WorkerStatus;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,22 +54,6 @@ public final class RemoteKeys {
     variables = ClusterVariables.read(context.environment());
     node = variables.connect(context);
     client = new KittenClient(node);
-  }
-
-  /**
-   * A client with all rights for a node on this machine.
-   *
-   * @param home has the secret and the certificates of the node, if there are any
-   */
-  public static RemoteKeys withAllRights(Home home, String url) throws IOException {
-    Map<String, String> access = new HashMap<>(Map.of("KITTEN_URL", url));
-    if (Files.exists(home.secret())) {
-      access.put("KITTEN_TOKEN", TextFile.read(home.secret()).strip());
-    }
-    if (home.hasCertificate()) {
-      access.put("KITTEN_TLS_CA", home.tls().resolve("ca.pem").toString());
-    }
-    return new RemoteKeys(access);
   }
 
   /**

@@ -3,7 +3,7 @@ package io.kittenfs.app.client;
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import io.kittenfs.access.Account;
-import io.kittenfs.access.routes.ClientSetup;
+import io.kittenfs.access.ClientSetup;
 import io.kittenfs.api.Token;
 import io.kittenfs.cli.TimeSpan;
 import io.kittenfs.client.internal.Call;

@@ -1,6 +1,5 @@
 package io.kittenfs.app.client;
 
-import io.kittenfs.app.home.ThisProgram;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.keys.FolderPlans;
 import io.kittenfs.keys.FolderStep.Note;
@@ -161,7 +160,7 @@ public final class Undo extends ClientCommand {
     messages()
         .printf(
             "%s an older version, which a token with safe_write or an undo has deleted or replaced. `kittenfs ls -r --versions %s` lists it, and --at brings it back.%n",
-            subject, printable(ThisProgram.quoted("kv:" + key)));
+            subject, printable(quoted("kv:" + key)));
   }
 
   private boolean isKept(KeyVersions versions, String key) throws IOException {

@@ -108,7 +108,6 @@ final class Transfers {
     } catch (IOException | RuntimeException | Error e) {
       failures.addFromTask(transfer.name(), e);
     } finally {
-
       progress.stepBy(transfer.size());
     }
   }

@@ -1,7 +1,10 @@
 package io.kittenfs.app.home;
 
+import io.kittenfs.app.client.NodeDirectories;
+import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.cli.NodeProtection.Fact;
 import io.kittenfs.cli.UserHome;
+import io.kittenfs.files.TextFile;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,11 +12,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -24,8 +27,6 @@ import java.util.stream.Stream;
  * @param secret file with the secret of the cluster, if it has one
  */
 public record Home(Path directory, Path secret) {
-  private static final Pattern NODE = Pattern.compile("(master|worker)-([0-9]{1,5})");
-
   public Home(Path directory) {
     this(directory, directory.resolve("cluster-secret"));
   }
@@ -79,6 +80,18 @@ public record Home(Path directory, Path secret) {
   /** The URL of a node, by a name or an address of this machine. */
   public String url(String host, int port) {
     return (hasCertificate() ? "https" : "http") + "://" + host + ":" + port;
+  }
+
+  /** A client with all rights for a node of this home. */
+  public RemoteKeys client(String url) throws IOException {
+    Map<String, String> access = new HashMap<>(Map.of("KITTEN_URL", url));
+    if (Files.exists(secret)) {
+      access.put("KITTEN_TOKEN", TextFile.read(secret).strip());
+    }
+    if (hasCertificate()) {
+      access.put("KITTEN_TLS_CA", tls().resolve("ca.pem").toString());
+    }
+    return new RemoteKeys(access);
   }
 
   /** The directory with the process IDs of nodes in the background. */
@@ -145,7 +158,7 @@ public record Home(Path directory, Path secret) {
     if (Files.isDirectory(data())) {
       try (Stream<Path> found = Files.list(data())) {
         for (Path node : found.toList()) {
-          Matcher name = NODE.matcher(node.getFileName().toString());
+          Matcher name = NodeDirectories.NODE.matcher(node.getFileName().toString());
           if (name.matches() && name.group(1).equals(role)) {
             nodes.add(new Node(node, Integer.parseInt(name.group(2))));
           }

@@ -1,5 +1,6 @@
 package io.kittenfs.app.home;
 
+import io.kittenfs.app.client.ClientCommand;
 import io.kittenfs.cli.NodeProtection;
 import java.io.File;
 import java.lang.management.ManagementFactory;
@@ -58,12 +59,7 @@ public final class ThisProgram {
 
   /** A path as one word of a shell. */
   public static String quoted(Path path) {
-    return quoted(path.toString());
-  }
-
-  /** Any text as one word of a shell. */
-  public static String quoted(String text) {
-    return "'" + text.replace("'", IS_ON_WINDOWS ? "''" : "'\\''") + "'";
+    return ClientCommand.quoted(path.toString());
   }
 
   /**

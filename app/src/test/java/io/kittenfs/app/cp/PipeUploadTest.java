@@ -35,7 +35,7 @@ class PipeUploadTest {
   @BeforeAll
   static void start(@TempDir Path data) throws IOException {
     machine = new OneMachine(data);
-    keys = RemoteKeys.withAllRights(new Home(data), "http://localhost:" + machine.client().port());
+    keys = new Home(data).client("http://localhost:" + machine.client().port());
   }
 
   private static byte[] bytes(int size) {

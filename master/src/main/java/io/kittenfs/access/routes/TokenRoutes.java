@@ -4,6 +4,7 @@ import com.google.common.collect.Maps;
 import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.Account;
 import io.kittenfs.access.AccountChange;
+import io.kittenfs.access.ClientSetup;
 import io.kittenfs.access.http.Access;
 import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.access.http.AdmittedTokens;

@@ -24,6 +24,7 @@ import io.kittenfs.model.Group;
 import io.kittenfs.model.NodeAddress;
 import io.kittenfs.tasks.Mutex;
 import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.wire.GroupRecovery;
 import io.kittenfs.wire.MoveProgress;
 import io.kittenfs.wire.ReplicaContents;
 import java.time.Instant;
@@ -327,7 +328,7 @@ public final class Rebalancer {
    *
    * @param copy the present contents of the worker's copy; empty when it has none
    * @param acceptLoss whether to do it; otherwise the result only shows what would be lost
-   * @throws KittenException NOT_FOUND, INVALID_REQUEST or CONFLICT as {@link GroupRecovery#of}
+   * @throws KittenException NOT_FOUND, INVALID_REQUEST or CONFLICT as {@link RecoveryCheck#examine}
    *     throws them
    */
   public GroupRecovery recover(
@@ -338,7 +339,7 @@ public final class Rebalancer {
   private GroupRecovery recoverNow(
       int group, int worker, Optional<ReplicaContents> copy, boolean acceptLoss) {
     ClusterFacts facts = directory.consistentFacts();
-    GroupRecovery recovery = GroupRecovery.of(facts, group, worker, copy);
+    GroupRecovery recovery = new RecoveryCheck(facts).examine(group, worker, copy);
     if (!acceptLoss) {
       return recovery;
     }
@@ -380,7 +381,7 @@ public final class Rebalancer {
 
   /** The status of the rebalance. */
   public RebalanceStatus status() {
-    return RebalanceStatus.of(directory.facts(), meter.read());
+    return new RebalanceProgress(directory.facts()).status(meter.read());
   }
 
   /**

@@ -10,11 +10,11 @@ import io.kittenfs.http.Json;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.kv.NamedIds;
 import io.kittenfs.master.membership.ClusterFacts;
-import io.kittenfs.master.membership.GroupSummary;
+import io.kittenfs.master.membership.GroupSummaries;
 import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.master.node.MasterNode;
 import io.kittenfs.master.node.MasterStore;
-import io.kittenfs.master.rebalance.GroupRecovery;
+import io.kittenfs.master.rebalance.RecoveryCheck;
 import io.kittenfs.master.standby.Election;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
@@ -22,6 +22,7 @@ import io.kittenfs.model.NodeAddress;
 import io.kittenfs.transport.NodeClient;
 import io.kittenfs.transport.NodeRefusedException;
 import io.kittenfs.transport.NodeUnreachableException;
+import io.kittenfs.wire.GroupRecovery;
 import io.kittenfs.wire.ReplicaContents;
 import java.io.IOException;
 import java.time.Duration;
@@ -44,7 +45,8 @@ public final class GroupRoutes {
     routes
         .openTo(Access.READERS)
         .get(
-            "/groups", exchange -> node.answer(exchange, store -> GroupSummary.all(store.facts())));
+            "/groups",
+            exchange -> node.answer(exchange, store -> new GroupSummaries(store.facts()).all()));
     routes
         .openTo(Access.ADMINS_AND_THEIR_SESSIONS)
         .command("/groups/{group}/lead", this::lead, "worker")
@@ -75,7 +77,7 @@ public final class GroupRoutes {
                         ErrorCode.UNAVAILABLE,
                         "Group " + id + " has no leader at the moment. Try again."));
     client.scrub(leader, id, DEADLINE);
-    Json.write(exchange, 202, GroupSummary.of(now, group));
+    Json.write(exchange, 202, new GroupSummaries(now).of(group));
   }
 
   private void recover(Exchange exchange) throws IOException {
@@ -121,7 +123,7 @@ public final class GroupRoutes {
   private Optional<ReplicaContents> contents(int group, int worker) {
     ClusterFacts now = node.use(MasterStore::facts);
     Optional<MemberFacts> known = now.member(worker);
-    if (known.isEmpty() || GroupRecovery.groupWithId(now, group).isEmpty()) {
+    if (known.isEmpty() || new RecoveryCheck(now).groupWithId(group).isEmpty()) {
       return Optional.empty();
     }
     if (now.isDown(worker)) {
@@ -151,7 +153,7 @@ public final class GroupRoutes {
         store -> {
           store.rebalancer().prefer(group, worker);
           ClusterFacts now = store.facts();
-          return GroupSummary.of(now, now.snapshot().view().group(group).orElseThrow());
+          return new GroupSummaries(now).of(now.snapshot().view().group(group).orElseThrow());
         });
   }
 

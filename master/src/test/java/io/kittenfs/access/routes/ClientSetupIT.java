@@ -2,6 +2,7 @@ package io.kittenfs.access.routes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.access.ClientSetup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

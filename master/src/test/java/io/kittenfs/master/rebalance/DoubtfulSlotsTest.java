@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.master.membership.ClusterFactsFixture;
 import io.kittenfs.model.SlotRange;
+import io.kittenfs.wire.GroupRecovery.DoubtfulSlots;
 import io.kittenfs.wire.ReplicaContents;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ class DoubtfulSlotsTest {
             own.stream().map(slot -> new SlotRange(slot, slot, 1)).toList(),
             List.of(own.get(3)));
 
-    DoubtfulSlots doubtful = DoubtfulSlots.of(cluster.facts(), FIRST_GROUP, copy);
+    DoubtfulSlots doubtful = new RecoveryCheck(cluster.facts()).doubtful(FIRST_GROUP, copy);
     assertThat(doubtful.missing()).containsExactly(missing);
     assertThat(doubtful.elsewhere()).containsExactly(elsewhere);
     assertThat(doubtful.moving()).containsExactly(own.get(3));

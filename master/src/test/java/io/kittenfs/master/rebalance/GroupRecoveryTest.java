@@ -8,6 +8,7 @@ import io.kittenfs.master.membership.ClusterFactsFixture;
 import io.kittenfs.master.registry.RecoverGroup;
 import io.kittenfs.model.Configuration;
 import io.kittenfs.model.Group;
+import io.kittenfs.wire.GroupRecovery;
 import io.kittenfs.wire.GroupReport;
 import io.kittenfs.wire.ReplicaContents;
 import java.util.List;
@@ -42,7 +43,7 @@ class GroupRecoveryTest {
   }
 
   private GroupRecovery with(int worker) {
-    return GroupRecovery.of(cluster.facts(), FIRST_GROUP, worker, Optional.of(former));
+    return new RecoveryCheck(cluster.facts()).examine(FIRST_GROUP, worker, Optional.of(former));
   }
 
   @Test

@@ -1,4 +1,4 @@
-package io.kittenfs.access.routes;
+package io.kittenfs.access;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableList;

@@ -1,0 +1,57 @@
+package io.kittenfs.app.minio;
+
+import io.kittenfs.app.backup.Restore;
+import io.kittenfs.app.client.RemoteKeys;
+import io.kittenfs.error.KittenException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import picocli.CommandLine.Option;
+
+/** The part of {@code kittenfs restore} that imports the drives of a MinIO. */
+public final class RestoreFromMinio implements Restore.Importer {
+  @Option(
+      names = Loss.FLAG,
+      split = ",",
+      paramLabel = "KIND",
+      converter = Loss.Name.class,
+      description = "Import from MinIO without what --check has named.")
+  private Set<Loss> accepted = new HashSet<>();
+
+  @Override
+  public boolean run(Restore command, RemoteKeys keys, List<Path> files) throws IOException {
+    List<Path> drives;
+    try {
+      drives = Files.isRegularFile(files.get(0)) ? List.of() : Ellipses.expandAll(files);
+    } catch (KittenException e) {
+      throw command.wrong(e.getMessage());
+    }
+    if (drives.stream().noneMatch(MinioDrives::isDrive)) {
+      return false;
+    }
+    if (command.isSelective()) {
+      throw command.wrong(
+          "An import from MinIO brings everything. It takes only --check and " + Loss.FLAG + ".");
+    }
+    MinioImport work =
+        new MinioImport(
+            new MinioDrives(drives),
+            accepted,
+            Optional.ofNullable(command.context().environment().get("MINIO_ROOT_USER")),
+            command.messages(),
+            command.context().clock(),
+            new SecureRandom());
+    if (command.isReadOnly()) {
+      work.check();
+    } else {
+      work.prepare(keys, Optional.empty());
+      work.run(keys);
+    }
+    return true;
+  }
+}

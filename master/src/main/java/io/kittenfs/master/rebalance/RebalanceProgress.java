@@ -1,0 +1,124 @@
+package io.kittenfs.master.rebalance;
+
+import io.kittenfs.master.membership.ClusterFacts;
+import io.kittenfs.master.membership.MemberFacts;
+import io.kittenfs.master.plan.Move;
+import io.kittenfs.master.rebalance.RebalanceStatus.MemberChange;
+import io.kittenfs.master.rebalance.RebalanceStatus.Source;
+import io.kittenfs.master.registry.Rebalance;
+import io.kittenfs.master.registry.RegistrySnapshot;
+import io.kittenfs.model.Group;
+import io.kittenfs.model.PeerId;
+import io.kittenfs.model.SlotTable;
+import io.kittenfs.wire.ClusterView;
+import io.kittenfs.wire.GroupReport;
+import io.kittenfs.wire.WorkerStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Describes the rebalance for {@code GET /rebalance}. */
+record RebalanceProgress(ClusterFacts facts) {
+  /** The status by these facts and measurements. */
+  RebalanceStatus status(RebalanceMeter.Reading meter) {
+    RegistrySnapshot now = facts.snapshot();
+    Rebalance rebalance = now.rebalance();
+    SlotTable table = now.view().slots();
+    List<Move> left = rebalance.isRunning() ? rebalance.left(table) : List.of();
+    SortedMap<Integer, List<Move>> bySource = byLeader(now.view(), left);
+    int done = rebalance.done(table);
+    return new RebalanceStatus(
+        rebalance.state(),
+        Obstacles.toAnyMove(facts)
+            .or(() -> Obstacles.toGroups(facts))
+            .or(() -> Obstacles.toMoves(facts, left))
+            .or(() -> Obstacles.toDisks(facts, left))
+            .or(() -> Obstacles.toShares(facts))
+            .orElse(null),
+        MissingReplicas.of(facts).orElse(null),
+        rebalance.startedAt(),
+        rebalance.endedAt(),
+        rebalance.isRunning() ? done + left.size() : rebalance.planned(),
+        done,
+        meter.keys(),
+        meter.bytes(),
+        bytesLeft(bySource),
+        rebalance.isRunning() ? Math.round(meter.bytesPerSecond()) : 0,
+        eta(left.size(), meter),
+        sources(bySource),
+        memberChanges());
+  }
+
+  private static Long eta(int slotsLeft, RebalanceMeter.Reading meter) {
+    return slotsLeft == 0 || meter.slotsPerSecond() == 0
+        ? null
+        : Long.valueOf((long) Math.ceil(slotsLeft / meter.slotsPerSecond()));
+  }
+
+  /** The moves, grouped by the leader of their source. */
+  private static SortedMap<Integer, List<Move>> byLeader(ClusterView view, List<Move> moves) {
+    SortedMap<Integer, List<Move>> byLeader = new TreeMap<>();
+    for (Move move : moves) {
+      view.leaderOf(move.from())
+          .ifPresent(
+              worker -> byLeader.computeIfAbsent(worker, index -> new ArrayList<>()).add(move));
+    }
+    return byLeader;
+  }
+
+  /** An estimate from the average size of a slot on each source. */
+  private long bytesLeft(Map<Integer, List<Move>> bySource) {
+    long bytes = 0;
+    for (WorkerStatus worker : facts.statuses()) {
+      int moves = bySource.getOrDefault(worker.index(), List.of()).size();
+      bytes += moves == 0 ? 0 : worker.clusterBytes() / Math.max(1, worker.slots()) * moves;
+    }
+    return bytes;
+  }
+
+  private List<Source> sources(Map<Integer, List<Move>> bySource) {
+    List<Source> sources = new ArrayList<>();
+    bySource.forEach(
+        (worker, moves) ->
+            sources.add(
+                new Source(
+                    worker,
+                    moves.size(),
+                    facts.member(worker).flatMap(MemberFacts::moves).orElse(null))));
+    return sources;
+  }
+
+  private List<MemberChange> memberChanges() {
+    return facts.snapshot().view().groups().stream()
+        .filter(group -> group.change() != null)
+        .map(this::memberChange)
+        .toList();
+  }
+
+  private MemberChange memberChange(Group group) {
+    Integer add = group.joining().map(PeerId::worker).orElse(null);
+    Integer remove = group.leaving().map(PeerId::worker).orElse(null);
+    if (add == null) {
+      return new MemberChange(group.id(), null, remove, null, missing(group), null);
+    }
+    Optional<GroupReport> copy = facts.reportOf(add, group.id());
+    Optional<Long> most = facts.reportOfLeader(group).map(GroupReport::applied);
+    return new MemberChange(
+        group.id(),
+        add,
+        remove,
+        copy.flatMap(had -> most.map(all -> Math.max(0, all - had.applied()))).orElse(null),
+        copy.map(GroupReport::missingBlobs).orElse(null),
+        copy.map(GroupReport::problem).orElse(null));
+  }
+
+  private long missing(Group group) {
+    return group.staying().stream()
+        .flatMap(peer -> facts.reportOf(peer.worker(), group.id()).stream())
+        .mapToLong(GroupReport::missingBlobs)
+        .sum();
+  }
+}
