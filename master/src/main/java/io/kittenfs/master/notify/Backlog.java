@@ -73,25 +73,25 @@ record Backlog(GroupFeeds feeds, EventNotes notes, long limit) {
     return new Survey(heads, waiting, slots == SlotTable.SLOTS);
   }
 
+  /** The queue with the oldest event, if too many wait. */
+  Optional<EventQueue> overflow(Survey survey) {
+    return survey.heads().stream()
+        .filter(any -> survey.waiting() > limit)
+        .min(Comparator.comparingLong(Head::sequence))
+        .map(Head::queue);
+  }
+
   /**
-   * Drops the oldest events if there are too many, and returns their queue. It makes room for a
+   * Drops the oldest events of a queue, if it is still the {@link #overflow}. That makes room for a
    * tenth of the limit, so that a receiver misses few spans of time.
    */
-  Optional<EventQueue> trim(Survey survey) {
-    if (survey.waiting() <= limit) {
-      return Optional.empty();
+  void trim(EventQueue queue) {
+    Survey survey = survey(0);
+    if (overflow(survey).equals(Optional.of(queue))) {
+      List<Head> parts = survey.heads().stream().filter(it -> it.queue().equals(queue)).toList();
+      long excess = survey.waiting() - limit / 10 * 9;
+      parts.forEach(part -> trim(part, LongMath.divide(excess, parts.size(), RoundingMode.UP)));
     }
-    Optional<EventQueue> oldest =
-        survey.heads().stream().min(Comparator.comparingLong(Head::sequence)).map(Head::queue);
-    oldest.ifPresent(
-        queue -> {
-          List<Head> parts =
-              survey.heads().stream().filter(it -> it.queue().equals(queue)).toList();
-          long share =
-              LongMath.divide(survey.waiting() - limit / 10 * 9, parts.size(), RoundingMode.UP);
-          parts.forEach(part -> trim(part, share));
-        });
-    return oldest;
   }
 
   private void trim(Head head, long count) {

@@ -101,6 +101,11 @@ final class EventSender implements Closeable {
     }
   }
 
+  /** Runs a task while no event is being sent, and those that were taken are removed. */
+  void betweenPages(Runnable task) {
+    queue.execute(task);
+  }
+
   /** By bucket. */
   Map<String, ClusterProblem> problems() {
     Map<String, ClusterProblem> all = new TreeMap<>();
@@ -134,21 +139,19 @@ final class EventSender implements Closeable {
     lane.isWoken = false;
     try {
       List<S3Event> events = lane.source.read();
+      int taken = 0;
+      while (taken < events.size() && goesOn(lane) && send(lane, events.get(taken))) {
+        taken++;
+      }
+      if (taken > 0 && !job.isClosed()) {
+        lane.source.done(taken);
+        events = lane.source.read();
+      }
       if (events.isEmpty()) {
         succeeded(lane);
         synchronized (lanes) {
           lanes.values().removeIf(it -> it == lane && !it.isWoken);
         }
-        return;
-      }
-      int taken = 0;
-      while (taken < events.size() && goesOn(lane) && send(lane, events.get(taken))) {
-        taken++;
-      }
-      lane.source.done(taken);
-      if (taken > 0 && taken < events.size() && !job.isClosed()) {
-        // Removes those that were taken, so that they do not wait for the next attempt.
-        List<S3Event> unused = lane.source.read();
       }
     } catch (KittenException e) {
       failed(lane, EventProblems.unread(queueOf(lane), e.getMessage()), Duration.ZERO);

@@ -37,6 +37,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -74,6 +75,7 @@ public final class Notifier implements Closeable, HintPolls.Listener {
   /** The index of each group's log at its last hint. */
   private final Map<Integer, Long> indexes = new ConcurrentHashMap<>();
 
+  private final AtomicBoolean isTrimming = new AtomicBoolean();
   private volatile boolean hasLoaded;
   private volatile boolean isSurveyDue = true;
   private volatile Backlog.Survey last = Backlog.Survey.NONE;
@@ -200,7 +202,24 @@ public final class Notifier implements Closeable, HintPolls.Listener {
   private void survey() {
     last = backlog.survey(rules().storeVersion(true));
     last.heads().forEach(head -> wake(head.queue(), head.group()));
-    backlog.trim(last).ifPresent(trimmed -> isSurveyDue = true);
+    backlog.overflow(last).filter(any -> !isTrimming.getAndSet(true)).ifPresent(this::trim);
+  }
+
+  /** Takes turns with the sender, or an event that has just arrived could be reported as lost. */
+  private void trim(EventQueue pair) {
+    Runnable task =
+        () -> {
+          try {
+            backlog.trim(pair);
+          } catch (KittenException e) {
+            LOGGER.debug("The oldest events could not be dropped", e);
+          } finally {
+            isTrimming.set(false);
+            isSurveyDue = true;
+          }
+        };
+    Optional.ofNullable(senders.get(pair.target()))
+        .ifPresentOrElse(sender -> sender.betweenPages(task), task);
   }
 
   private void wake(EventQueue pair, int group) {
