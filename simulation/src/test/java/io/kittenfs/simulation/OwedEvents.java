@@ -88,11 +88,18 @@ final class OwedEvents {
       Instant time = Instant.parse(body.findValue("eventTime").asText());
       missing.stream()
           .filter(change -> change.event().equals(Event.of(body)))
-          .min(Comparator.comparing(change -> Duration.between(change.ended(), time).abs()))
+          .min(Comparator.comparing((Change change) -> distance(change, time)))
           .ifPresent(missing::remove);
     }
     missing.removeAll(excused);
     return missing;
+  }
+
+  /** Within the precision of the clocks, a change that is still owed counts as the nearer one. */
+  private Duration distance(Change change, Instant time) {
+    return Duration.between(change.ended(), time)
+        .abs()
+        .plus(excused.contains(change) ? PRECISION : Duration.ZERO);
   }
 
   /** A repetition has the same sequencer. */
