@@ -1,9 +1,10 @@
 package io.kittenfs.master.notify;
 
 import com.google.common.base.CharMatcher;
-import io.kittenfs.api.ClusterProblem;
 import io.kittenfs.http.LogText;
 import io.kittenfs.model.EventQueue;
+import io.kittenfs.model.FoundProblem;
+import io.kittenfs.model.ProblemType;
 import io.kittenfs.wire.ObjectChange;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -12,9 +13,12 @@ import java.util.Locale;
 
 /** What {@code status} says about events. */
 final class EventProblems {
-  private static final String STUCK = "events-stuck";
-
   private EventProblems() {}
+
+  private static FoundProblem problem(
+      ProblemType type, EventQueue queue, String text, String remedy) {
+    return new FoundProblem(type, queue.target(), text, remedy).ofBucket(queue.bucket());
+  }
 
   private static String waiting(EventQueue queue) {
     return "The events of the bucket %s wait for the webhook %s"
@@ -26,9 +30,10 @@ final class EventProblems {
         .formatted(queue.bucket(), queue.target(), flags);
   }
 
-  static ClusterProblem stuck(EventQueue queue, ObjectChange change, String why) {
-    return new ClusterProblem(
-        STUCK,
+  static FoundProblem stuck(EventQueue queue, ObjectChange change, String why) {
+    return problem(
+        ProblemType.EVENTS_STUCK,
+        queue,
         "%s, which did not take kv:%s from %s: %s"
             .formatted(
                 waiting(queue),
@@ -40,23 +45,25 @@ final class EventProblems {
             + ".");
   }
 
-  static ClusterProblem unread(EventQueue queue, String why) {
-    return new ClusterProblem(
-        STUCK,
+  static FoundProblem unread(EventQueue queue, String why) {
+    return problem(
+        ProblemType.EVENTS_STUCK,
+        queue,
         "Some events of the bucket %s cannot be read for the webhook %s. %s"
             .formatted(queue.bucket(), queue.target(), why),
         "They follow when all objects can be read again.");
   }
 
-  static ClusterProblem unset(EventQueue queue) {
-    return new ClusterProblem(
-        STUCK,
+  static FoundProblem unset(EventQueue queue) {
+    return problem(
+        ProblemType.EVENTS_STUCK,
+        queue,
         waiting(queue) + ", which the acting master does not know.",
         "Start all machines with `--webhook %s=URL`. Or remove the rule, and run %s."
             .formatted(queue.target(), dropCommand(queue, "")));
   }
 
-  static ClusterProblem lost(EventQueue queue, LostEvents lost) {
+  static FoundProblem lost(EventQueue queue, LostEvents lost) {
     List<String> sentences = new ArrayList<>();
     String subject = "The webhook " + queue.target();
     if (lost.count() > 0) {
@@ -75,8 +82,9 @@ final class EventProblems {
           "%s may have missed events of the bucket %s from before the upgrade to 1.3."
               .formatted(subject, queue.bucket()));
     }
-    return new ClusterProblem(
-        "events-lost",
+    return problem(
+        ProblemType.EVENTS_LOST,
+        queue,
         String.join(" ", sentences) + " Later events are sent.",
         "Let the receiver compare its data with the bucket. Then end this notice with "
             + dropCommand(queue, " --only-notice")

@@ -1,9 +1,9 @@
 package io.kittenfs.master.notify;
 
-import io.kittenfs.api.ClusterProblem;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.LogText;
 import io.kittenfs.model.EventQueue;
+import io.kittenfs.model.FoundProblem;
 import io.kittenfs.s3.events.S3Event;
 import io.kittenfs.tasks.Backoff;
 import io.kittenfs.tasks.Job;
@@ -12,6 +12,7 @@ import io.kittenfs.tasks.TaskQueue;
 import io.kittenfs.transport.Webhook;
 import java.io.Closeable;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,7 +53,7 @@ final class EventSender implements Closeable {
     final EventSource source;
     volatile boolean isWoken;
     volatile boolean isCancelled;
-    volatile Optional<ClusterProblem> problem = Optional.empty();
+    volatile Optional<FoundProblem> problem = Optional.empty();
     int failures;
     Duration pause = Duration.ZERO;
     long notBefore;
@@ -106,11 +107,11 @@ final class EventSender implements Closeable {
     queue.execute(task);
   }
 
-  /** By bucket. */
-  Map<String, ClusterProblem> problems() {
-    Map<String, ClusterProblem> all = new TreeMap<>();
+  /** At most one for each bucket. */
+  Collection<FoundProblem> problems() {
+    Map<String, FoundProblem> all = new TreeMap<>();
     lanes().forEach(lane -> lane.problem.ifPresent(it -> all.putIfAbsent(lane.bucket, it)));
-    return all;
+    return all.values();
   }
 
   private List<Lane> lanes() {
@@ -188,7 +189,7 @@ final class EventSender implements Closeable {
     lane.problem = Optional.empty();
   }
 
-  private void failed(Lane lane, ClusterProblem problem, Duration retryAfter) {
+  private void failed(Lane lane, FoundProblem problem, Duration retryAfter) {
     long now = scheduler.nanoTime();
     lane.pause = BACKOFF.after(lane.pause);
     if (++lane.failures >= STUCK_AFTER || retryAfter.compareTo(BACKOFF.longest()) > 0) {

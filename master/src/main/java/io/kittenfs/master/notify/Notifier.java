@@ -1,12 +1,8 @@
 package io.kittenfs.master.notify;
 
-import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Maps;
-import com.google.common.collect.MultimapBuilder;
-import com.google.common.collect.Multimaps;
 import com.google.common.collect.Sets;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.kittenfs.api.ClusterProblem;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.feed.HintPolls;
@@ -17,6 +13,7 @@ import io.kittenfs.master.node.MasterNode;
 import io.kittenfs.master.registry.RegistryCommand;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.model.EventQueue;
+import io.kittenfs.model.FoundProblem;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.tasks.Mutex;
 import io.kittenfs.tasks.Scheduler;
@@ -27,6 +24,7 @@ import io.kittenfs.wire.DroppedEvents;
 import io.kittenfs.wire.Releases;
 import java.io.Closeable;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -58,8 +56,6 @@ public final class Notifier implements Closeable, HintPolls.Listener {
 
   /** The id of a cursor among the sources of a bucket; the others have that of their group. */
   private static final int CURSOR = -1;
-
-  private static final int MAX_PROBLEMS = 20;
 
   private final MasterNode node;
   private final GroupFeeds feeds;
@@ -328,19 +324,19 @@ public final class Notifier implements Closeable, HintPolls.Listener {
   }
 
   /** For each bucket and webhook, whether events wait in vain, and whether some were lost. */
-  public List<ClusterProblem> problems(Predicate<String> isShown) {
+  public List<FoundProblem> problems() {
     if (!node.isActing()) {
       return List.of();
     }
-    ListMultimap<String, ClusterProblem> all = MultimapBuilder.treeKeys().arrayListValues().build();
-    notes.losses().forEach((pair, lost) -> all.put(pair.bucket(), EventProblems.lost(pair, lost)));
-    senders.values().forEach(sender -> sender.problems().forEach(all::put));
+    List<FoundProblem> all = new ArrayList<>();
+    notes.losses().forEach((pair, lost) -> all.add(EventProblems.lost(pair, lost)));
+    senders.values().forEach(sender -> all.addAll(sender.problems()));
     Set<EventQueue> known = queuesOf(rules());
     last.heads().forEach(head -> known.add(head.queue()));
     known.stream()
         .filter(pair -> !senders.containsKey(pair.target()))
-        .forEach(pair -> all.put(pair.bucket(), EventProblems.unset(pair)));
-    return Multimaps.filterKeys(all, isShown::test).values().stream().limit(MAX_PROBLEMS).toList();
+        .forEach(pair -> all.add(EventProblems.unset(pair)));
+    return all;
   }
 
   @Override

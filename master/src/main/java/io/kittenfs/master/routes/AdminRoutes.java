@@ -25,6 +25,7 @@ import io.kittenfs.master.notify.Notifier;
 import io.kittenfs.master.rebalance.MissingReplicas;
 import io.kittenfs.master.rebalance.RebalanceStatus;
 import io.kittenfs.master.registry.Rebalance;
+import io.kittenfs.model.FoundProblem;
 import io.kittenfs.model.MemberState;
 import io.kittenfs.model.SpaceUse;
 import io.kittenfs.wire.CacheStats;
@@ -182,7 +183,11 @@ public final class AdminRoutes {
     return Stream.of(
             problems,
             buckets.problems(readableBy(exchange)),
-            notifier.problems(readableBy(exchange)),
+            notifier.problems().stream()
+                .filter(it -> control.mayRead(exchange, it.prefix().orElseThrow()))
+                .limit(20)
+                .map(FoundProblem::toApi)
+                .toList(),
             importing.problem().filter(any -> control.mayRead(exchange, "")).stream().toList())
         .flatMap(List::stream)
         .toList();
