@@ -42,6 +42,7 @@ import io.kittenfs.master.node.MasterNode;
 import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.master.node.MasterStore;
 import io.kittenfs.master.node.PeopleSweep;
+import io.kittenfs.master.node.ProblemWatch;
 import io.kittenfs.master.node.StoreReopener;
 import io.kittenfs.master.node.ViewPropagation;
 import io.kittenfs.master.notify.Notifier;
@@ -254,6 +255,9 @@ public final class MasterServer implements Closeable {
     BucketWatch buckets =
         parts.register(
             new BucketWatch(() -> node.view().prefixRules(), new RoutedKeys(keys), scheduler));
+    ProblemWatch problems =
+        new ProblemWatch(
+            node, buckets, notifier::problems, settings.http().importing(), history, scheduler);
     AdmittedTokens tokens = new AdmittedTokens(node::tokens, settings.http().s3().openId());
     parts.register(new PeopleSweep(node, propagation, tokens::leaves, machine.random(), scheduler));
     TokenUseRoutes useRoutes = new TokenUseRoutes(node, client.http());
@@ -278,14 +282,14 @@ public final class MasterServer implements Closeable {
                   ApiDescription.addTo(routes);
                   Console.addTo(routes, clock);
                   new CredentialRoutes(routes.control(), tls, settings.http().s3()).addTo(routes);
-                  new StandbyRoutes(node, figures).addTo(routes, forwarded);
+                  new StandbyRoutes(node, figures, problems).addTo(routes, forwarded);
                   new AdminRoutes(
                           node,
                           proxy,
                           routes.control(),
                           figures,
                           buckets,
-                          notifier,
+                          problems,
                           settings.http().importing(),
                           clock,
                           engine.name(),
@@ -346,6 +350,7 @@ public final class MasterServer implements Closeable {
     parts.register(proxy);
     parts.register(ofEvents);
     parts.register(ofRebalances);
+    parts.register(problems).start();
     MasterServer server = new MasterServer(parts, node, proxy, http, port.url().toString());
     LoggerFactory.getLogger(MasterServer.class)
         .info(

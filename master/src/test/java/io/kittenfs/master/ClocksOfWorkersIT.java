@@ -3,20 +3,12 @@ package io.kittenfs.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kittenfs.fixture.LogOutput;
-import io.kittenfs.master.events.ClusterEvents;
-import io.kittenfs.master.events.ClusterOverview;
-import io.kittenfs.master.events.EventHistory;
-import io.kittenfs.master.membership.Clocks;
-import io.kittenfs.master.membership.ClusterFacts;
-import io.kittenfs.master.membership.ClusterFactsFixture;
 import io.kittenfs.wire.GroupOrder;
 import io.kittenfs.wire.HeartbeatReply;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -25,12 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** A master compares its workers' clocks. It reports one that is off, and does not let it lead. */
 class ClocksOfWorkersIT {
   private static final int GROUP = FakeGroups.FIRST;
-  private static final String APART = "The clock of worker 0 is";
-  private static final String AGREES = "The clock of worker 0 agrees with the others again";
 
   @TempDir Path data;
   private final FakeClock clock = new FakeClock();
-  private final LogOutput log = new LogOutput();
 
   @RegisterExtension
   final MasterFixture master =
@@ -43,11 +32,6 @@ class ClocksOfWorkersIT {
   @BeforeEach
   void start() {
     groups.awaitSlots(3);
-  }
-
-  @AfterEach
-  void end() {
-    log.close();
   }
 
   /** The workers report these clocks, twice, so that each reply includes the last clock of all. */
@@ -150,30 +134,14 @@ class ClocksOfWorkersIT {
   }
 
   @Test
-  void theLogSaysOnceThatAClockIsApartAndThatItIsNoMore() {
-    report(3_240L, 0L, 0L);
-    log.await("WARN ClusterEvents - " + APART + " 3.2 s ahead of the median");
-    report(0L, 0L, 0L);
-    log.await("INFO ClusterEvents - " + AGREES);
-    master.close();
-    assertThat(log.count(APART)).isEqualTo(1);
-    assertThat(log.count(AGREES)).isEqualTo(1);
-  }
-
-  @Test
-  void theLogDoesNotGoToAndFro() {
-    ClusterEvents events = new ClusterEvents(clockAhead(0L), new EventHistory(clock));
-    for (Long millis : new Long[] {2_100L, 1_600L, null, 2_100L, 1_500L, 1_900L}) {
-      events.observe(clockAhead(millis));
+  void aClockNearTheLimitIsReportedOnce() {
+    List<Boolean> isApart = new ArrayList<>();
+    for (long millis : new long[] {2_100, 1_600, 2_100, 1_500, 1_900}) {
+      report(millis, 0L, 0L);
+      isApart.add(master.get("/problems").body().findValuesAsText("type").contains("clock-apart"));
     }
-    assertThat(log.count(APART)).isEqualTo(1);
-    assertThat(log.count(AGREES)).isEqualTo(1);
-  }
-
-  private static ClusterOverview clockAhead(Long millis) {
-    ClusterFacts one = new ClusterFactsFixture(1).facts();
-    Clocks clocks = new Clocks(millis == null ? Map.of() : Map.of(0, millis), 0L);
-    return ClusterOverview.of(
-        new ClusterFacts(one.session(), one.snapshot(), one.members(), clocks), 0);
+    assertThat(isApart).containsExactly(true, true, true, false, false);
+    assertThat(master.get("/events").body().findValuesAsText("type"))
+        .containsOnlyOnce("clock-apart", "clock-agrees");
   }
 }

@@ -67,10 +67,11 @@ class ClusterEventsTest {
     log.await("Worker 1 is suspect: no heartbeat since");
     clock.move(Duration.ofSeconds(7));
     cluster.heartbeat();
-    log.await("Worker 1 is down: no heartbeat since");
+    log.await("Worker 1 at " + one.url() + " is down since");
     one.register(master.server());
     log.await("Worker 1 is up again");
-    assertThat(log.count("Worker 1 is down")).isEqualTo(1);
+    log.await("This problem has ended: Worker 1 at");
+    assertThat(log.count("WARN ProblemEvents - Worker 1 at")).isEqualTo(1);
   }
 
   @Test
@@ -131,30 +132,13 @@ class ClusterEventsTest {
   @Test
   void aDiskThatIsNearlyFullIsAWarningOnce() {
     tellOfDisk(3, true);
-    log.await("WARN ClusterEvents - The disk of worker 1 is nearly full: 3 MiB free");
+    log.await("WARN ProblemEvents - The disk of worker 1 has 3 MiB left");
     tellOfDisk(2, true);
+    assertThat(master.get("/problems").body().toString()).contains("2 MiB left");
     tellOfDisk(9, false);
-    log.await("INFO ClusterEvents - The disk of worker 1 has space again: 9 MiB");
-    tellOfDisk(8, false);
-    master.close();
-    assertThat(log.count("is nearly full")).isEqualTo(1);
-    assertThat(log.count("has space again")).isEqualTo(1);
-  }
-
-  @Test
-  void moreDamagedValuesAreAWarning() {
-    tellOfDamage(2);
-    log.await("WARN ClusterEvents - 2 values on the disk of worker 1 are damaged");
-    tellOfDamage(2);
-    tellOfDamage(1);
-    tellOfDamage(3);
-    log.await("WARN ClusterEvents - 3 values on the disk of worker 1 are damaged");
-    assertThat(log.count("are damaged")).isEqualTo(2);
-  }
-
-  private void tellOfDamage(long values) {
-    one.disk = Samples.diskSpace(5 << 20, 10 << 20, false).with(values, false);
-    cluster.heartbeat();
+    log.await("INFO ProblemEvents - This problem has ended: The disk of worker 1");
+    assertThat(master.get("/events").body().findValuesAsText("type"))
+        .containsOnlyOnce("disk-nearly-full", "disk-has-space");
   }
 
   private void tellOfDisk(long mebibytes, boolean nearlyFull) {

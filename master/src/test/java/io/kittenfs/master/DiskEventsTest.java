@@ -8,14 +8,13 @@ import io.kittenfs.master.events.EventHistory;
 import io.kittenfs.master.membership.ClusterFactsFixture;
 import io.kittenfs.model.GivenUp;
 import io.kittenfs.model.Housekeeping;
-import io.kittenfs.wire.DiskFault;
 import io.kittenfs.wire.DiskSpace;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The events about disks, and about what undo has given up on them. */
+/** The events about what undo has given up on a disk. */
 class DiskEventsTest {
   private static final Instant FIRST = Instant.parse("2026-03-01T12:00:00Z");
 
@@ -25,23 +24,22 @@ class DiskEventsTest {
   private final ClusterEvents events =
       new ClusterEvents(ClusterOverview.of(cluster.facts(), 0), history);
 
-  private void report(boolean hasFailed, List<DiskFault> faults, GivenUp givenUp) {
+  private void report(GivenUp givenUp) {
     Housekeeping work = Housekeeping.UNKNOWN.with(givenUp);
     cluster.disk(
         1,
         new DiskSpace(
-            500, 900, false, 0, false, hasFailed, null, 0, false, null, false, 0, null, faults,
+            500, 900, false, 0, false, false, null, 0, false, null, false, 0, null, List.of(),
             work));
     events.observe(ClusterOverview.of(cluster.facts(), 0));
   }
 
   private void reportGivenUp(int objects) {
-    report(
-        false, List.of(), new GivenUp(objects, 10L * objects, FIRST, FIRST.plusSeconds(objects)));
+    report(new GivenUp(objects, 10L * objects, FIRST, FIRST.plusSeconds(objects)));
   }
 
   private void reportHealth() {
-    report(false, List.of(), null);
+    report(null);
   }
 
   private List<String> texts(String type) {
@@ -49,26 +47,6 @@ class DiskEventsTest {
         .filter(event -> event.type().equals(type))
         .map(EventHistory.Event::text)
         .toList();
-  }
-
-  @Test
-  void aFaultIsAnEventEachTimeItBegins() {
-    List<DiskFault> faults =
-        List.of(new DiskFault(1, "/mnt/one", DiskFault.Cause.FAILED, "", false));
-    report(true, faults, null);
-    report(true, faults, null);
-    assertThat(texts("disk-failed"))
-        .containsExactly("The disk /mnt/one of worker 1 returns errors.");
-    reportHealth();
-    report(true, faults, null);
-    assertThat(texts("disk-failed")).hasSize(2);
-  }
-
-  @Test
-  void aStoreThatFailsWithoutAFaultIsAnEventToo() {
-    report(true, List.of(), null);
-    report(true, List.of(), null);
-    assertThat(texts("disk-failed")).singleElement().asString().contains("worker 1 failed");
   }
 
   @Test

@@ -6,10 +6,9 @@ import io.kittenfs.api.ClusterProblem;
 import io.kittenfs.api.ClusterStatus;
 import io.kittenfs.client.KittenClient;
 import io.kittenfs.client.internal.Call;
-import io.kittenfs.http.server.ImportState;
-import io.kittenfs.master.health.BucketWatch;
 import io.kittenfs.master.rebalance.RebalanceStatus;
 import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.ProblemType;
 import io.kittenfs.model.SpaceUse;
 import io.kittenfs.wire.WireJson;
 import io.kittenfs.wire.WorkerStatus;
@@ -115,11 +114,7 @@ public final class Status extends ClientCommand {
         Stream.of(
                 keys.ask(
                     Call.of("GET", "/problems").with("warnings", true), ClusterProblem[].class))
-            .collect(
-                Collectors.partitioningBy(
-                    it ->
-                        BucketWatch.WARNINGS.contains(it.type())
-                            || it.type().equals(ImportState.ADVICE)));
+            .collect(Collectors.partitioningBy(it -> ProblemType.isWarning(it.type())));
     return new Report(
         isWarning.get(false),
         isWarning.get(true),
@@ -134,7 +129,9 @@ public final class Status extends ClientCommand {
 
   /** Whether all keys can be read and written. */
   private static boolean isReady(Report now) {
-    return now.problems().stream().map(ClusterProblem::type).noneMatch("not-ready"::equals);
+    return now.problems().stream()
+        .map(ClusterProblem::type)
+        .noneMatch(ProblemType.NOT_READY.wireName()::equals);
   }
 
   private void print(RemoteKeys keys, Report now) {

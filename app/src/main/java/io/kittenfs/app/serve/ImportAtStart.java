@@ -3,7 +3,6 @@ package io.kittenfs.app.serve;
 import com.google.common.base.Joiner;
 import com.google.common.collect.Lists;
 import io.kittenfs.access.ChosenKeys;
-import io.kittenfs.api.ClusterProblem;
 import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.home.ThisProgram;
@@ -12,6 +11,8 @@ import io.kittenfs.app.minio.MinioDrives;
 import io.kittenfs.app.minio.MinioImport;
 import io.kittenfs.http.server.ImportState;
 import io.kittenfs.http.server.S3Settings;
+import io.kittenfs.model.FoundProblem;
+import io.kittenfs.model.ProblemType;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ final class ImportAtStart implements ImportState {
   private volatile Optional<MinioImport> running = Optional.empty();
   private volatile boolean hasFoundNoKeys;
   private volatile boolean isReviewed;
-  private volatile Optional<ClusterProblem> laterWrites = Optional.empty();
+  private volatile Optional<FoundProblem> laterWrites = Optional.empty();
 
   private ImportAtStart(List<Path> disks, List<Path> drives, Optional<ImportRecord> record) {
     this.disks = disks;
@@ -146,13 +147,14 @@ final class ImportAtStart implements ImportState {
   }
 
   @Override
-  public Optional<ClusterProblem> problem() {
+  public Optional<FoundProblem> problem() {
     return record
         .filter(it -> it.complete() && it.needsRepair())
         .map(
             it ->
-                new ClusterProblem(
-                    UNPROVED,
+                new FoundProblem(
+                    ProblemType.IMPORT_UNPROVED,
+                    FoundProblem.WHOLE,
                     "KittenFS 1.2.0 imported this store from several drives of MinIO, so some objects may have wrong bytes.",
                     hasDrives()
                         ? "Keep MinIO's files. To compare and repair the objects, run: kittenfs repair-import "
@@ -184,22 +186,24 @@ final class ImportAtStart implements ImportState {
   }
 
   @Override
-  public Optional<ClusterProblem> advice() {
+  public Optional<FoundProblem> advice() {
     return isReviewed && hasDrives()
         ? laterWrites.or(() -> record.filter(it -> !it.needsRepair()).map(this::adviceOnFiles))
         : Optional.empty();
   }
 
-  private ClusterProblem adviceOnFiles(ImportRecord saved) {
+  private FoundProblem adviceOnFiles(ImportRecord saved) {
     String text = "The files of MinIO are still in " + names() + ".";
     if (!saved.leftBehind().isEmpty()) {
-      return new ClusterProblem(
-          ADVICE,
+      return new FoundProblem(
+          ProblemType.MINIO_FILES,
+          FoundProblem.WHOLE,
           text + " Only they have what was left behind: " + saved.leftBehind() + ".",
           "Keep them as long as you may need that.");
     }
-    return new ClusterProblem(
-        ADVICE,
+    return new FoundProblem(
+        ProblemType.MINIO_FILES,
+        FoundProblem.WHOLE,
         text
             + (saved.lacksProofs() || saved.unproved() == 0
                 ? ""
@@ -214,7 +218,7 @@ final class ImportAtStart implements ImportState {
 
   /** After the import, warns of its problem, and of MinIO's writes since. That may take a walk. */
   void review(Consumer<String> warnings) {
-    Consumer<ClusterProblem> warn = it -> warnings.accept(it.text() + " " + it.remedy());
+    Consumer<FoundProblem> warn = it -> warnings.accept(it.text() + " " + it.remedy());
     problem().ifPresent(warn);
     laterWrites =
         record
@@ -222,8 +226,11 @@ final class ImportAtStart implements ImportState {
             .flatMap(this::describeLaterWrites)
             .map(
                 text ->
-                    new ClusterProblem(
-                        ADVICE, text, "Keep its files, and copy what you need with mc mirror."));
+                    new FoundProblem(
+                        ProblemType.MINIO_FILES,
+                        FoundProblem.WHOLE,
+                        text,
+                        "Keep its files, and copy what you need with mc mirror."));
     isReviewed = true;
     laterWrites.ifPresent(warn);
   }

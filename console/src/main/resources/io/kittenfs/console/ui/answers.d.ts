@@ -15,7 +15,7 @@ interface Caller { kind: 'anybody' | 'secret' | 'token'; id?: string; name?: str
 interface Token { id: string; access_key?: string; name: string; rights: string[]; prefixes?: string[]; created_at: string; expires_at?: string; last_used_on?: string; account?: {parent?: string; policies?: string[]; flags?: string[]; notes?: Record<string, string>; grants?: {prefix: string; actions: string[]}[]} }
 interface NewToken extends Token { token: string; access_key: string; secret_key: string; configurations: Record<string, string> }
 interface Problem { type: string; text: string; remedy: string; planned?: boolean }
-interface ClusterStatus { replicas: number | null; problems: Problem[]; usable_bytes?: number; fills_first?: number; keep_deleted_seconds?: number }
+interface ClusterStatus { replicas: number | null; problems: Problem[]; warnings?: Problem[]; usable_bytes?: number; fills_first?: number; keep_deleted_seconds?: number }
 interface Space { values: number; kept: number; logs: number; reclaiming: number; other: number }
 interface WorkerStatus { directory?: string | null; index: number; url: string; state: string; draining: boolean; slots: number; keys: number; bytes: number; cluster_keys: number; cluster_bytes: number; disk_free: number | null; disk_total: number | null; space: Space | null; since: string }
 interface Group { kind: string; slots: number; members: {worker: number}[] }

@@ -21,6 +21,9 @@ export const verdict = problems => {
 /** @type {(tone: Tone, title: string, ...text: Children) => HTMLElement} */
 const banner = (tone, title, ...text) => h(`section.banner.${tone}`, {}, icon(tone), h('div', {}, h('h2', {}, title), text));
 
+/** @param {Problem} problem */
+const withRemedy = problem => h('p', {}, h('strong', {}, message(problem.text)), ' ', message(problem.remedy));
+
 /** @param {ClusterStatus} status */
 export function health({problems, replicas}) {
   const {tone, title} = verdict(problems);
@@ -30,8 +33,11 @@ export function health({problems, replicas}) {
       : 'Each has three copies, so any one disk may fail.'),
     tone === 'warn' && h('p', {}, 'All objects can still be read.'),
     tone === 'info' ? h('p', {}, 'All objects can be read and written meanwhile. Until that is done, some have one copy.')
-      : problems.map(problem => h('p', {}, h('strong', {}, message(problem.text)), ' ', message(problem.remedy))));
+      : problems.map(withRemedy));
 }
+
+/** @param {ClusterStatus} status */
+export const risks = ({warnings = []}) => warnings.length > 0 && card('Warnings', warnings.map(withRemedy));
 
 /** @param {Rebalance} rebalance */
 export function progress(rebalance) {

@@ -5,7 +5,7 @@ import {attempt, bar, button, card, heading, legend} from './controls.js';
 import {counted, duration, message, number, size, time, visible} from './format.js';
 import {ask, inParallel, pages} from './api.js';
 import {MILLISECONDS, PER_SECOND, chart} from './charts.js';
-import {disk, health, isUp, keepDrawing, progress, state} from './health.js';
+import {disk, health, isUp, keepDrawing, progress, risks, state} from './health.js';
 import {linkTo} from './address.js';
 import {listBuckets} from './directory.js';
 import {isBucket, isInternal, usage, usageOf} from './folder.js';
@@ -117,7 +117,7 @@ export async function overview({page, caller, left}) {
       ['/', '/workers', '/rebalance', '/events', '/history'].map(route => ask('GET', route)));
     keys = sum(workers, worker => worker.cluster_keys);
     show(verdict, health(status));
-    show(top, progress(rebalance), figures(status, workers, caller.version));
+    show(top, progress(rebalance), figures(status, workers, caller.version), risks(status));
     show(space, spaceOnDisks(workers));
     show(hosts, machines(workers));
     show(latest, events(workers.length > 1 ? happened : happened.filter(mattersOnOneMachine)));

@@ -1,18 +1,14 @@
 package io.kittenfs.master.events;
 
-import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
-import io.kittenfs.api.ClusterProblem;
-import io.kittenfs.master.health.ClockProblems;
-import io.kittenfs.master.health.DiskProblems;
 import io.kittenfs.master.membership.Discarded;
 import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.master.rebalance.Obstacles;
 import io.kittenfs.master.registry.Rebalance;
 import io.kittenfs.master.standby.Role;
-import io.kittenfs.model.ClockSkew;
 import io.kittenfs.model.GivenUp;
 import io.kittenfs.model.Group;
+import io.kittenfs.model.MemberState;
 import io.kittenfs.model.PeerId;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.text.WireName;
@@ -21,9 +17,7 @@ import io.kittenfs.wire.WorkerStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,26 +29,14 @@ import org.slf4j.helpers.MessageFormatter;
 
 /**
  * Reports changes of the cluster: compares the current overview with the previous one, and writes a
- * line for each change to the log and to the event history. Safe for use by many threads.
+ * line for each change to the log and to the event history. {@link ProblemEvents} reports the
+ * problems. Safe for use by many threads.
  */
 public final class ClusterEvents {
   private static final Logger LOGGER = LoggerFactory.getLogger(ClusterEvents.class);
-  private static final long MEBIBYTE = 1 << 20;
-
-  /** The workers whose clocks are too far from the median. Guarded by this. */
-  private final Set<Integer> apart = new HashSet<>();
-
-  /** The workers whose disks are nearly full. Guarded by this. */
-  private final Set<Integer> nearlyFull = new HashSet<>();
-
-  /** How many damaged values each worker reported last, by index. Guarded by this. */
-  private final Map<Integer, Long> corrupt = new HashMap<>();
 
   /** By the index of their worker. Guarded by this. */
   private final Map<Integer, GivenUpReports> givenUp = new HashMap<>();
-
-  /** The texts of the problems that were reported, and go on. Guarded by this. */
-  private final Set<String> problems = new HashSet<>();
 
   private ClusterOverview before;
 
@@ -74,7 +56,6 @@ public final class ClusterEvents {
         opened.workers().size(),
         opened.owned(),
         SlotTable.SLOTS);
-    reportCopies(null, opened.missing());
   }
 
   private void info(String type, String format, Object... parts) {
@@ -106,21 +87,12 @@ public final class ClusterEvents {
     }
     before.workers().forEach((index, worker) -> left(index, worker, now));
     now.workers().forEach((index, worker) -> workerChanged(index, worker, now));
-    apart.retainAll(now.workers().keySet());
-    nearlyFull.retainAll(now.workers().keySet());
-    corrupt.keySet().retainAll(now.workers().keySet());
     givenUp.keySet().retainAll(now.workers().keySet());
-    problemsChanged(now);
     slotsChanged(now);
-    reportCopies(before.missing(), now.missing());
     rebalanceChanged(now);
     List<Group> groups = now.facts().snapshot().view().groups();
     groups.forEach(this::membersChanged);
     groups.forEach(this::leaderChanged);
-    groups.forEach(
-        group ->
-            now.divergentSlots(group.id())
-                .ifPresent(slots -> divergenceChanged(group.id(), slots)));
     before = now;
   }
 
@@ -183,44 +155,9 @@ public final class ClusterEvents {
       }
     }
     drainChanged(index, earlier, worker, now);
-    now.facts().clocks().skew(index).ifPresent(skew -> clockChanged(index, skew));
     DiskSpace disk = now.facts().members().get(index).disk();
-    if (disk != null) {
-      diskChanged(index, disk);
-      damageChanged(index, disk.corrupt());
-      if (disk.housekeeping() != null) {
-        undoChanged(index, disk.housekeeping().undoGivenUp());
-      }
-    }
-  }
-
-  /** Reports each problem of a disk or of the clock when it begins. */
-  private void problemsChanged(ClusterOverview now) {
-    DiskProblems disks = new DiskProblems(now.facts());
-    List<ClusterProblem> present = new ArrayList<>(disks.all());
-    now.workers().keySet().forEach(index -> disks.failedStore(index).ifPresent(present::add));
-    ClockProblems.of(now.facts()).ifPresent(present::add);
-    problems.retainAll(Lists.transform(present, ClusterProblem::text));
-    for (ClusterProblem problem : present) {
-      if (problems.add(problem.text())) {
-        warn(problem.type(), "{}", problem.text());
-      }
-    }
-  }
-
-  private void diskChanged(int index, DiskSpace disk) {
-    long free = disk.free() / MEBIBYTE;
-    if (!disk.nearlyFull()) {
-      if (nearlyFull.remove(index)) {
-        info("disk-has-space", "The disk of worker {} has space again: {} MiB free", index, free);
-      }
-    } else if (nearlyFull.add(index)) {
-      warn(
-          "disk-nearly-full",
-          "The disk of worker {} is nearly full: {} MiB free. It will refuse writes below --min-free:"
-              + " delete keys, or add a disk or a worker",
-          index,
-          free);
+    if (disk != null && disk.housekeeping() != null) {
+      undoChanged(index, disk.housekeeping().undoGivenUp());
     }
   }
 
@@ -236,34 +173,6 @@ public final class ClusterEvents {
           due.bytes(),
           due.first().truncatedTo(ChronoUnit.SECONDS),
           due.last().truncatedTo(ChronoUnit.SECONDS));
-    }
-  }
-
-  /** A lower number is ignored: a restarted worker first has to find the damaged values again. */
-  private void damageChanged(int index, long values) {
-    Long earlier = corrupt.put(index, values);
-    if (values > (earlier == null ? 0 : earlier)) {
-      warn(
-          "values-damaged",
-          "{} values on the disk of worker {} are damaged and have no other copy. The worker's log"
-              + " shows their keys and what to do",
-          values,
-          index);
-    }
-  }
-
-  private void clockChanged(int index, ClockSkew skew) {
-    if (!skew.isApart(apart.contains(index))) {
-      if (apart.remove(index)) {
-        info("clock-agrees", "The clock of worker {} agrees with the others again", index);
-      }
-    } else if (apart.add(index)) {
-      warn(
-          "clock-apart",
-          "The clock of worker {} is {} the median of the workers' clocks, so it does not lead"
-              + " replicated groups. Set it, for example with NTP",
-          index,
-          skew);
     }
   }
 
@@ -292,17 +201,15 @@ public final class ClusterEvents {
         Optional.ofNullable(worker.lastKnown().lastSeen())
             .map(time -> time.truncatedTo(ChronoUnit.SECONDS).toString())
             .orElse("this master started");
-    switch (worker.state()) {
-      case SUSPECT ->
-          warn("worker-suspect", "Worker {} is suspect: no heartbeat since {}", index, since);
-      case DOWN -> warn("worker-down", "Worker {} is down: no heartbeat since {}", index, since);
-      default ->
-          info(
-              "worker-up",
-              "Worker {} is up{}, at {}",
-              index,
-              earlier.isPending() ? "" : " again",
-              worker.member().url());
+    if (worker.state() == MemberState.SUSPECT) {
+      warn("worker-suspect", "Worker {} is suspect: no heartbeat since {}", index, since);
+    } else if (worker.state() != MemberState.DOWN) {
+      info(
+          "worker-up",
+          "Worker {} is up{}, at {}",
+          index,
+          earlier.isPending() ? "" : " again",
+          worker.member().url());
     }
   }
 
@@ -372,20 +279,6 @@ public final class ClusterEvents {
         .ifPresent(leader -> info("group-leader", "Group {}: worker {} is the leader", id, leader));
   }
 
-  private void divergenceChanged(int group, int slots) {
-    int earlier = before.divergentSlots(group).orElse(0);
-    if (slots > 0 && slots != earlier) {
-      warn(
-          "copies-differ",
-          "Group {}: its copies differ in {} slots. A copy that differs from the others is replaced"
-              + " automatically; GET /groups and the leader's log show which",
-          group,
-          slots);
-    } else if (slots == 0 && earlier > 0) {
-      info("copies-agree", "Group {}: its copies agree again", group);
-    }
-  }
-
   private static Set<PeerId> set(Optional<PeerId> peer) {
     return peer.map(Set::of).orElse(Set.of());
   }
@@ -393,14 +286,6 @@ public final class ClusterEvents {
   private void report(int group, Set<PeerId> peers, String what) {
     peers.forEach(
         peer -> info("group-members", "Group {}: worker {} {}", group, peer.worker(), what));
-  }
-
-  private void reportCopies(String earlier, String now) {
-    if (now != null && !now.equals(earlier)) {
-      warn("copies-missing", "{}", now);
-    } else if (now == null && earlier != null) {
-      info("copies-complete", "All values have all their copies again");
-    }
   }
 
   /** How many slots each worker has, such as "worker 0: 512, worker 1: 512". */

@@ -2,33 +2,26 @@ package io.kittenfs.master.events;
 
 import com.google.common.collect.Maps;
 import io.kittenfs.master.membership.ClusterFacts;
-import io.kittenfs.master.rebalance.MissingReplicas;
 import io.kittenfs.master.registry.Rebalance;
 import io.kittenfs.master.registry.SlotAssignments;
 import io.kittenfs.model.MemberState;
 import io.kittenfs.model.SlotTable;
-import io.kittenfs.wire.GroupReport;
 import io.kittenfs.wire.WorkerStatus;
 import java.time.Instant;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /**
  * The state of a cluster at one time, with what {@link ClusterEvents} compares. Immutable.
  *
  * @param workers the workers that are not removed, by index
- * @param missing which copies of values are missing, human-readable; null when none is missing
  * @param bytesMoved by the last rebalance, counted from the start of the master if that was later
  */
 public record ClusterOverview(
-    ClusterFacts facts, Map<Integer, WorkerStatus> workers, String missing, long bytesMoved) {
+    ClusterFacts facts, Map<Integer, WorkerStatus> workers, long bytesMoved) {
   public static ClusterOverview of(ClusterFacts facts, long bytesMoved) {
     return new ClusterOverview(
-        facts,
-        Maps.uniqueIndex(facts.statuses(), WorkerStatus::index),
-        MissingReplicas.known(facts).orElse(null),
-        bytesMoved);
+        facts, Maps.uniqueIndex(facts.statuses(), WorkerStatus::index), bytesMoved);
   }
 
   /** The overview of a master that knows nothing, in the same session. */
@@ -37,7 +30,6 @@ public record ClusterOverview(
         new ClusterFacts(
             facts.session(), facts.snapshot().cleared(), new TreeMap<>(), facts.clocks()),
         Map.of(),
-        null,
         0);
   }
 
@@ -55,16 +47,6 @@ public record ClusterOverview(
   boolean hasAssigned() {
     SlotAssignments slots = facts.snapshot().slots();
     return slots.unclaimed().anyMatch(slots::isAssigned);
-  }
-
-  /** In how many slots the copies of a group differ; empty without a report of its leader. */
-  Optional<Integer> divergentSlots(int group) {
-    return facts
-        .snapshot()
-        .view()
-        .group(group)
-        .flatMap(facts::reportOfLeader)
-        .map(GroupReport::divergentSlots);
   }
 
   /** When the last rebalance started; null if it has nothing to move. */

@@ -1,10 +1,11 @@
 package io.kittenfs.master.health;
 
-import io.kittenfs.api.ClusterProblem;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.MemberFacts;
+import io.kittenfs.model.FoundProblem;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.ProblemType;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -36,12 +37,12 @@ record BrokenLinks(ClusterFacts facts) {
   }
 
   /** The problem that other workers cannot call this one; empty if all can. */
-  Optional<ClusterProblem> to(MemberFacts worker) {
+  Optional<FoundProblem> to(MemberFacts worker) {
     return problem(worker, failingCallers(worker), "it", worker.member().address().url().port());
   }
 
   /** The same for its Raft port. */
-  Optional<ClusterProblem> toRaftPort(MemberFacts worker) {
+  Optional<FoundProblem> toRaftPort(MemberFacts worker) {
     List<MemberFacts> callers =
         facts.members().values().stream().filter(it -> it.findsRaftClosed(worker.index())).toList();
     return worker
@@ -50,15 +51,16 @@ record BrokenLinks(ClusterFacts facts) {
         .flatMap(vote -> problem(worker, callers, "its Raft port, " + vote.port(), vote.port()));
   }
 
-  private static Optional<ClusterProblem> problem(
+  private static Optional<FoundProblem> problem(
       MemberFacts worker, List<MemberFacts> callers, String target, int port) {
     if (callers.isEmpty()) {
       return Optional.empty();
     }
     NodeUrl url = worker.member().address().url();
     return Optional.of(
-        new ClusterProblem(
-            "link-down",
+        new FoundProblem(
+            ProblemType.LINK_DOWN,
+            ClusterProblems.subject(worker.index()) + " port " + port,
             "Worker %d runs at %s, but %s cannot connect to %s."
                 .formatted(worker.index(), url, names(callers), target),
             "Check the network between these machines, and that their firewalls let them reach port"

@@ -1,13 +1,12 @@
 package io.kittenfs.master.health;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.Maps;
-import io.kittenfs.api.ClusterProblem;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.EventRule;
+import io.kittenfs.model.FoundProblem;
 import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.ProblemType;
 import io.kittenfs.model.Quota;
 import io.kittenfs.model.Usage;
 import io.kittenfs.tasks.Scheduler;
@@ -18,13 +17,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * The usage of buckets, for problems and metrics. It asks the groups only when somebody wants it.
@@ -32,21 +30,10 @@ import java.util.stream.Stream;
  * Thread-safe.
  */
 public final class BucketWatch implements Closeable {
-  private static final String LOCK_WITHOUT_QUOTA = "lock-without-quota";
-  private static final String PUBLIC_UPLOADS = "public-uploads";
-  private static final String NO_READ_EVENTS = "no-read-events";
-
-  /** The types of the {@link #warnings}. */
-  public static final ImmutableSet<String> WARNINGS =
-      ImmutableSet.of(LOCK_WITHOUT_QUOTA, PUBLIC_UPLOADS, NO_READ_EVENTS);
-
   private static final Duration RECENT = Duration.ofSeconds(30);
   private static final Duration WAIT_WITH_RECENT = Duration.ofMillis(500);
   private static final Duration MAX_WAIT = Duration.ofSeconds(3);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
-
-  /** The most buckets that {@code status} names. */
-  private static final int MAX_PROBLEMS = 20;
 
   private final Supplier<PrefixRules> rules;
   private final ClusterKeys keys;
@@ -122,21 +109,36 @@ public final class BucketWatch implements Closeable {
     return page.counted() && page.missingSlots() == 0;
   }
 
-  /** One for each bucket that has used nine tenths of its quota. */
-  public List<ClusterProblem> problems(Predicate<String> isShown) {
-    if (rules.get().writeRules().quotas().keySet().stream().noneMatch(isShown)) {
-      return List.of();
+  /** Reads the usage as {@link #figures} does, if a reader may read a bucket with a quota. */
+  public void refreshQuotas(Predicate<String> mayRead) {
+    if (bucketsWithQuota().stream().anyMatch(bucket -> mayRead.test(bucket + "/"))) {
+      Figures unused = figures();
     }
-    return figures().bucket().stream()
-        .filter(it -> isShown.test(it.bucket()))
-        .flatMap(it -> it.quota().nearlyUsedUp(it.usage()).map(use -> problem(it, use)).stream())
-        .limit(MAX_PROBLEMS)
-        .toList();
   }
 
-  private static ClusterProblem problem(Bucket full, String use) {
-    return new ClusterProblem(
-        "bucket-nearly-full",
+  private Set<String> bucketsWithQuota() {
+    return rules.get().writeRules().quotas().keySet();
+  }
+
+  /** Adds the buckets that have used nine tenths of their quota, and the risks. Does not wait. */
+  public void addProblems(ProblemList.Builder list) {
+    Set<String> limited = bucketsWithQuota();
+    Figures usage = recent().orElse(Figures.UNKNOWN);
+    if (!usage.bucketsKnown() && !limited.isEmpty()) {
+      list.addUnknown(ProblemType.BUCKET_NEARLY_FULL);
+    }
+    for (Bucket each : usage.bucket()) {
+      if (limited.contains(each.bucket())) {
+        each.quota().nearlyUsedUp(each.usage()).ifPresent(use -> list.add(nearlyFull(each, use)));
+      }
+    }
+    rules.get().buckets().forEach((bucket, settings) -> addRisks(list, bucket, settings));
+  }
+
+  private static FoundProblem nearlyFull(Bucket full, String use) {
+    return problem(
+        ProblemType.BUCKET_NEARLY_FULL,
+        full.bucket(),
         "The bucket " + full.bucket() + " has " + use + ".",
         "`kittenfs bucket info "
             + full.bucket()
@@ -144,51 +146,40 @@ public final class BucketWatch implements Closeable {
             + full.quota().remedies(full.bucket(), full.usage()));
   }
 
-  /** The risks of buckets, which are no faults. */
-  public List<ClusterProblem> warnings(Predicate<String> isShown) {
-    return Stream.of(
-            warn(
-                isShown,
-                it -> it.lock().enabled() && it.quota().bytes() == null,
-                bucket ->
-                    new ClusterProblem(
-                        LOCK_WITHOUT_QUOTA,
-                        "The bucket "
-                            + bucket
-                            + " has a lock but no quota, so a stolen token can fill the disks with locked objects.",
-                        "Set one with `kittenfs bucket set " + bucket + " --quota SIZE`.")),
-            warn(
-                isShown,
-                it -> it.open().allowWrites(),
-                bucket ->
-                    new ClusterProblem(
-                        PUBLIC_UPLOADS,
-                        "Anybody may write to the bucket " + bucket + ".",
-                        "Limit it with `kittenfs bucket set %1$s --quota SIZE`, or close it with `kittenfs public kv:%1$s/ --off`."
-                            .formatted(bucket))),
-            warn(
-                isShown,
-                it ->
-                    it.events().stream().anyMatch(rule -> rule.events().contains(EventRule.READS)),
-                bucket ->
-                    new ClusterProblem(
-                        NO_READ_EVENTS,
-                        "A rule of the bucket "
-                            + bucket
-                            + " also asks for reads, but only uploads and deletions are sent.",
-                        "Replace it by one with `mc event add --event put,delete`.")))
-        .flatMap(some -> some)
-        .toList();
+  private static void addRisks(ProblemList.Builder list, String bucket, BucketSettings settings) {
+    if (settings.lock().enabled() && settings.quota().bytes() == null) {
+      list.add(
+          problem(
+              ProblemType.LOCK_WITHOUT_QUOTA,
+              bucket,
+              "The bucket "
+                  + bucket
+                  + " has a lock but no quota, so a stolen token can fill the disks with locked objects.",
+              "Set one with `kittenfs bucket set " + bucket + " --quota SIZE`."));
+    }
+    if (settings.open().allowWrites()) {
+      list.add(
+          problem(
+              ProblemType.PUBLIC_UPLOADS,
+              bucket,
+              "Anybody may write to the bucket " + bucket + ".",
+              "Limit it with `kittenfs bucket set %1$s --quota SIZE`, or close it with `kittenfs public kv:%1$s/ --off`."
+                  .formatted(bucket)));
+    }
+    if (settings.events().stream().anyMatch(rule -> rule.events().contains(EventRule.READS))) {
+      list.add(
+          problem(
+              ProblemType.NO_READ_EVENTS,
+              bucket,
+              "A rule of the bucket "
+                  + bucket
+                  + " also asks for reads, but only uploads and deletions are sent.",
+              "Replace it by one with `mc event add --event put,delete`."));
+    }
   }
 
-  private Stream<ClusterProblem> warn(
-      Predicate<String> isShown,
-      Predicate<BucketSettings> isRisky,
-      Function<String, ClusterProblem> warning) {
-    return Maps.filterValues(rules.get().buckets(), isRisky::test).keySet().stream()
-        .filter(isShown)
-        .limit(MAX_PROBLEMS)
-        .map(warning);
+  private static FoundProblem problem(ProblemType type, String bucket, String text, String remedy) {
+    return new FoundProblem(type, FoundProblem.WHOLE, text, remedy).ofBucket(bucket);
   }
 
   @Override

@@ -1,10 +1,11 @@
 package io.kittenfs.master.health;
 
-import io.kittenfs.api.ClusterProblem;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.model.ClockJump;
+import io.kittenfs.model.FoundProblem;
 import io.kittenfs.model.Housekeeping;
+import io.kittenfs.model.ProblemType;
 import io.kittenfs.wire.DiskSpace;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -12,11 +13,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The problem of clocks that have jumped. */
-public final class ClockProblems {
+final class ClockProblems {
   private ClockProblems() {}
 
   /** One for all workers, since a clock seldom jumps on only one of them. */
-  public static Optional<ClusterProblem> of(ClusterFacts facts) {
+  static Optional<FoundProblem> of(ClusterFacts facts) {
     return facts.members().values().stream()
         .flatMap(ClockProblems::jump)
         .reduce(ClockJump::orWorse)
@@ -30,12 +31,13 @@ public final class ClockProblems {
         .stream();
   }
 
-  private static ClusterProblem describe(ClockJump jump) {
+  private static FoundProblem describe(ClockJump jump) {
     String remedy =
         "If the clock is wrong, set it. If it is right, run `kittenfs confirm-time` on each machine, with today's date.";
     if (jump.to().isAfter(jump.from())) {
-      return new ClusterProblem(
-          "clock-went-ahead",
+      return new FoundProblem(
+          ProblemType.CLOCK_WENT_AHEAD,
+          FoundProblem.WHOLE,
           "The clock has jumped ahead by %,d days, or a machine was off for so long. Old versions and deleted objects stay for now."
               .formatted(Duration.between(jump.from(), jump.to()).toDays()),
           remedy);
@@ -46,12 +48,14 @@ public final class ClockProblems {
                 jump.to().truncatedTo(ChronoUnit.SECONDS),
                 jump.from().truncatedTo(ChronoUnit.SECONDS));
     return jump.settledAt() == null
-        ? new ClusterProblem(
-            "clock-went-back",
+        ? new FoundProblem(
+            ProblemType.CLOCK_WENT_BACK,
+            FoundProblem.WHOLE,
             text + " For now, no past time can be read, and old versions and deleted objects stay.",
             remedy)
-        : new ClusterProblem(
-            "clock-jumped",
+        : new FoundProblem(
+            ProblemType.CLOCK_JUMPED,
+            FoundProblem.WHOLE,
             text
                 + " The history has a gap for the objects that were changed while the clock was wrong.",
             "Check the time service. This notice ends after a week, or when you run `kittenfs confirm-time` on each machine, with today's date.");

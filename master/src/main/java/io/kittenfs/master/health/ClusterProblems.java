@@ -1,19 +1,23 @@
 package io.kittenfs.master.health;
 
 import com.google.common.base.Joiner;
+import com.google.common.collect.ImmutableSet;
 import io.kittenfs.access.Account;
-import io.kittenfs.api.ClusterProblem;
 import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.error.Remedies;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.master.rebalance.MissingReplicas;
 import io.kittenfs.master.registry.RegistrySnapshot;
+import io.kittenfs.model.ClockSkew;
+import io.kittenfs.model.FoundProblem;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.MemberState;
+import io.kittenfs.model.ProblemType;
 import io.kittenfs.tls.CertificateDates;
 import io.kittenfs.transport.NodeUnreachableException;
 import io.kittenfs.wire.ClusterView;
+import io.kittenfs.wire.DiskFault;
 import io.kittenfs.wire.DiskSpace;
 import io.kittenfs.wire.GroupReport;
 import io.kittenfs.wire.WorkerStatus;
@@ -21,12 +25,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** The current problems of a cluster and their remedies: the answer to {@code GET /problems}. */
+/** Finds the problems of workers and groups, with their remedies. */
 public final class ClusterProblems {
   private static final Duration MAX_LAG = Duration.ofDays(1);
   private static final long MEBIBYTE = 1 << 20;
@@ -36,17 +40,32 @@ public final class ClusterProblems {
 
   private static final String MASTER_FIRST = "Solve the problem of the master's disk first.";
 
-  /** The only problem that a master knows while its store is closed. */
-  static final List<ClusterProblem> CLOSED_MASTER_PROBLEMS =
-      List.of(
-          new ClusterProblem(
-              "master-closed", "The master's store is closed.", "Restart the master to open it."));
+  /** The types that a master learns of only from the heartbeats of a worker. */
+  private static final ImmutableSet<ProblemType> FROM_HEARTBEATS =
+      ImmutableSet.<ProblemType>builder()
+          .addAll(Stream.of(DiskFault.Cause.values()).map(DiskProblems::typeOf).toList())
+          .add(
+              ProblemType.DISK_SLOW,
+              ProblemType.DISK_NEARLY_FULL,
+              ProblemType.SLOTS_LOST,
+              ProblemType.VALUES_DAMAGED,
+              ProblemType.COPIES_STOPPED,
+              ProblemType.COPY_DIVERGED,
+              ProblemType.CLOCK_APART,
+              ProblemType.CLOCK_WENT_AHEAD,
+              ProblemType.CLOCK_WENT_BACK,
+              ProblemType.CLOCK_JUMPED,
+              ProblemType.TIME_UNCONFIRMED,
+              ProblemType.CERTIFICATE_ENDS,
+              ProblemType.VERSIONS_DIFFER)
+          .build();
 
   private final ClusterFacts facts;
   private final ConnectionFaults connections;
   private final BrokenLinks links;
   private final DiskProblems faults;
-  private final List<ClusterProblem> found = new ArrayList<>();
+  private final ProblemList.Builder found;
+  private final ProblemList before;
 
   /**
    * Whether workers may only seem down, because the master refuses heartbeats whose news it cannot
@@ -54,7 +73,14 @@ public final class ClusterProblems {
    */
   private final boolean isUnsure;
 
-  private ClusterProblems(ClusterFacts facts, ConnectionFaults connections, boolean hasBadDisk) {
+  private ClusterProblems(
+      ProblemList.Builder found,
+      ProblemList before,
+      ClusterFacts facts,
+      ConnectionFaults connections,
+      boolean hasBadDisk) {
+    this.found = found;
+    this.before = before;
     this.isUnsure = hasBadDisk && !facts.members().keySet().stream().allMatch(facts::isUp);
     this.facts = facts;
     this.connections = connections;
@@ -63,19 +89,24 @@ public final class ClusterProblems {
   }
 
   /**
-   * All current problems, the worst first; empty when there are none.
+   * Adds all current problems to a list, the worst first.
    *
+   * @param before the previous list
    * @param hasBadDisk whether the master's own disk is full or has failed
    */
-  public static List<ClusterProblem> of(
-      ClusterFacts facts, ConnectionFaults connections, boolean hasBadDisk) {
-    ClusterProblems problems = new ClusterProblems(facts, connections, hasBadDisk);
+  public static void addTo(
+      ProblemList.Builder list,
+      ProblemList before,
+      ClusterFacts facts,
+      ConnectionFaults connections,
+      boolean hasBadDisk) {
+    ClusterProblems problems = new ClusterProblems(list, before, facts, connections, hasBadDisk);
     connections
         .foreigner()
         .ifPresent(
             address ->
                 problems.add(
-                    "other-cluster",
+                    ProblemType.OTHER_CLUSTER,
                     "A node of another cluster, at " + address + ", takes this master for its own.",
                     "If this machine replaces one of that cluster, it has founded a new one by mistake:"
                         + " save what was stored since with `kittenfs backup`,"
@@ -85,39 +116,53 @@ public final class ClusterProblems {
         .or(problems.links::unserved)
         .or(() -> Readiness.stalledWrites(facts))
         .ifPresent(problems::addUnready);
-    problems.found.addAll(problems.faults.all());
+    problems.faults.all().forEach(list::add);
     facts.statuses().forEach(problems::check);
     MissingReplicas.of(facts).ifPresent(problems::addMissingCopies);
     facts.snapshot().view().groups().forEach(problems::compare);
     connections
         .certificateEnd()
         .ifPresent(end -> problems.addCertificate("The certificate of the master", end));
-    ClockProblems.of(facts).ifPresent(problems.found::add);
+    ClockProblems.of(facts).ifPresent(list::add);
     problems.checkZones();
     problems.compareVersions();
-    return problems.found;
   }
 
-  private void add(String type, String text, String remedy) {
-    found.add(new ClusterProblem(type, text, remedy));
+  /** The subject of the problems of a worker. */
+  static String subject(int worker) {
+    return "worker " + worker;
+  }
+
+  private void add(ProblemType type, String text, String remedy) {
+    found.add(new FoundProblem(type, FoundProblem.WHOLE, text, remedy));
+  }
+
+  private void add(int worker, ProblemType type, String text, String remedy) {
+    found.add(new FoundProblem(type, subject(worker), text, remedy));
   }
 
   /** Adds a problem that may lie with a worker's disk, and names that. */
-  private void addAt(int worker, String type, String text, String remedy) {
-    add(type, text + facts.member(worker).map(DiskProblems::directory).orElse(""), remedy);
+  private void addAt(int worker, ProblemType type, String text, String remedy) {
+    add(worker, type, text + facts.member(worker).map(DiskProblems::directory).orElse(""), remedy);
   }
 
   private void addUnready(String why) {
     if (isUnsure) {
-      add("not-ready", "The master cannot tell whether all keys can be reached.", MASTER_FIRST);
+      add(
+          ProblemType.NOT_READY,
+          "The master cannot tell whether all keys can be reached.",
+          MASTER_FIRST);
     } else {
-      add("not-ready", why, remedyOfUnready());
+      add(ProblemType.NOT_READY, why, remedyOfUnready());
     }
   }
 
   private void addMissingCopies(String text) {
     if (isUnsure) {
-      add("copies-missing", "The master cannot tell whether all copies are there.", MASTER_FIRST);
+      add(
+          ProblemType.COPIES_MISSING,
+          "The master cannot tell whether all copies are there.",
+          MASTER_FIRST);
       return;
     }
     boolean isAnyDown = facts.members().values().stream().anyMatch(ClusterProblems::isDown);
@@ -129,13 +174,15 @@ public final class ClusterProblems {
             && facts.replicatedGroups().stream()
                 .allMatch(group -> group.members().size() >= group.copies());
     found.add(
-        new ClusterProblem(
-            "copies-missing",
+        new FoundProblem(
+            ProblemType.COPIES_MISSING,
+            FoundProblem.WHOLE,
             text,
             isAnyDown
                 ? "A lost worker is replaced after the time in --replace-after, or at once if you drain it."
                 : "`kittenfs status --watch` shows the progress.",
-            isPlanned));
+            isPlanned,
+            Optional.empty()));
   }
 
   private String remedyOfUnready() {
@@ -231,10 +278,17 @@ public final class ClusterProblems {
   private void check(WorkerStatus worker) {
     int index = worker.index();
     MemberFacts known = facts.members().get(index);
+    if (known.isPending()) {
+      found.addUnknown(ProblemType.WORKER_DOWN, subject(index));
+    }
+    if (known.isPending() || isDown(known) || (faults.explains(index) && !facts.isUp(index))) {
+      FROM_HEARTBEATS.forEach(type -> found.addUnknown(type, subject(index)));
+    }
     if (faults.explains(index) && known.state() != MemberState.UP) {
       if (isDown(known)) {
         add(
-            "worker-down",
+            index,
+            ProblemType.WORKER_DOWN,
             "Worker %d is down because of its disk.".formatted(index),
             "Solve that problem.");
       }
@@ -242,7 +296,8 @@ public final class ClusterProblems {
     }
     if (facts.snapshot().isReplaced(index) && !facts.groupsWith(index).isEmpty()) {
       add(
-          "worker-down",
+          index,
+          ProblemType.WORKER_DOWN,
           "A new worker has taken the place of worker %d at %s.".formatted(index, worker.url()),
           facts.groupsWith(index).stream().allMatch(facts::hasMajority)
               ? "It gets the copies by itself; with --auto-rebalance=false, run `kittenfs cluster drain %d`."
@@ -250,20 +305,22 @@ public final class ClusterProblems {
               : "It gets the copies only after their groups have a majority again, or were recovered.");
     } else if (isUnsure && isDown(known)) {
       add(
-          "worker-down",
+          index,
+          ProblemType.WORKER_DOWN,
           "Worker %d at %s is down, or the master cannot save what it reports."
               .formatted(index, worker.url()),
           MASTER_FIRST);
     } else if (isStray(known)) {
       add(
-          "worker-down",
+          index,
+          ProblemType.WORKER_DOWN,
           "Worker %d at %s runs, but sends no heartbeats to this master."
               .formatted(index, worker.url()),
           REDIRECT);
     } else if (isDown(known)) {
       addAt(
           index,
-          "worker-down",
+          ProblemType.WORKER_DOWN,
           "Worker %d at %s is down%s."
               .formatted(
                   index,
@@ -299,14 +356,15 @@ public final class ClusterProblems {
     if (facts.lostSlots(index) > 0) {
       addAt(
           index,
-          "slots-lost",
+          ProblemType.SLOTS_LOST,
           "Worker %d lacks %d of its slots.".formatted(index, facts.lostSlots(index)),
           "Stop it, and put the folder cluster/%d back. To give up their keys instead, send POST /rebalance?accept_loss=true, and run `kittenfs restore --missing BACKUP`."
               .formatted(index));
     }
     if (!known.isPending() && !known.takesSlots() && !faults.explains(index)) {
       add(
-          "store-closed",
+          index,
+          ProblemType.STORE_CLOSED,
           "Worker " + index + " has closed its store.",
           "Restart the worker to open it.");
     }
@@ -314,7 +372,7 @@ public final class ClusterProblems {
     if (!stopped.isEmpty() && !faults.explains(index)) {
       addAt(
           index,
-          "copies-stopped",
+          ProblemType.COPIES_STOPPED,
           "Worker %d has stopped its copies of these groups: %s. %s"
               .formatted(
                   index,
@@ -324,37 +382,40 @@ public final class ClusterProblems {
     }
     if (!known.stalledCopies().isEmpty()) {
       add(
-          "copies-stalled",
+          index,
+          ProblemType.COPIES_STALLED,
           "Worker %d runs, but its copies of these groups make no progress: %s."
               .formatted(index, Joiner.on(", ").join(known.stalledCopies())),
           "Check that the other workers reach its Raft port"
               + known.member().voting().map(vote -> ", " + vote.port()).orElse("")
               + ". If they do, wait: the copies are replaced after --replace-after.");
     }
-    facts
-        .clocks()
-        .skew(index)
-        .filter(skew -> skew.isApart(false))
-        .ifPresent(
-            skew ->
-                add(
-                    "clock-apart",
-                    "The clock of worker "
-                        + index
-                        + " is "
-                        + skew
-                        + " the median of the workers' clocks.",
-                    "Set it, for example with NTP."));
+    checkClock(index);
     known
         .certificateEndsAt()
         .ifPresent(end -> addCertificate("The certificate of worker " + index, end));
+  }
+
+  private void checkClock(int worker) {
+    Optional<ClockSkew> skew = facts.clocks().skew(worker);
+    if (skew.isEmpty()) {
+      found.addUnknown(ProblemType.CLOCK_APART, subject(worker));
+    } else if (skew.get().isApart(before.has(ProblemType.CLOCK_APART, subject(worker)))) {
+      add(
+          worker,
+          ProblemType.CLOCK_APART,
+          "The clock of worker %d is %s the median of the workers' clocks."
+              .formatted(worker, skew.get()),
+          "Set it, for example with NTP.");
+    }
   }
 
   private void addUnreachable(WorkerStatus worker, NodeUnreachableException cause) {
     Optional<String> dates = CertificateDates.problem(cause);
     if (dates.isPresent()) {
       add(
-          "worker-unreachable",
+          worker.index(),
+          ProblemType.WORKER_UNREACHABLE,
           "The master cannot connect to worker %d at %s, whose certificate %s."
               .formatted(worker.index(), worker.url(), dates.get()),
           CertificateDates.remedy());
@@ -364,7 +425,8 @@ public final class ClusterProblems {
         cause.getCause() instanceof IOException failure
             && NodeUnreachableException.isUntrusted(failure);
     add(
-        "worker-unreachable",
+        worker.index(),
+        ProblemType.WORKER_UNREACHABLE,
         "Worker %d runs, but other nodes cannot connect to %s%s."
             .formatted(
                 worker.index(),
@@ -376,26 +438,30 @@ public final class ClusterProblems {
   }
 
   private void addCertificate(String whose, Instant end) {
-    add(
-        "certificate-ends",
-        whose + " ends at " + seconds(end) + ". Then no node or client connects to it.",
-        "Replace its files; a restart is not needed.");
+    found.add(
+        new FoundProblem(
+            ProblemType.CERTIFICATE_ENDS,
+            whose,
+            whose + " ends at " + seconds(end) + ". Then no node or client connects to it.",
+            "Replace its files; a restart is not needed."));
   }
 
   private void check(int index, DiskSpace disk) {
     if (disk.stalled()) {
       addAt(
           index,
-          "disk-slow",
+          ProblemType.DISK_SLOW,
           "A write has waited more than five seconds for the disk of worker " + index + ".",
           "Check the load and the health of that disk. If it stays slow, run `kittenfs cluster drain %d`."
               .formatted(index));
     }
     faults.failedStore(index).ifPresent(found::add);
-    if (disk.nearlyFull() && (!faults.explains(index) || disk.free() < MEBIBYTE)) {
+    if (disk.nearlyFull() && faults.explains(index) && disk.free() >= MEBIBYTE) {
+      found.addUnknown(ProblemType.DISK_NEARLY_FULL, subject(index));
+    } else if (disk.nearlyFull()) {
       addAt(
           index,
-          "disk-nearly-full",
+          ProblemType.DISK_NEARLY_FULL,
           "The disk of worker "
               + index
               + " has "
@@ -414,7 +480,8 @@ public final class ClusterProblems {
     }
     if (Math.abs(disk.cautiousLagMs()) > MAX_LAG.toMillis() && needsCautiousClock()) {
       add(
-          "time-unconfirmed",
+          index,
+          ProblemType.TIME_UNCONFIRMED,
           "The clock of worker %d is %,d hours %s the time for which the worker has run, so locks and held values end later than they say."
               .formatted(
                   index,
@@ -425,7 +492,7 @@ public final class ClusterProblems {
     if (disk.corrupt() > 0) {
       addAt(
           index,
-          "values-damaged",
+          ProblemType.VALUES_DAMAGED,
           disk.corrupt()
               + " values on the disk of worker "
               + index
@@ -446,14 +513,19 @@ public final class ClusterProblems {
   }
 
   private void compare(Group group) {
-    int slots = facts.reportOfLeader(group).map(GroupReport::divergentSlots).orElse(0);
-    Optional<ClusterProblem> diverged = DivergedCopies.of(facts, group);
+    String subject = "group " + group.id();
+    Optional<Integer> slots = facts.reportOfLeader(group).map(GroupReport::divergentSlots);
+    Optional<FoundProblem> diverged = DivergedCopies.of(facts, group);
     diverged.ifPresent(found::add);
-    if (slots > 0 && diverged.isEmpty()) {
-      add(
-          "copies-differ",
-          "The copies of group " + group.id() + " differ in " + slots + " slots.",
-          "A copy that differs from the majority is replaced automatically.");
+    if (diverged.isPresent() || (slots.isEmpty() && group.isReplicated() && !group.isDissolved())) {
+      found.addUnknown(ProblemType.COPIES_DIFFER, subject);
+    } else if (slots.orElse(0) > 0) {
+      found.add(
+          new FoundProblem(
+              ProblemType.COPIES_DIFFER,
+              subject,
+              "The copies of group " + group.id() + " differ in " + slots.get() + " slots.",
+              "A copy that differs from the majority is replaced automatically."));
     }
   }
 
@@ -468,7 +540,7 @@ public final class ClusterProblems {
             .toList();
     if (!groups.isEmpty() && now.zones(facts.members().keySet()).size() > 1) {
       add(
-          "copies-share-zone",
+          ProblemType.COPIES_SHARE_ZONE,
           "The groups " + groups + " have two copies in one zone, and stop if it fails.",
           "Run workers on three machines, or in three zones with --zone. The copies then spread out.");
     }
@@ -484,7 +556,7 @@ public final class ClusterProblems {
             .toList();
     if (!others.isEmpty()) {
       add(
-          "versions-differ",
+          ProblemType.VERSIONS_DIFFER,
           "The master has version %s, and %s another one."
               .formatted(
                   NodeVersion.text(),

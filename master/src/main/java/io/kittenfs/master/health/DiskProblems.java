@@ -1,8 +1,9 @@
 package io.kittenfs.master.health;
 
-import io.kittenfs.api.ClusterProblem;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.MemberFacts;
+import io.kittenfs.model.FoundProblem;
+import io.kittenfs.model.ProblemType;
 import io.kittenfs.wire.DiskFault;
 import io.kittenfs.wire.DiskFault.Cause;
 import java.util.Arrays;
@@ -16,11 +17,11 @@ import java.util.Optional;
 /**
  * The faults of disks that workers report, and their remedies. Those that keep the data come first.
  */
-public final class DiskProblems {
+final class DiskProblems {
   private final ClusterFacts facts;
   private final List<DiskFault> faults;
 
-  public DiskProblems(ClusterFacts facts) {
+  DiskProblems(ClusterFacts facts) {
     this.facts = facts;
     Map<List<?>, DiskFault> byDisk = new LinkedHashMap<>();
     // A later report replaces an earlier one.
@@ -59,26 +60,42 @@ public final class DiskProblems {
   }
 
   /** One for each disk with a fault. */
-  public List<ClusterProblem> all() {
+  List<FoundProblem> all() {
     return faults.stream()
         .map(
             fault ->
-                new ClusterProblem(
-                    "disk-" + fault.cause().wireName().replace('_', '-'),
+                new FoundProblem(
+                    typeOf(fault.cause()),
+                    fault.worker() + " " + fault.directory(),
                     fault.text(),
                     (fault.remedy() + further(fault)).strip()))
         .toList();
   }
 
+  static ProblemType typeOf(Cause cause) {
+    return switch (cause) {
+      case MISSING -> ProblemType.DISK_MISSING;
+      case READ_ONLY -> ProblemType.DISK_READ_ONLY;
+      case FULL -> ProblemType.DISK_FULL;
+      case NO_INODES -> ProblemType.DISK_NO_INODES;
+      case FAILED -> ProblemType.DISK_FAILED;
+      case FROZEN -> ProblemType.DISK_FROZEN;
+      case OPENING -> ProblemType.DISK_OPENING;
+      case REFUSED -> ProblemType.DISK_REFUSED;
+      case REPLACED -> ProblemType.DISK_REPLACED;
+    };
+  }
+
   /** The problem of a worker whose store has failed, unless a fault of its disk explains that. */
-  public Optional<ClusterProblem> failedStore(int index) {
+  Optional<FoundProblem> failedStore(int index) {
     return facts
         .member(index)
         .filter(worker -> worker.disk() != null && worker.disk().failed() && !explains(index))
         .map(
             worker ->
-                new ClusterProblem(
-                    "disk-failed",
+                new FoundProblem(
+                    ProblemType.DISK_FAILED,
+                    ClusterProblems.subject(index),
                     "The disk of worker "
                         + index
                         + " failed, so the worker refuses writes."

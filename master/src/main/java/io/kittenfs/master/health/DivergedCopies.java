@@ -1,10 +1,11 @@
 package io.kittenfs.master.health;
 
 import com.google.common.base.Joiner;
-import io.kittenfs.api.ClusterProblem;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.MemberFacts;
+import io.kittenfs.model.FoundProblem;
 import io.kittenfs.model.Group;
+import io.kittenfs.model.ProblemType;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,7 +14,7 @@ final class DivergedCopies {
   private DivergedCopies() {}
 
   /** Empty if no copy of this group has diverged. */
-  static Optional<ClusterProblem> of(ClusterFacts facts, Group group) {
+  static Optional<FoundProblem> of(ClusterFacts facts, Group group) {
     List<Integer> workers =
         facts.members().values().stream()
             .filter(worker -> worker.hasDivergedFrom(group))
@@ -25,8 +26,9 @@ final class DivergedCopies {
     List<Integer> others = group.members().stream().filter(it -> !workers.contains(it)).toList();
     boolean areMost = 2 * others.size() < group.members().size() && !others.isEmpty();
     return Optional.of(
-        new ClusterProblem(
-            "copy-diverged",
+        new FoundProblem(
+            ProblemType.COPY_DIVERGED,
+            "group " + group.id(),
             "Group %d has lost changes that the copy of worker %s still has, as after a snapshot of a machine was put back. That copy is kept."
                 .formatted(group.id(), Joiner.on(" and ").join(workers)),
             areMost

@@ -1,13 +1,12 @@
 package io.kittenfs.master.health;
 
-import io.kittenfs.api.ClusterProblem;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.master.standby.Election;
 import io.kittenfs.master.standby.MasterPeers;
+import io.kittenfs.model.FoundProblem;
 import io.kittenfs.model.NodeUrl;
-import java.util.ArrayList;
-import java.util.List;
+import io.kittenfs.model.ProblemType;
 import java.util.Objects;
 
 /** The problems of the masters, as {@link ClusterProblems} are those of the workers. */
@@ -15,23 +14,26 @@ public final class MasterProblems {
   private MasterProblems() {}
 
   /**
-   * All of them, the worst first.
+   * Adds them to a list, the worst first.
    *
    * @param flags those of this master that all must share
    */
-  public static List<ClusterProblem> of(Election election, ClusterFacts facts, String flags) {
-    List<ClusterProblem> found = new ArrayList<>();
+  public static void addTo(
+      ProblemList.Builder found, Election election, ClusterFacts facts, String flags) {
     RegistrySnapshot now = facts.snapshot();
     if (!election.isActing()) {
       found.add(
-          new ClusterProblem(
-              "no-master",
+          new FoundProblem(
+              ProblemType.NO_MASTER,
+              FoundProblem.WHOLE,
               "No master acts, so tokens, workers and groups cannot change. "
                   + Objects.requireNonNullElse(election.role().reason(), "One is taking over."),
               now.registryGroup().isPresent()
                   ? "One takes over as soon as most of that group's workers run."
                   : "Start it again. If it is gone for good, run `kittenfs cluster takeover --accept-loss`."));
-      return found;
+      found.addUnknown(ProblemType.STANDBY_DOWN);
+      found.addUnknown(ProblemType.FLAGS_DIFFER);
+      return;
     }
     MasterPeers peers = election.peers();
     peers
@@ -42,8 +44,9 @@ public final class MasterProblems {
                   || (now.masters().filter(it -> it.urls().contains(url)).isPresent()
                       && !hasSilentWorker(facts, url))) {
                 found.add(
-                    new ClusterProblem(
-                        "standby-down",
+                    new FoundProblem(
+                        ProblemType.STANDBY_DOWN,
+                        url,
                         "A standby master does not answer at " + url + ". " + reason,
                         "If it runs, open its port in the firewall. If it is gone, it is forgotten"
                             + " with the last worker on its host, or else within half an hour."));
@@ -55,12 +58,12 @@ public final class MasterProblems {
         .ifPresent(
             peer ->
                 found.add(
-                    new ClusterProblem(
-                        "flags-differ",
+                    new FoundProblem(
+                        ProblemType.FLAGS_DIFFER,
+                        FoundProblem.WHOLE,
                         "The acting master has %s, but the one at %s has %s."
                             .formatted(flags, peer.url(), peer.report().details().flags()),
                         "Give all the same settings, or they change with the next takeover.")));
-    return found;
   }
 
   /** A machine that is down is reported once, by its worker. */

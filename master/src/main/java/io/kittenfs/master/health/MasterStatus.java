@@ -1,6 +1,5 @@
 package io.kittenfs.master.health;
 
-import io.kittenfs.api.ClusterProblem;
 import io.kittenfs.api.ClusterStatus;
 import io.kittenfs.api.ClusterStatus.Reservation;
 import io.kittenfs.master.membership.ClusterFacts;
@@ -29,7 +28,7 @@ public final class MasterStatus {
           null,
           null,
           null,
-          ClusterProblems.CLOSED_MASTER_PROBLEMS,
+          ProblemList.CLOSED.faults(),
           null,
           null,
           null,
@@ -40,7 +39,7 @@ public final class MasterStatus {
 
   /** The status of an open store. */
   public static ClusterStatus of(
-      ClusterFacts facts, List<ClusterProblem> problems, Election election, Duration keepDeleted) {
+      ClusterFacts facts, ProblemList problems, Election election, Duration keepDeleted) {
     RegistrySnapshot snapshot = facts.snapshot();
     Optional<UsableSpace.Limit> room = UsableSpace.of(facts);
     return new ClusterStatus(
@@ -51,7 +50,7 @@ public final class MasterStatus {
         snapshot.view().copies(),
         count(facts.statuses()),
         snapshot.reservations().stream().map(MasterStatus::reservation).toList(),
-        problems,
+        problems.faults(),
         snapshot.masters().map(masters -> roles(masters, election)).orElse(null),
         snapshot
             .masters()
@@ -60,24 +59,6 @@ public final class MasterStatus {
         room.map(UsableSpace.Limit::bytes).orElse(null),
         keepDeleted.toSeconds(),
         room.map(UsableSpace.Limit::worker).orElse(null));
-  }
-
-  /** The same status with other problems. */
-  public static ClusterStatus with(ClusterStatus status, List<ClusterProblem> problems) {
-    return new ClusterStatus(
-        status.node(),
-        status.state(),
-        status.cluster(),
-        status.nextIndex(),
-        status.replicas(),
-        status.workers(),
-        status.reserved(),
-        problems,
-        status.masters(),
-        status.takeover(),
-        status.usableBytes(),
-        status.keepDeletedSeconds(),
-        status.fillsFirst());
   }
 
   private static Map<String, String> roles(Masters masters, Election election) {

@@ -1,8 +1,9 @@
 package io.kittenfs.master.node;
 
-import io.kittenfs.api.ClusterProblem;
 import io.kittenfs.files.SyncedFile;
 import io.kittenfs.master.registry.RegistrySnapshot;
+import io.kittenfs.model.FoundProblem;
+import io.kittenfs.model.ProblemType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,19 +48,21 @@ final class MasterDirectory {
     }
   }
 
-  Optional<ClusterProblem> problem(RegistrySnapshot registry, boolean hasBadDisk) {
+  Optional<FoundProblem> problem(RegistrySnapshot registry, boolean hasBadDisk) {
     if (hasBadDisk) {
       return Optional.of(
-          new ClusterProblem(
-              "master-disk",
+          new FoundProblem(
+              ProblemType.MASTER_DISK,
+              FoundProblem.WHOLE,
               "The disk of "
                   + path.toAbsolutePath()
                   + " is full or has failed, so tokens, workers and groups cannot change.",
               "Make room on that disk, or repair it. The master then goes on by itself."));
     }
     return Optional.of(
-            new ClusterProblem(
-                "registry-lost",
+            new FoundProblem(
+                ProblemType.REGISTRY_LOST,
+                FoundProblem.WHOLE,
                 "The master has lost its registry in "
                     + path.toAbsolutePath()
                     + ", and takes no new workers.",

@@ -1,7 +1,5 @@
 package io.kittenfs.master.node;
 
-import com.google.common.collect.Streams;
-import io.kittenfs.api.ClusterProblem;
 import io.kittenfs.api.ClusterStatus;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -18,6 +16,7 @@ import io.kittenfs.master.health.ClusterProblems;
 import io.kittenfs.master.health.ConnectionFaults;
 import io.kittenfs.master.health.MasterProblems;
 import io.kittenfs.master.health.MasterStatus;
+import io.kittenfs.master.health.ProblemList;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.Liveness;
 import io.kittenfs.master.membership.MasterTimes;
@@ -53,7 +52,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -385,24 +383,22 @@ public final class MasterStore implements Closeable {
     }
   }
 
-  /** The current problems of the cluster, the worst first. */
-  public List<ClusterProblem> problems() {
-    return problems(directory.consistentFacts());
-  }
-
-  private List<ClusterProblem> problems(ClusterFacts now) {
-    boolean hasBadDisk = registry.hasBadDisk();
-    return Streams.concat(
-            files.problem(registry.snapshot(), hasBadDisk).stream(),
-            ClusterProblems.of(now, connections, hasBadDisk).stream(),
-            MasterProblems.of(election, now, flags).stream())
-        .toList();
-  }
-
-  /** A short status of the open store. */
-  public ClusterStatus status() {
+  /**
+   * Adds the problems of the nodes to a list, the worst first.
+   *
+   * @param before the previous list
+   */
+  void addProblems(ProblemList.Builder list, ProblemList before) {
     ClusterFacts now = directory.consistentFacts();
-    return MasterStatus.of(now, problems(now), election, keepDeleted);
+    boolean hasBadDisk = registry.hasBadDisk();
+    files.problem(registry.snapshot(), hasBadDisk).ifPresent(list::add);
+    ClusterProblems.addTo(list, before, now, connections, hasBadDisk);
+    MasterProblems.addTo(list, election, now, flags);
+  }
+
+  /** A short status of the open store, with these problems. */
+  public ClusterStatus status(ProblemList problems) {
+    return MasterStatus.of(directory.consistentFacts(), problems, election, keepDeleted);
   }
 
   private ClusterOverview overview() {

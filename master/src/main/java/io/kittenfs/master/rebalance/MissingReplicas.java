@@ -113,24 +113,6 @@ public final class MissingReplicas {
             || worker.vote().filter(vote -> !group.peers().contains(vote)).isPresent());
   }
 
-  /**
-   * The same for events: without figures that keep changing, and without copies that may be there,
-   * as after each start of a master.
-   */
-  public static Optional<String> known(ClusterFacts facts) {
-    return joined(
-        Stream.concat(
-            ofMembers(facts).stream(),
-            incomplete(facts)
-                .filter(
-                    worker ->
-                        worker
-                            .lastKnown()
-                            .lastSeen()
-                            .isAfter(worker.started().plus(Backlog.TOLERATED)))
-                .map(MissingReplicas::catchingUp)));
-  }
-
   private static Optional<String> ofMembers(ClusterFacts facts) {
     int copies = facts.snapshot().view().copies();
     if (facts.isReplicated()) {
@@ -156,7 +138,6 @@ public final class MissingReplicas {
     boolean isDone =
         facts.members().keySet().stream()
             .allMatch(worker -> facts.table().count(Group.solo(worker).id()) == 0);
-    // Without their number, which would cause an event for each slot.
     return isDone
         ? Optional.empty()
         : Optional.of(

@@ -16,16 +16,16 @@ import io.kittenfs.http.server.Routes;
 import io.kittenfs.master.events.StatsHistory;
 import io.kittenfs.master.health.BucketWatch;
 import io.kittenfs.master.health.MasterStatus;
+import io.kittenfs.master.health.ProblemList;
 import io.kittenfs.master.health.Readiness;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.master.node.MasterNode;
 import io.kittenfs.master.node.MasterStore;
-import io.kittenfs.master.notify.Notifier;
+import io.kittenfs.master.node.ProblemWatch;
 import io.kittenfs.master.rebalance.MissingReplicas;
 import io.kittenfs.master.rebalance.RebalanceStatus;
 import io.kittenfs.master.registry.Rebalance;
-import io.kittenfs.model.FoundProblem;
 import io.kittenfs.model.MemberState;
 import io.kittenfs.model.SpaceUse;
 import io.kittenfs.wire.CacheStats;
@@ -40,8 +40,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,7 +54,7 @@ public final class AdminRoutes {
   private final AccessControl control;
   private final StatsHistory history;
   private final BucketWatch buckets;
-  private final Notifier notifier;
+  private final ProblemWatch problems;
   private final ImportState importing;
   private final InstantSource clock;
   private final Instant started;
@@ -75,7 +73,7 @@ public final class AdminRoutes {
       AccessControl control,
       StatsHistory history,
       BucketWatch buckets,
-      Notifier notifier,
+      ProblemWatch problems,
       ImportState importing,
       InstantSource clock,
       String engine,
@@ -85,7 +83,7 @@ public final class AdminRoutes {
     this.control = control;
     this.history = history;
     this.buckets = buckets;
-    this.notifier = notifier;
+    this.problems = problems;
     this.importing = importing;
     this.clock = clock;
     this.started = clock.instant();
@@ -117,14 +115,17 @@ public final class AdminRoutes {
         .get(
             "/stats",
             exchange ->
-                node.answer(
-                    exchange, store -> stats(store, withBuckets(exchange, store.status()))));
+                node.answer(exchange, store -> stats(store, store.status(visibleTo(exchange)))));
   }
 
-  /** Null while the store is closed. */
+  /** While the store is closed, they have only that problem. */
   private Object clusterFigures() {
     try {
-      return node.answersItself() ? node.find(this::figures).orElse(null) : proxy.fetch(FIGURES);
+      boolean isForwarded = node.find(store -> !node.answersItself()).orElse(false);
+      return isForwarded
+          ? proxy.fetch(FIGURES)
+          : node.<Object>find(this::figures)
+              .orElseGet(() -> Map.of("problems", problems.now().figures()));
     } catch (KittenException e) {
       return Map.of("master_acts", false);
     }
@@ -160,41 +161,30 @@ public final class AdminRoutes {
   }
 
   private void problems(Exchange exchange) throws IOException {
-    List<ClusterProblem> all =
-        new ArrayList<>(withBuckets(exchange, node.use(MasterStore::problems)));
+    ProblemList list = node.use(open -> visibleTo(exchange));
+    List<ClusterProblem> all = new ArrayList<>(list.faults());
     if (exchange.query().flag("warnings")) {
-      all.addAll(buckets.warnings(readableBy(exchange)));
-      importing.advice().filter(any -> control.mayRead(exchange, "")).ifPresent(all::add);
+      all.addAll(list.warnings());
     }
     Json.write(exchange, 200, all);
   }
 
-  private ClusterStatus statusNow(Exchange exchange) {
-    return node.find(MasterStore::status)
-        .map(status -> withBuckets(exchange, status))
-        .orElse(MasterStatus.CLOSED);
+  /** The answer to {@code GET /}. */
+  record Status(
+      @JsonUnwrapped ClusterStatus status,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ClusterProblem> warnings) {}
+
+  private Status statusNow(Exchange exchange) {
+    return node.find(
+            store -> {
+              ProblemList list = visibleTo(exchange);
+              return new Status(store.status(list), list.warnings());
+            })
+        .orElse(new Status(MasterStatus.CLOSED, List.of()));
   }
 
-  private ClusterStatus withBuckets(Exchange exchange, ClusterStatus status) {
-    return MasterStatus.with(status, withBuckets(exchange, status.problems()));
-  }
-
-  private List<ClusterProblem> withBuckets(Exchange exchange, List<ClusterProblem> problems) {
-    return Stream.of(
-            problems,
-            buckets.problems(readableBy(exchange)),
-            notifier.problems().stream()
-                .filter(it -> control.mayRead(exchange, it.prefix().orElseThrow()))
-                .limit(20)
-                .map(FoundProblem::toApi)
-                .toList(),
-            importing.problem().filter(any -> control.mayRead(exchange, "")).stream().toList())
-        .flatMap(List::stream)
-        .toList();
-  }
-
-  private Predicate<String> readableBy(Exchange exchange) {
-    return bucket -> control.mayRead(exchange, bucket + "/");
+  private ProblemList visibleTo(Exchange exchange) {
+    return problems.visibleTo(prefix -> control.mayRead(exchange, prefix));
   }
 
   private void markImportCompared(Exchange exchange) throws IOException {
@@ -228,7 +218,7 @@ public final class AdminRoutes {
         exchange,
         store -> {
           store.registrar().clear();
-          return store.status();
+          return store.status(visibleTo(exchange));
         });
   }
 
@@ -282,6 +272,7 @@ public final class AdminRoutes {
    * @param copiesMissing whether a value has fewer copies than configured
    * @param slotsToMove how many slots the current rebalance still has to move
    * @param workers the figures of each worker
+   * @param problems as {@link ProblemList#figures}
    */
   record Figures(
       boolean masterActs,
@@ -293,6 +284,7 @@ public final class AdminRoutes {
       CacheStats cache,
       int slotsToMove,
       List<WorkerFigures> workers,
+      Map<String, List<List<String>>> problems,
       @JsonUnwrapped BucketWatch.Figures buckets) {}
 
   /**
@@ -339,7 +331,9 @@ public final class AdminRoutes {
     ClusterFacts facts = store.facts();
     RebalanceStatus rebalance = store.rebalancer().status();
     boolean moves = rebalance.state() == Rebalance.State.RUNNING;
-    Stats stats = stats(store, store.status());
+    BucketWatch.Figures usage = buckets.figures();
+    ProblemList list = problems.now();
+    Stats stats = stats(store, store.status(list));
     return new Figures(
         store.election().isActing(),
         Readiness.problem(facts).isEmpty(),
@@ -352,7 +346,8 @@ public final class AdminRoutes {
         facts.statuses().stream()
             .map(worker -> WorkerFigures.of(worker, facts.members().get(worker.index()).disk()))
             .toList(),
-        buckets.figures());
+        list.figures(),
+        usage);
   }
 
   private static UsageStats total(List<WorkerStatus> workers) {

@@ -1,12 +1,14 @@
 package io.kittenfs.master.routes;
 
 import io.kittenfs.access.http.Access;
+import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.master.events.StatsHistory;
 import io.kittenfs.master.node.MasterNode;
+import io.kittenfs.master.node.ProblemWatch;
 import io.kittenfs.master.registry.RegistryCodec;
 import io.kittenfs.master.standby.MasterPeers;
 import io.kittenfs.master.standby.MasterReport;
@@ -17,10 +19,12 @@ import java.io.IOException;
 public final class StandbyRoutes {
   private final MasterNode node;
   private final StatsHistory history;
+  private final ProblemWatch problems;
 
-  public StandbyRoutes(MasterNode node, StatsHistory history) {
+  public StandbyRoutes(MasterNode node, StatsHistory history, ProblemWatch problems) {
     this.node = node;
     this.history = history;
+    this.problems = problems;
   }
 
   /**
@@ -35,7 +39,7 @@ public final class StandbyRoutes {
         .serve(
             Endpoints.ACTING,
             exchange -> node.answer(exchange, store -> store.election().role().reachesActing()));
-    forwarded.command("/takeover", this::takeOver, "accept_loss");
+    forwarded.command("/takeover", exchange -> takeOver(exchange, own.control()), "accept_loss");
   }
 
   private void exchangeReports(Exchange exchange) throws IOException {
@@ -60,7 +64,7 @@ public final class StandbyRoutes {
     exchange.output().write(registry);
   }
 
-  private void takeOver(Exchange exchange) throws IOException {
+  private void takeOver(Exchange exchange, AccessControl control) throws IOException {
     if (!exchange.query().flag("accept_loss")) {
       throw KittenException.invalid(
           "The last changes of the former master, such as a deleted token, may be lost. If it is gone"
@@ -74,7 +78,8 @@ public final class StandbyRoutes {
                 ErrorCode.CONFLICT, "The master at " + store.election().self() + " acts already.");
           }
           store.election().takeOverAlone();
-          return store.status();
+          return store.status(
+              problems.now().visibleTo(prefix -> control.mayRead(exchange, prefix)));
         });
   }
 }

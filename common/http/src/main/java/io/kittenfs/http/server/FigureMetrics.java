@@ -1,6 +1,7 @@
 package io.kittenfs.http.server;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.LongNode;
 import io.kittenfs.http.Json;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
@@ -19,19 +20,22 @@ import java.util.stream.Stream;
  * Exports every number and flag in the JSON statistics of a node as a gauge: {@code {"total":
  * {"keys": 2}}} is {@code kittenfs_total_keys}. Objects in a list are labelled with their first
  * member: {@code {"groups": [{"group": 7, "lag": 1}]}} is {@code kittenfs_groups_lag{group="7"}}.
- * So the metrics always agree with the JSON. Safe for use by many threads.
+ * So the metrics always agree with the JSON. The member {@code problems} becomes {@code
+ * kittenfs_problems{type="…"}}. Safe for use by many threads.
  */
 final class FigureMetrics implements MultiCollector {
-  private final Supplier<Object> figures;
+  private static final String PROBLEMS = "kittenfs_problems";
 
-  private final Predicate<String> showsBucket;
+  private final Supplier<Object> figures;
+  private final Predicate<String> mayRead;
 
   /**
    * @param figures the statistics, as Jackson writes them; null when there are none now
+   * @param mayRead whether the reader may read all keys with a prefix
    */
-  FigureMetrics(Supplier<Object> figures, Predicate<String> showsBucket) {
+  FigureMetrics(Supplier<Object> figures, Predicate<String> mayRead) {
     this.figures = figures;
-    this.showsBucket = showsBucket;
+    this.mayRead = mayRead;
   }
 
   @Override
@@ -45,7 +49,12 @@ final class FigureMetrics implements MultiCollector {
     gauges.forEach(
         (name, points) -> {
           GaugeSnapshot.Builder gauge =
-              GaugeSnapshot.builder().name(name).help("Same as in the JSON statistics of the node");
+              GaugeSnapshot.builder()
+                  .name(name)
+                  .help(
+                      name.equals(PROBLEMS)
+                          ? "The number of problems of each type"
+                          : "Same as in the JSON statistics of the node");
           points.forEach(gauge::dataPoint);
           all.metricSnapshot(gauge.build());
         });
@@ -59,13 +68,17 @@ final class FigureMetrics implements MultiCollector {
       gauges
           .computeIfAbsent(name, unused -> new ArrayList<>())
           .add(GaugeDataPointSnapshot.builder().value(value).labels(labels).build());
+    } else if (node.isObject() && name.equals(PROBLEMS)) {
+      node.forEachEntry(
+          (type, problems) ->
+              collect(name, countVisible(problems), Labels.of("type", type), gauges));
     } else if (node.isObject()) {
       collect(name, node.properties().stream(), labels, gauges);
     } else if (node.isArray()) {
       for (JsonNode element : node) {
         if (element.isObject()
             && !element.isEmpty()
-            && (!element.has("bucket") || showsBucket.test(element.get("bucket").asText()))) {
+            && (!element.has("bucket") || mayRead.test(element.get("bucket").asText() + "/"))) {
           Map.Entry<String, JsonNode> first = element.properties().iterator().next();
           Labels which = Labels.of(first.getKey(), first.getValue().asText());
           collect(name, element.properties().stream().skip(1), which, gauges);
@@ -81,5 +94,17 @@ final class FigureMetrics implements MultiCollector {
       Map<String, List<GaugeDataPointSnapshot>> gauges) {
     members.forEach(
         member -> collect(name + "_" + member.getKey(), member.getValue(), labels, gauges));
+  }
+
+  /**
+   * Each problem is the list of the prefixes that its readers must be allowed to read. A standby of
+   * 1.2.0 ignores that form, whereas it would export numbers to all readers.
+   */
+  private JsonNode countVisible(JsonNode problems) {
+    return LongNode.valueOf(
+        problems
+            .valueStream()
+            .filter(prefixes -> prefixes.valueStream().map(JsonNode::asText).allMatch(mayRead))
+            .count());
   }
 }

@@ -1,6 +1,6 @@
 package io.kittenfs.http.server;
 
-import io.kittenfs.api.ClusterProblem;
+import io.kittenfs.model.FoundProblem;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -8,12 +8,6 @@ import java.util.Optional;
 public interface ImportState {
   /** That of most servers. */
   ImportState NONE = new ImportState() {};
-
-  /** The type of the {@link #advice}. */
-  String ADVICE = "minio-files";
-
-  /** The type of the {@link #problem}. */
-  String UNPROVED = "import-unproved";
 
   /** The route that calls {@link #markCompared}. */
   String COMPARED = "/import:compared";
@@ -29,7 +23,7 @@ public interface ImportState {
   }
 
   /** That the imported objects may have wrong bytes. */
-  default Optional<ClusterProblem> problem() {
+  default Optional<FoundProblem> problem() {
     return Optional.empty();
   }
 
@@ -37,7 +31,7 @@ public interface ImportState {
   default void markCompared() throws IOException {}
 
   /** What to do with the source afterwards. */
-  default Optional<ClusterProblem> advice() {
+  default Optional<FoundProblem> advice() {
     return Optional.empty();
   }
 }

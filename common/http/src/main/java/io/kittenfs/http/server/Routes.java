@@ -215,8 +215,7 @@ public final class Routes {
         path,
         exchange ->
             metrics.write(
-                exchange,
-                new FigureMetrics(figures, bucket -> control.mayRead(exchange, bucket + "/"))));
+                exchange, new FigureMetrics(figures, prefix -> control.mayRead(exchange, prefix))));
   }
 
   /** Counts the requests of clients for keys that the node has answered. */

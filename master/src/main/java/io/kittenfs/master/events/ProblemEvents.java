@@ -1,0 +1,132 @@
+package io.kittenfs.master.events;
+
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
+import io.kittenfs.master.health.ProblemList;
+import io.kittenfs.model.FoundProblem;
+import io.kittenfs.model.ProblemType;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Compares each list of problems with the previous ones, and writes an event and a line of the log
+ * when a problem begins, gets another wording, or ends. Not thread-safe.
+ */
+public final class ProblemEvents {
+  private static final Logger LOGGER = LoggerFactory.getLogger(ProblemEvents.class);
+
+  /** Longer than a normal start, stop or election. */
+  private static final Duration LASTING = Duration.ofSeconds(10);
+
+  /** The most events for one problem: a text may name a key or an error that keeps changing. */
+  private static final int MAX_WORDINGS = 5;
+
+  private static final Pattern NUMBER = Pattern.compile("[0-9]([0-9,.]*[0-9])?");
+
+  private final EventHistory history;
+  private final LongSupplier nanoTime;
+  private final Map<Identity, Ongoing> ongoing = new LinkedHashMap<>();
+
+  private record Identity(ProblemType type, String subject, Optional<String> prefix) {}
+
+  private static final class Ongoing {
+    final long since;
+
+    /** The texts that it has had since it was due, without their numbers. */
+    final Set<String> wordings = new HashSet<>();
+
+    /** As in its last event; null without one. */
+    FoundProblem reported;
+
+    FoundProblem latest;
+
+    Ongoing(long since) {
+      this.since = since;
+    }
+  }
+
+  /**
+   * @param nanoTime a steady clock, as {@link System#nanoTime}
+   */
+  public ProblemEvents(EventHistory history, LongSupplier nanoTime) {
+    this.history = history;
+    this.nanoTime = nanoTime;
+  }
+
+  /** Reports what has changed since the last call. */
+  public void observe(ProblemList list) {
+    Map<Identity, FoundProblem> present = new LinkedHashMap<>();
+    list.found()
+        .forEach(it -> present.putIfAbsent(new Identity(it.type(), it.subject(), it.prefix()), it));
+    for (Iterator<Identity> all = ongoing.keySet().iterator(); all.hasNext(); ) {
+      Identity identity = all.next();
+      Ongoing state = ongoing.get(identity);
+      if (!present.containsKey(identity) && !list.cannotTell(state.latest)) {
+        Optional.ofNullable(state.reported).ifPresent(this::reportEnd);
+        all.remove();
+      }
+    }
+    long now = nanoTime.getAsLong();
+    Multiset<ProblemType> ofBuckets = HashMultiset.create();
+    present.forEach(
+        (identity, problem) -> {
+          Ongoing state = ongoing.computeIfAbsent(identity, first -> new Ongoing(now));
+          state.latest = problem;
+          // Thousands of buckets with one problem would displace all other events.
+          if (noteWording(state, now)
+              && (problem.prefix().isEmpty()
+                  || ofBuckets.add(problem.type(), 1) < ProblemList.MAX_BUCKETS)) {
+            state.reported = problem;
+            report(problem);
+          }
+        });
+  }
+
+  /** Returns whether the latest text is due, and differs from the earlier ones in its words. */
+  private static boolean noteWording(Ongoing state, long now) {
+    FoundProblem problem = state.latest;
+    return (!problem.type().isNormalForSeconds() || now - state.since >= LASTING.toNanos())
+        && state.wordings.size() < MAX_WORDINGS
+        && state.wordings.add(problem.planned() + NUMBER.matcher(problem.text()).replaceAll(""));
+  }
+
+  private void report(FoundProblem problem) {
+    boolean needsPerson = !problem.type().isWarning() && !problem.planned();
+    if (needsPerson) {
+      LOGGER.warn("{} {}", problem.text(), problem.remedy());
+    } else {
+      LOGGER.info("{} {}", problem.text(), problem.remedy());
+    }
+    history.add(
+        problem.type().wireName(),
+        needsPerson ? EventHistory.Level.WARN : EventHistory.Level.INFO,
+        problem.text(),
+        problem.prefix());
+  }
+
+  private void reportEnd(FoundProblem problem) {
+    String text = "This problem has ended: " + problem.text();
+    LOGGER.info("{}", text);
+    history.add(typeOfEnd(problem.type()), EventHistory.Level.INFO, text, problem.prefix());
+  }
+
+  /** Programs for 1.2.0 know four of these events by other names. */
+  private static String typeOfEnd(ProblemType type) {
+    return switch (type) {
+      case DISK_NEARLY_FULL -> "disk-has-space";
+      case CLOCK_APART -> "clock-agrees";
+      case COPIES_DIFFER -> "copies-agree";
+      case COPIES_MISSING -> "copies-complete";
+      default -> type.wireName() + "-ended";
+    };
+  }
+}

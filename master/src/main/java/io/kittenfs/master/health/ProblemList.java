@@ -1,0 +1,127 @@
+package io.kittenfs.master.health;
+
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSetMultimap;
+import com.google.common.collect.Multiset;
+import io.kittenfs.api.ClusterProblem;
+import io.kittenfs.model.FoundProblem;
+import io.kittenfs.model.ProblemType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The problems of a store at one time, and those about which nothing is known. Immutable.
+ *
+ * @param found the worst first
+ * @param unknown for each type, the subjects that could not be checked
+ */
+public record ProblemList(
+    ImmutableList<FoundProblem> found, ImmutableSetMultimap<ProblemType, String> unknown) {
+  /** The most problems of one type that are named about buckets. */
+  public static final int MAX_BUCKETS = 20;
+
+  private static final String ALL_SUBJECTS = "*";
+
+  /** The list of a master whose store is closed, and which so knows nothing else. */
+  public static final ProblemList CLOSED =
+      new ProblemList(
+          ImmutableList.of(
+              new FoundProblem(
+                  ProblemType.MASTER_CLOSED,
+                  FoundProblem.WHOLE,
+                  "The master's store is closed.",
+                  "Restart the master to open it.")),
+          Stream.of(ProblemType.values())
+              .collect(ImmutableSetMultimap.toImmutableSetMultimap(it -> it, it -> ALL_SUBJECTS)));
+
+  /** Collects the results of checks. Not thread-safe. */
+  public static final class Builder {
+    private final ImmutableList.Builder<FoundProblem> found = ImmutableList.builder();
+    private final ImmutableSetMultimap.Builder<ProblemType, String> unknown =
+        ImmutableSetMultimap.builder();
+
+    public void add(FoundProblem problem) {
+      found.add(problem);
+    }
+
+    /** Notes that this type could not be checked at all. */
+    public void addUnknown(ProblemType type) {
+      addUnknown(type, ALL_SUBJECTS);
+    }
+
+    /** Notes that this type could not be checked for one subject. */
+    public void addUnknown(ProblemType type, String subject) {
+      unknown.put(type, subject);
+    }
+
+    public ProblemList build() {
+      return new ProblemList(found.build(), unknown.build());
+    }
+  }
+
+  boolean has(ProblemType type, String subject) {
+    return found.stream().anyMatch(it -> it.type() == type && it.subject().equals(subject));
+  }
+
+  /** Whether an earlier problem may go on, although this list lacks it. */
+  public boolean cannotTell(FoundProblem earlier) {
+    return unknown.containsEntry(earlier.type(), ALL_SUBJECTS)
+        || unknown.containsEntry(earlier.type(), earlier.subject());
+  }
+
+  /** The same without the problems about prefixes that a reader may not read. */
+  public ProblemList visibleTo(Predicate<String> mayRead) {
+    return new ProblemList(
+        found.stream()
+            .filter(it -> it.prefix().map(mayRead::test).orElse(true))
+            .collect(ImmutableList.toImmutableList()),
+        unknown);
+  }
+
+  /** The problems that are no warnings, as the routes return them. */
+  public List<ClusterProblem> faults() {
+    return named(type -> !type.isWarning());
+  }
+
+  /** The warnings, as the routes return them. */
+  public List<ClusterProblem> warnings() {
+    return named(ProblemType::isWarning);
+  }
+
+  private List<ClusterProblem> named(Predicate<ProblemType> isWanted) {
+    List<ClusterProblem> named = new ArrayList<>();
+    Multiset<ProblemType> ofBuckets = HashMultiset.create();
+    for (FoundProblem problem : found) {
+      if (isWanted.test(problem.type())
+          && (problem.prefix().isEmpty() || ofBuckets.add(problem.type(), 1) < MAX_BUCKETS)) {
+        named.add(problem.toApi());
+      }
+    }
+    return named;
+  }
+
+  /**
+   * The figures of the metric: for each type its problems, each as the list of the prefixes that
+   * its readers must be allowed to read. Planned work is left out, and so is a type without a
+   * problem that could not be checked.
+   */
+  public Map<String, List<List<String>>> figures() {
+    Map<String, List<List<String>>> byType = new TreeMap<>();
+    for (ProblemType type : ProblemType.values()) {
+      List<List<String>> problems =
+          found.stream()
+              .filter(it -> it.type() == type && !it.planned())
+              .map(it -> it.prefix().stream().toList())
+              .toList();
+      if (!problems.isEmpty() || !unknown.containsKey(type)) {
+        byType.put(type.wireName(), problems);
+      }
+    }
+    return byType;
+  }
+}

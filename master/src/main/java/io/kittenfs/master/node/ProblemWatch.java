@@ -1,0 +1,126 @@
+package io.kittenfs.master.node;
+
+import io.kittenfs.http.server.ImportState;
+import io.kittenfs.master.events.EventHistory;
+import io.kittenfs.master.events.ProblemEvents;
+import io.kittenfs.master.health.BucketWatch;
+import io.kittenfs.master.health.ProblemList;
+import io.kittenfs.model.FoundProblem;
+import io.kittenfs.model.ProblemType;
+import io.kittenfs.tasks.Mutex;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.TaskQueue;
+import java.io.Closeable;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Assembles the one list of problems, for each request and every second. The routes, the metric and
+ * the events all get it from here. Thread-safe.
+ */
+public final class ProblemWatch implements Closeable {
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+  /** The usage of buckets costs a call to each group. */
+  private static final Duration USAGE_INTERVAL = Duration.ofMinutes(1);
+
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
+
+  private final MasterNode node;
+  private final BucketWatch buckets;
+  private final Supplier<List<FoundProblem>> ofWebhooks;
+  private final ImportState importing;
+  private final TaskQueue queue;
+
+  /** Passes the lists to the events in the order in which they were assembled. */
+  private final Mutex assembling;
+
+  // Guarded by assembling.
+  private final ProblemEvents events;
+  private ProblemList last = ProblemList.CLOSED;
+
+  /**
+   * @param ofWebhooks the problems of webhooks, while this master acts; must not wait
+   */
+  public ProblemWatch(
+      MasterNode node,
+      BucketWatch buckets,
+      Supplier<List<FoundProblem>> ofWebhooks,
+      ImportState importing,
+      EventHistory history,
+      Scheduler scheduler) {
+    this.node = node;
+    this.buckets = buckets;
+    this.ofWebhooks = ofWebhooks;
+    this.importing = importing;
+    this.events = new ProblemEvents(history, scheduler::nanoTime);
+    this.assembling = new Mutex(scheduler);
+    this.queue = new TaskQueue(scheduler, "problems");
+  }
+
+  /** Begins to look for problems without a request. */
+  public void start() {
+    queue.every(
+        INTERVAL,
+        () -> {
+          if (answersRequests()) {
+            ProblemList unused = now();
+          }
+        });
+    queue.every(
+        USAGE_INTERVAL,
+        () -> {
+          if (answersRequests()) {
+            buckets.refreshQuotas(any -> true);
+          }
+        });
+  }
+
+  /** A standby gets no heartbeats, and forwards the requests. A closed master forwards none. */
+  private boolean answersRequests() {
+    return node.find(store -> store.election().role().answersItself()).orElse(true);
+  }
+
+  /** All problems, with the usage of buckets that was read last. */
+  public ProblemList now() {
+    return assembling.call(
+        () -> {
+          last = node.find(this::assemble).orElse(ProblemList.CLOSED);
+          events.observe(last);
+          return last;
+        });
+  }
+
+  /**
+   * The problems that a reader may see. May wait some seconds for the usage of buckets.
+   *
+   * @param mayRead whether the reader may read all keys with a prefix
+   */
+  public ProblemList visibleTo(Predicate<String> mayRead) {
+    buckets.refreshQuotas(mayRead);
+    return now().visibleTo(mayRead);
+  }
+
+  private ProblemList assemble(MasterStore store) {
+    ProblemList.Builder list = new ProblemList.Builder();
+    store.addProblems(list, last);
+    buckets.addProblems(list);
+    if (store.election().isActing()) {
+      ofWebhooks.get().forEach(list::add);
+    } else {
+      list.addUnknown(ProblemType.EVENTS_STUCK);
+      list.addUnknown(ProblemType.EVENTS_LOST);
+    }
+    Stream.concat(importing.problem().stream(), importing.advice().stream())
+        .forEach(problem -> list.add(problem.forReadersOf("")));
+    return list.build();
+  }
+
+  @Override
+  public void close() {
+    queue.close(CLOSE_TIMEOUT);
+  }
+}
