@@ -227,6 +227,7 @@ final class FakeWorker implements AutoCloseable {
             null,
             format,
             null,
+            null,
             null);
 
     return client.heartbeat(

@@ -98,7 +98,7 @@ class HeartbeatsTest {
                 () -> {},
                 new ConnectionFaults(
                     worker -> CompletableFuture.completedFuture(null),
-                    Optional::empty,
+                    List::of,
                     () -> 0,
                     Duration.ofDays(1)),
                 new SystemScheduler()));

@@ -365,7 +365,7 @@ final class ClusterParts implements Closeable {
         NodeVersion.text(),
         stored.diskSpace(own, isFull, latency.hasStalled(), s3.encryptedDisk(), local.diskFaults()),
         traffic.get(),
-        tls.endingSoon(clock.instant()).orElse(null),
+        tls.endingSoon(clock.instant()),
         zone.orElse(null),
         peers.reach().orElse(null));
   }

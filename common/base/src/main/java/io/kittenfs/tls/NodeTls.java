@@ -78,7 +78,7 @@ public final class NodeTls implements Closeable {
             List.of(files.certificate(), files.key()),
             texts -> {
               own.take(texts);
-              trust.setOwn(own.certificate());
+              trust.setOwn(own.chain());
             }));
     return own;
   }
@@ -93,9 +93,14 @@ public final class NodeTls implements Closeable {
     return certificate.map(own -> own.isFor(host)).orElse(true);
   }
 
-  /** When this node's certificate ends, if that is soon; empty without a certificate. */
-  public Optional<Instant> endingSoon(Instant now) {
-    return certificate.flatMap(own -> own.endingSoon(now));
+  /**
+   * The certificates that end soon, among those of this node's chain and the authorities in its own
+   * list on which that depends. Empty without a certificate.
+   */
+  public List<CertificateEnd> endingSoon(Instant now) {
+    return trust.endingSoon(now).stream()
+        .filter(end -> hasOwnAuthorities || end.place() != CertificateEnd.Place.AUTHORITIES)
+        .toList();
   }
 
   /**

@@ -11,12 +11,10 @@ import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
@@ -27,7 +25,6 @@ import okhttp3.internal.tls.OkHostnameVerifier;
 
 /** The certificate and key of a node, from the current content of its files. Thread-safe. */
 final class OwnCertificate {
-  private static final Duration SOON = Duration.ofDays(14);
   private static final byte[] ANYTHING = {1, 2, 3};
 
   /** OpenSSL writes the parameters of an EC key in a separate block before the key. */
@@ -45,7 +42,7 @@ final class OwnCertificate {
    */
   private volatile SSLContext context;
 
-  private volatile Certificate certificate;
+  private volatile List<X509Certificate> certificates = List.of();
 
   /**
    * Replaces the certificate and its key.
@@ -65,12 +62,12 @@ final class OwnCertificate {
       KeyManagerUtils.swapKeyManager(keys, fresh);
     }
     context = next;
-    certificate = chain[0];
+    certificates = Stream.of(chain).map(X509Certificate.class::cast).toList();
   }
 
-  /** The certificate itself, without its chain. */
-  X509Certificate certificate() {
-    return (X509Certificate) certificate;
+  /** The certificate itself, followed by its chain. */
+  List<X509Certificate> chain() {
+    return certificates;
   }
 
   /**
@@ -79,22 +76,8 @@ final class OwnCertificate {
    * @param host as in a URL
    */
   boolean isFor(String host) {
-    return certificate instanceof X509Certificate present
-        && OkHostnameVerifier.INSTANCE.verify(CharMatcher.anyOf("[]").trimFrom(host), present);
-  }
-
-  /**
-   * When it ends, if that is soon: in less than 14 days, and in less than a quarter of the time for
-   * which it was issued.
-   */
-  Optional<Instant> endingSoon(Instant now) {
-    if (!(certificate instanceof X509Certificate present)) {
-      return Optional.empty();
-    }
-    Instant end = present.getNotAfter().toInstant();
-    Duration quarter = Duration.between(present.getNotBefore().toInstant(), end).dividedBy(4);
-    return Optional.of(end)
-        .filter(it -> now.plus(SOON).isAfter(it) && now.plus(quarter).isAfter(it));
+    return OkHostnameVerifier.INSTANCE.verify(
+        CharMatcher.anyOf("[]").trimFrom(host), certificates.get(0));
   }
 
   /**

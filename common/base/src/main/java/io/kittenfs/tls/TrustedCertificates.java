@@ -1,8 +1,12 @@
 package io.kittenfs.tls;
 
 import com.google.common.base.Suppliers;
+import io.kittenfs.tls.CertificateEnd.Place;
+import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -21,7 +25,12 @@ final class TrustedCertificates {
                   TrustManagerUtils.createDummyTrustManager()));
 
   private List<X509Certificate> authorities = List.of();
-  private List<X509Certificate> own = List.of();
+
+  /** The node's certificate, followed by its chain. */
+  private List<X509Certificate> chain = List.of();
+
+  /** The authorities on which that chain depends. */
+  private List<X509Certificate> signers = List.of();
 
   /** Follows all later changes. */
   X509ExtendedTrustManager manager() {
@@ -37,15 +46,53 @@ final class TrustedCertificates {
     update();
   }
 
-  synchronized void setOwn(X509Certificate certificate) {
-    own = List.of(certificate);
+  synchronized void setOwn(List<X509Certificate> withChain) {
+    chain = withChain;
     update();
   }
 
   /** One manager for all, so that a refusal has its usual cause. */
   private void update() {
     List<X509Certificate> all = new ArrayList<>(authorities);
-    all.addAll(own);
+    chain.stream().findFirst().ifPresent(all::add);
     TrustManagerUtils.swapTrustManager(manager(), TrustManagerUtils.createTrustManager(all));
+    signers = findSigners();
+  }
+
+  /** Of several editions of one authority, a connection needs only the one that ends last. */
+  private List<X509Certificate> findSigners() {
+    List<X509Certificate> needed = new ArrayList<>(chain);
+    for (int next = 0; next < needed.size(); next++) {
+      X509Certificate signed = needed.get(next);
+      authorities.stream()
+          .filter(authority -> hasSigned(authority, signed))
+          .max(Comparator.comparing(authority -> authority.getNotAfter().toInstant()))
+          .filter(authority -> !needed.contains(authority))
+          .ifPresent(needed::add);
+    }
+    return List.copyOf(needed.subList(chain.size(), needed.size()));
+  }
+
+  private static boolean hasSigned(X509Certificate authority, X509Certificate signed) {
+    if (!authority.getSubjectX500Principal().equals(signed.getIssuerX500Principal())) {
+      return false;
+    }
+    try {
+      signed.verify(authority.getPublicKey());
+      return true;
+    } catch (GeneralSecurityException e) {
+      return false;
+    }
+  }
+
+  /** The certificates of the node's chain, and of its authorities, that end soon. */
+  synchronized List<CertificateEnd> endingSoon(Instant now) {
+    List<CertificateEnd> ending = new ArrayList<>();
+    for (int i = 0; i < chain.size(); i++) {
+      CertificateEnd.ifSoon(i == 0 ? Place.OWN : Place.CHAIN, chain.get(i), now)
+          .ifPresent(ending::add);
+    }
+    signers.forEach(it -> CertificateEnd.ifSoon(Place.AUTHORITIES, it, now).ifPresent(ending::add));
+    return ending;
   }
 }

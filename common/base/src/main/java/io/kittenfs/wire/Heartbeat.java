@@ -6,11 +6,13 @@ import com.fasterxml.jackson.annotation.Nulls;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.model.PeerId;
+import io.kittenfs.tls.CertificateEnd;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The report that a worker sends to its master when it starts, and every second after that. It
@@ -45,8 +47,8 @@ import java.util.function.Predicate;
  * @param traffic the requests for keys that the process has answered; null, and not written, from
  *     workers that do not report it
  * @param keepsDeleted always true: a master of 1.1.0 turns undo on only if all workers send it
- * @param certificateEndsAt when the worker's certificate ends, if that is soon; else null, and not
- *     written
+ * @param certificateEndsAt the first of {@code endingCertificates}, as 1.2.0 reads and sends it;
+ *     null, and not written, without any
  * @param starts the last starts of the data directory; null, and not written, once this one was
  *     accepted, and from workers that do not report them
  * @param format the newest format of data and commands that the worker reads; null, and not
@@ -54,6 +56,7 @@ import java.util.function.Predicate;
  * @param zone the name of what fails together with the worker; null, and not written, for its host
  * @param reach which other members of its groups the worker can call; null, and not written,
  *     without such members, and from workers that do not report it
+ * @param endingCertificates those that end soon; not written when there is none
  */
 public record Heartbeat(
     UUID uuid,
@@ -78,7 +81,8 @@ public record Heartbeat(
     @JsonInclude(JsonInclude.Include.NON_NULL) Starts starts,
     @JsonInclude(JsonInclude.Include.NON_NULL) Integer format,
     @JsonInclude(JsonInclude.Include.NON_NULL) String zone,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Reach reach) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Reach reach,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CertificateEnd> endingCertificates) {
 
   /**
    * The view that a worker last received from its master.
@@ -119,6 +123,10 @@ public record Heartbeat(
     }
     url = NodeUrl.parse(url).toString();
     groups = groups == null ? List.of() : List.copyOf(groups);
+    endingCertificates =
+        endingCertificates == null
+            ? Stream.ofNullable(certificateEndsAt).map(CertificateEnd::ofOwn).toList()
+            : List.copyOf(endingCertificates);
     // Any master accepts a heartbeat without a session, and their steady clocks are days apart.
     clockOffsetMs = heard == null ? null : clockOffsetMs;
   }
@@ -167,6 +175,7 @@ public record Heartbeat(
         starts,
         format,
         zone,
-        reach);
+        reach,
+        endingCertificates);
   }
 }

@@ -120,9 +120,6 @@ public final class ClusterProblems {
     facts.statuses().forEach(problems::check);
     MissingReplicas.of(facts).ifPresent(problems::addMissingCopies);
     facts.snapshot().view().groups().forEach(problems::compare);
-    connections
-        .certificateEnd()
-        .ifPresent(end -> problems.addCertificate("The certificate of the master", end));
     ClockProblems.of(facts).ifPresent(list::add);
     problems.checkZones();
     problems.compareVersions();
@@ -391,9 +388,6 @@ public final class ClusterProblems {
               + ". If they do, wait: the copies are replaced after --replace-after.");
     }
     checkClock(index);
-    known
-        .certificateEndsAt()
-        .ifPresent(end -> addCertificate("The certificate of worker " + index, end));
   }
 
   private void checkClock(int worker) {
@@ -435,15 +429,6 @@ public final class ClusterProblems {
         isUntrusted
             ? "Give it a certificate for this address from an authority in --tls-ca."
             : "Open its port in the firewall, or set --advertise to an address that they reach.");
-  }
-
-  private void addCertificate(String whose, Instant end) {
-    found.add(
-        new FoundProblem(
-            ProblemType.CERTIFICATE_ENDS,
-            whose,
-            whose + " ends at " + seconds(end) + ". Then no node or client connects to it.",
-            "Replace its files; a restart is not needed."));
   }
 
   private void check(int index, DiskSpace disk) {

@@ -7,10 +7,10 @@ import io.kittenfs.master.membership.Liveness;
 import io.kittenfs.master.standby.MasterPeers;
 import io.kittenfs.model.MemberState;
 import io.kittenfs.model.NodeAddress;
+import io.kittenfs.tls.CertificateEnd;
 import io.kittenfs.transport.NodeUnreachableException;
 import io.kittenfs.wire.WorkerStatus;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +32,7 @@ public final class ConnectionFaults {
   private static final int CERTAIN = 2;
 
   private final Function<NodeAddress, CompletableFuture<?>> health;
-  private final Supplier<Optional<Instant>> certificateEnd;
+  private final Supplier<List<CertificateEnd>> endingCertificates;
   private final LongSupplier nanoTime;
   private final Duration pause;
   private final Map<Integer, Failure> failures = new ConcurrentHashMap<>();
@@ -51,17 +51,17 @@ public final class ConnectionFaults {
 
   /**
    * @param health asks a worker for its health
-   * @param certificateEnd when the certificate of this master ends, if that is soon
+   * @param endingCertificates those of this master that end soon
    * @param nanoTime a clock for the pauses, as {@link System#nanoTime}
    * @param pause between two requests to a worker
    */
   public ConnectionFaults(
       Function<NodeAddress, CompletableFuture<?>> health,
-      Supplier<Optional<Instant>> certificateEnd,
+      Supplier<List<CertificateEnd>> endingCertificates,
       LongSupplier nanoTime,
       Duration pause) {
     this.health = health;
-    this.certificateEnd = certificateEnd;
+    this.endingCertificates = endingCertificates;
     this.nanoTime = nanoTime;
     this.pause = pause;
     this.lastLook = nanoTime.getAsLong();
@@ -87,9 +87,9 @@ public final class ConnectionFaults {
     return strays.contains(worker);
   }
 
-  /** When the certificate of this master ends, if that is soon. */
-  Optional<Instant> certificateEnd() {
-    return certificateEnd.get();
+  /** The certificates of this master that end soon. */
+  public List<CertificateEnd> endingCertificates() {
+    return endingCertificates.get();
   }
 
   /** Why this master cannot connect to a worker; empty if it can, or if the worker is not up. */

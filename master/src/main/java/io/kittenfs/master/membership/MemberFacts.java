@@ -6,6 +6,7 @@ import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.MemberState;
 import io.kittenfs.model.PeerId;
+import io.kittenfs.tls.CertificateEnd;
 import io.kittenfs.wire.DiskLoad;
 import io.kittenfs.wire.DiskSpace;
 import io.kittenfs.wire.GroupReport;
@@ -238,9 +239,9 @@ public record MemberFacts(
         && reported(Heartbeat::reach).map(list).filter(it -> it.contains(worker)).isPresent();
   }
 
-  /** When its certificate ends, if that is soon; else empty. */
-  public Optional<Instant> certificateEndsAt() {
-    return reported(Heartbeat::certificateEndsAt);
+  /** Its certificates that end soon, as of its last heartbeat. */
+  public List<CertificateEnd> endingCertificates() {
+    return reported(Heartbeat::endingCertificates).orElse(List.of());
   }
 
   /** The version of its program; empty while unknown. */

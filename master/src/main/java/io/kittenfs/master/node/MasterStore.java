@@ -12,6 +12,7 @@ import io.kittenfs.master.events.ClusterEvents;
 import io.kittenfs.master.events.ClusterOverview;
 import io.kittenfs.master.events.EventHistory;
 import io.kittenfs.master.events.StatsHistory;
+import io.kittenfs.master.health.CertificateProblems;
 import io.kittenfs.master.health.ClusterProblems;
 import io.kittenfs.master.health.ConnectionFaults;
 import io.kittenfs.master.health.MasterProblems;
@@ -191,7 +192,8 @@ public final class MasterStore implements Closeable {
       return new MasterReport.Details(
           flags,
           election.role().answersItself() ? directory.down() : Map.of(),
-          parts.figures().ownTraffic());
+          parts.figures().ownTraffic(),
+          connections.endingCertificates());
     }
 
     @Override
@@ -393,6 +395,7 @@ public final class MasterStore implements Closeable {
     boolean hasBadDisk = registry.hasBadDisk();
     files.problem(registry.snapshot(), hasBadDisk).ifPresent(list::add);
     ClusterProblems.addTo(list, before, now, connections, hasBadDisk);
+    CertificateProblems.addTo(list, connections.endingCertificates(), election.peers(), now);
     MasterProblems.addTo(list, election, now, flags);
   }
 

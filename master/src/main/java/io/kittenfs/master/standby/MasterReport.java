@@ -2,6 +2,7 @@ package io.kittenfs.master.standby;
 
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.model.NodeUrl;
+import io.kittenfs.tls.CertificateEnd;
 import io.kittenfs.wire.Traffic;
 import java.time.Instant;
 import java.util.List;
@@ -41,6 +42,16 @@ public record MasterReport(
    * @param flags the settings that must be the same on all masters
    * @param down the workers that are down, as far as it gets their heartbeats
    * @param traffic the requests for keys that it has answered
+   * @param endingCertificates its certificates that end soon; none from 1.2.0
    */
-  public record Details(String flags, Map<Integer, Instant> down, Traffic traffic) {}
+  public record Details(
+      String flags,
+      Map<Integer, Instant> down,
+      Traffic traffic,
+      List<CertificateEnd> endingCertificates) {
+    /** Accepts the reports of 1.2.0. */
+    public Details {
+      endingCertificates = endingCertificates == null ? List.of() : List.copyOf(endingCertificates);
+    }
+  }
 }

@@ -266,6 +266,7 @@ public final class ClusterFactsFixture {
         null,
         null,
         null,
+        null,
         null);
   }
 }

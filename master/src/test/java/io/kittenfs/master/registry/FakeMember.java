@@ -93,6 +93,7 @@ public final class FakeMember {
         null,
         format,
         null,
+        null,
         null);
   }
 

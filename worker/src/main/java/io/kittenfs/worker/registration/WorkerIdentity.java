@@ -10,6 +10,7 @@ import io.kittenfs.model.Member;
 import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.model.PrefixRules;
+import io.kittenfs.tls.CertificateEnd;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.Heartbeat;
 import io.kittenfs.wire.HeartbeatReply;
@@ -305,11 +306,15 @@ public final class WorkerIdentity {
         report.disk(),
         report.traffic(),
         true,
-        report.certificateEndsAt(),
+        report.endingCertificates().stream()
+            .map(CertificateEnd::endsAt)
+            .min(Instant::compareTo)
+            .orElse(null),
         now.starts(),
         Releases.FORMAT,
         report.zone(),
-        report.reach());
+        report.reach(),
+        report.endingCertificates());
   }
 
   /** Whether the reply is from a master that does not have the earlier reports of this process. */

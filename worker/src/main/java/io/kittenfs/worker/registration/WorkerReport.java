@@ -1,13 +1,13 @@
 package io.kittenfs.worker.registration;
 
 import io.kittenfs.model.Member;
+import io.kittenfs.tls.CertificateEnd;
 import io.kittenfs.wire.DiskSpace;
 import io.kittenfs.wire.GroupReport;
 import io.kittenfs.wire.MoveProgress;
 import io.kittenfs.wire.Reach;
 import io.kittenfs.wire.SlotReport;
 import io.kittenfs.wire.Traffic;
-import java.time.Instant;
 import java.util.List;
 
 /**
@@ -20,7 +20,7 @@ import java.util.List;
  * @param version version of its program; null when not reported
  * @param disk how full its disk is; null when not reported
  * @param traffic the requests for keys that it has answered; null when not reported
- * @param certificateEndsAt when its certificate ends, if that is soon; else null
+ * @param endingCertificates those that end soon; null when not reported
  * @param zone its {@code --zone}; null without one
  * @param reach which other members of its groups it can call; null without any
  */
@@ -32,22 +32,23 @@ public record WorkerReport(
     String version,
     DiskSpace disk,
     Traffic traffic,
-    Instant certificateEndsAt,
+    List<CertificateEnd> endingCertificates,
     String zone,
     Reach reach) {
   /** The report of a worker that has no part of a cluster. */
   public static final WorkerReport NONE =
       new WorkerReport(null, null, null, List.of(), null, null, null, null, null, null);
 
-  /** Copies the list. */
+  /** Copies the lists. */
   public WorkerReport {
     groups = List.copyOf(groups);
+    endingCertificates = endingCertificates == null ? List.of() : List.copyOf(endingCertificates);
   }
 
   /** The report of a worker that stops: it no longer answers for any slots. */
   WorkerReport stopping() {
     List<GroupReport> copies = groups.stream().map(GroupReport::withoutSlots).toList();
     return new WorkerReport(
-        null, null, vote, copies, version, disk, traffic, certificateEndsAt, zone, null);
+        null, null, vote, copies, version, disk, traffic, endingCertificates, zone, null);
   }
 }

@@ -1,0 +1,55 @@
+package io.kittenfs.tls;
+
+import io.kittenfs.text.WireName;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * A certificate that ends soon, and on which the connections to a node depend. Immutable.
+ *
+ * @param name the subject of an authority; empty text for the node's own certificate
+ */
+public record CertificateEnd(Place place, String name, Instant endsAt) {
+  private static final Duration SOON = Duration.ofDays(14);
+
+  /** Where a node has a certificate. */
+  public enum Place implements WireName {
+    /** First in {@code --tls-cert}. */
+    OWN,
+    /** Further down in {@code --tls-cert}. */
+    CHAIN,
+    /** In {@code --tls-ca}. */
+    AUTHORITIES
+  }
+
+  /** Checks what arrives from other nodes. */
+  public CertificateEnd {
+    Objects.requireNonNull(place, "place");
+    Objects.requireNonNull(name, "name");
+    Objects.requireNonNull(endsAt, "ends_at");
+  }
+
+  /** The end of a node's own certificate. */
+  public static CertificateEnd ofOwn(Instant end) {
+    return new CertificateEnd(Place.OWN, "", end);
+  }
+
+  /**
+   * The end of a certificate, if that is soon: in less than 14 days, and in less than a quarter of
+   * the time for which it was issued.
+   */
+  static Optional<CertificateEnd> ifSoon(Place place, X509Certificate certificate, Instant now) {
+    Instant end = certificate.getNotAfter().toInstant();
+    Duration quarter = Duration.between(certificate.getNotBefore().toInstant(), end).dividedBy(4);
+    if (!now.plus(SOON).isAfter(end) || !now.plus(quarter).isAfter(end)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        place == Place.OWN
+            ? ofOwn(end)
+            : new CertificateEnd(place, certificate.getSubjectX500Principal().getName(), end));
+  }
+}

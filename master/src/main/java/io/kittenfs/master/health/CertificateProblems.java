@@ -1,0 +1,65 @@
+package io.kittenfs.master.health;
+
+import com.google.common.base.Joiner;
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.SetMultimap;
+import io.kittenfs.master.membership.ClusterFacts;
+import io.kittenfs.master.standby.MasterPeers;
+import io.kittenfs.model.FoundProblem;
+import io.kittenfs.model.ProblemType;
+import io.kittenfs.tls.CertificateEnd;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+
+/** Finds the certificates that end soon: one problem for each, however many nodes have it. */
+public final class CertificateProblems {
+  private CertificateProblems() {}
+
+  /**
+   * Adds them to a list.
+   *
+   * @param own those of this master
+   */
+  public static void addTo(
+      ProblemList.Builder list, List<CertificateEnd> own, MasterPeers peers, ClusterFacts facts) {
+    SetMultimap<CertificateEnd, String> nodes = LinkedHashMultimap.create();
+    own.forEach(end -> nodes.put(end, "the master"));
+    for (MasterPeers.Peer peer : peers.live()) {
+      peer.report()
+          .details()
+          .endingCertificates()
+          .forEach(end -> nodes.put(end, "the master at " + peer.report().url()));
+    }
+    facts
+        .members()
+        .forEach(
+            (index, worker) ->
+                worker.endingCertificates().forEach(end -> nodes.put(end, "worker " + index)));
+    nodes.asMap().forEach((end, names) -> list.add(describe(end, Joiner.on(", ").join(names))));
+  }
+
+  private static FoundProblem describe(CertificateEnd end, String nodes) {
+    Instant time = end.endsAt().truncatedTo(ChronoUnit.SECONDS);
+    String text =
+        switch (end.place()) {
+          case OWN ->
+              "The certificate of %s ends at %s. Then no node or client connects to it."
+                  .formatted(nodes, time);
+          case CHAIN ->
+              "The certificate %s ends at %s. It is in the chain in --tls-cert of %s, to which no node or client connects then."
+                  .formatted(end.name(), time, nodes);
+          case AUTHORITIES ->
+              "The authority %s in --tls-ca ends at %s. Then clients refuse the certificate of %s."
+                  .formatted(end.name(), time, nodes);
+        };
+    String remedy =
+        switch (end.place()) {
+          case OWN -> "Replace its files; a restart is not needed.";
+          case CHAIN -> "Replace those files by ones with a newer chain; a restart is not needed.";
+          case AUTHORITIES ->
+              "Give all nodes and clients a renewed or a new authority. With a new one, then replace the nodes' certificates.";
+        };
+    return new FoundProblem(ProblemType.CERTIFICATE_ENDS, end.toString(), text, remedy);
+  }
+}
