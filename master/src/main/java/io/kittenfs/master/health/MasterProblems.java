@@ -4,10 +4,14 @@ import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.master.standby.Election;
 import io.kittenfs.master.standby.MasterPeers;
+import io.kittenfs.master.standby.MasterReport;
 import io.kittenfs.model.FoundProblem;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.model.ProblemType;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 
 /** The problems of the masters, as {@link ClusterProblems} are those of the workers. */
 public final class MasterProblems {
@@ -16,10 +20,10 @@ public final class MasterProblems {
   /**
    * Adds them to a list, the worst first.
    *
-   * @param flags those of this master that all must share
+   * @param own the settings of this master
    */
   public static void addTo(
-      ProblemList.Builder found, Election election, ClusterFacts facts, String flags) {
+      ProblemList.Builder found, Election election, ClusterFacts facts, SharedSettings own) {
     RegistrySnapshot now = facts.snapshot();
     if (!election.isActing()) {
       found.add(
@@ -52,18 +56,32 @@ public final class MasterProblems {
                             + " with the last worker on its host, or else within half an hour."));
               }
             });
-    peers.live().stream()
-        .filter(peer -> !flags.equals(peer.report().details().flags()))
-        .findFirst()
-        .ifPresent(
-            peer ->
-                found.add(
-                    new FoundProblem(
-                        ProblemType.FLAGS_DIFFER,
-                        FoundProblem.WHOLE,
-                        "The acting master has %s, but the one at %s has %s."
-                            .formatted(flags, peer.url(), peer.report().details().flags()),
-                        "Give all the same settings, or they change with the next takeover.")));
+    compareSettings(found, own, peers, now);
+  }
+
+  private static void compareSettings(
+      ProblemList.Builder found, SharedSettings own, MasterPeers peers, RegistrySnapshot now) {
+    // One master may answer under several names.
+    Map<String, MasterReport.Details> answering = new TreeMap<>();
+    peers.live().forEach(peer -> answering.put(peer.report().url(), peer.report().details()));
+    now.masters().stream()
+        .flatMap(masters -> masters.urls().stream().filter(url -> !url.equals(masters.acting())))
+        .filter(url -> !answering.containsKey(url))
+        .forEach(url -> found.addUnknown(ProblemType.FLAGS_DIFFER, url));
+    answering.forEach(
+        (url, details) -> {
+          List<String> differences =
+              own.differencesOf(new SharedSettings(details.flags(), details.settings()));
+          if (!differences.isEmpty()) {
+            found.add(
+                new FoundProblem(
+                    ProblemType.FLAGS_DIFFER,
+                    url,
+                    "The master at %s differs from the acting one in: %s."
+                        .formatted(url, String.join("; ", differences)),
+                    "Give all machines the same settings. Otherwise they answer differently, or the settings change with the next takeover."));
+          }
+        });
   }
 
   /** A machine that is down is reported once, by its worker. */

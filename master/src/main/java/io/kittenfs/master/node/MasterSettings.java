@@ -3,6 +3,7 @@ package io.kittenfs.master.node;
 import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.log.Fsync;
+import io.kittenfs.master.health.SharedSettings;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.rebalance.RebalanceRules;
 import io.kittenfs.master.standby.JoinSettings;
@@ -75,13 +76,15 @@ public record MasterSettings(
         join);
   }
 
-  /** The flags that should be the same on all masters of a cluster. */
-  String sharedFlags() {
-    return "--keep-deleted=%ds --replace-after=%ds --max-groups=%s --auto-rebalance=%b"
-        .formatted(
-            keepDeleted.toSeconds(),
-            replaceAfter.toSeconds(),
-            maxGroups == RebalanceRules.DEFAULT_GROUPS ? "default" : maxGroups,
-            autoRebalance);
+  /** The settings that must be the same on all masters of a cluster. */
+  public SharedSettings shared() {
+    String flags =
+        "--keep-deleted=%ds --replace-after=%ds --max-groups=%s --auto-rebalance=%b"
+            .formatted(
+                keepDeleted.toSeconds(),
+                replaceAfter.toSeconds(),
+                maxGroups == RebalanceRules.DEFAULT_GROUPS ? "default" : maxGroups,
+                autoRebalance);
+    return SharedSettings.of(flags, http.s3(), http.secret());
   }
 }

@@ -18,6 +18,7 @@ import io.kittenfs.master.health.ConnectionFaults;
 import io.kittenfs.master.health.MasterProblems;
 import io.kittenfs.master.health.MasterStatus;
 import io.kittenfs.master.health.ProblemList;
+import io.kittenfs.master.health.SharedSettings;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.Liveness;
 import io.kittenfs.master.membership.MasterTimes;
@@ -89,7 +90,7 @@ public final class MasterStore implements Closeable {
   private final Job steps;
   private final AdaptiveInterval interval;
   private final Election election;
-  private final String flags;
+  private final SharedSettings shared;
   private final Duration keepDeleted;
 
   /** Keeps a new session from looking like a clear in the events. */
@@ -111,7 +112,7 @@ public final class MasterStore implements Closeable {
     this.queue = new TaskQueue(parts.scheduler(), "master-steps");
     this.steps = queue.job(interval.active(), this::step);
     this.observing = new Mutex(parts.scheduler());
-    this.flags = settings.sharedFlags();
+    this.shared = settings.shared();
     this.keepDeleted = settings.keepDeleted();
     RegistryGroup group = new RegistryGroup(parts.seeds(), parts.client().http());
     registry =
@@ -190,7 +191,8 @@ public final class MasterStore implements Closeable {
     @Override
     public MasterReport.Details details() {
       return new MasterReport.Details(
-          flags,
+          shared.flags(),
+          shared.others(),
           election.role().answersItself() ? directory.down() : Map.of(),
           parts.figures().ownTraffic(),
           connections.endingCertificates());
@@ -396,7 +398,7 @@ public final class MasterStore implements Closeable {
     files.problem(registry.snapshot(), hasBadDisk).ifPresent(list::add);
     ClusterProblems.addTo(list, before, now, connections, hasBadDisk);
     CertificateProblems.addTo(list, connections.endingCertificates(), election.peers(), now);
-    MasterProblems.addTo(list, election, now, flags);
+    MasterProblems.addTo(list, election, now, shared);
   }
 
   /** A short status of the open store, with these problems. */

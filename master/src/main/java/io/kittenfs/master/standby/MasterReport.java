@@ -1,5 +1,6 @@
 package io.kittenfs.master.standby;
 
+import com.google.common.collect.ImmutableMap;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.tls.CertificateEnd;
@@ -39,18 +40,22 @@ public record MasterReport(
   /**
    * What plays no part in elections.
    *
-   * @param flags the settings that must be the same on all masters
+   * @param flags the settings that must be the same on all masters, as far as 1.2.0 compares them
+   * @param settings the others of them, by name; none from 1.2.0
    * @param down the workers that are down, as far as it gets their heartbeats
    * @param traffic the requests for keys that it has answered
    * @param endingCertificates its certificates that end soon; none from 1.2.0
    */
   public record Details(
       String flags,
+      Map<String, String> settings,
       Map<Integer, Instant> down,
       Traffic traffic,
       List<CertificateEnd> endingCertificates) {
     /** Accepts the reports of 1.2.0. */
     public Details {
+      flags = Objects.requireNonNullElse(flags, "");
+      settings = settings == null ? Map.of() : ImmutableMap.copyOf(settings);
       endingCertificates = endingCertificates == null ? List.of() : List.copyOf(endingCertificates);
     }
   }
