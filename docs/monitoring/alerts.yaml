@@ -2,6 +2,15 @@
 groups:
   - name: kittenfs
     rules:
+      # Fires for every type of problem but the warnings. The other alerts come sooner, or name a worker or a bucket.
+      - alert: KittenFSProblem
+        expr: >-
+          max without (instance)
+          (kittenfs_problems{type!~"lock-without-quota|public-uploads|no-read-events|minio-files"}) > 0
+        for: 5m
+        annotations:
+          summary: KittenFS has the problem {{ $labels.type }}.
+          description: Run kittenfs status, which describes it and names the remedy.
       - alert: KittenFSNoMasterActs
         expr: max without (instance) (kittenfs_master_acts) == 0 or absent(kittenfs_master_acts)
         for: 1m
