@@ -29,7 +29,7 @@ class DamagedCopyIT {
   }
 
   /** Changes a record, as if another value had been stored here. */
-  private static void changeRecord(Scenario test, SimulatedDisk disk) throws IOException {
+  static void changeRecord(Scenario test, SimulatedDisk disk) throws IOException {
     try (Database database =
         Database.open(
             disk.copy(GROUP).resolve("db"),

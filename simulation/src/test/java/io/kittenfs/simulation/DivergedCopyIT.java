@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.access.http.GuardedRoutes;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,7 +34,8 @@ class DivergedCopyIT {
   }
 
   /** Stores five objects on two workers, and sets one of them back. Returns the other. */
-  private static int loseFiveObjects(Scenario test, Terms terms) {
+  @CanIgnoreReturnValue
+  static int loseFiveObjects(Scenario test, Terms terms) {
     boolean reusesTerm = terms == Terms.SAME;
     test.journal().allowErrors("has changes that its group lacks", "is wrong: it differs");
     test.fill("before");

@@ -19,6 +19,7 @@ import io.kittenfs.model.NodeUrl;
 import io.kittenfs.raft.FakeLibrary;
 import io.kittenfs.simulation.checks.Reply;
 import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.wire.DiskFault;
 import io.kittenfs.worker.WorkerMachine;
 import io.kittenfs.worker.WorkerSettings;
 import io.kittenfs.worker.WorkerSupervisor;
@@ -39,6 +40,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Masters and their workers on simulated hosts, with a secret and the default settings. */
@@ -65,6 +67,13 @@ public final class SimulatedCluster {
   private final Map<Host, CompletableFuture<String>> refusals = new HashMap<>();
 
   private final List<Host> workers = new ArrayList<>();
+
+  /** The settings of the masters that do not have the usual ones. */
+  private final Map<Host, HttpSettings> changedSettings = new HashMap<>();
+
+  /** What each worker reports of further disks of its process. */
+  private List<DiskFault> furtherFaults = List.of();
+
   private BiConsumer<MoveStep, Scheduler> moves = (step, scheduler) -> {};
   private int disks;
 
@@ -137,9 +146,25 @@ public final class SimulatedCluster {
         .withSecret(Optional.of(GuardedRoutes.CLUSTER));
   }
 
+  private HttpSettings httpOfMaster(Host host) {
+    return changedSettings.getOrDefault(host, http(host).withS3(SimulatedReceiver.SETTINGS));
+  }
+
+  /** Restarts a master with other settings. */
+  void reconfigure(Host master, UnaryOperator<HttpSettings> change) {
+    stop(master);
+    changedSettings.put(master, change.apply(httpOfMaster(master)));
+    master.start();
+  }
+
+  /** Lets the workers report a fault of a further disk, since a simulated process has only one. */
+  void reportFurtherDisk(DiskFault fault) {
+    furtherFaults = List.of(fault);
+  }
+
   private MasterSettings masterSettings(Host host) {
     return new MasterSettings(
-        http(host).withS3(SimulatedReceiver.SETTINGS),
+        httpOfMaster(host),
         host.disk().data(),
         EngineChoice.AUTO,
         Fsync.ALWAYS,
@@ -173,6 +198,8 @@ public final class SimulatedCluster {
 
   private WorkerMachine workerMachine(Host host, Machine machine) {
     SimulatedDisk disk = host.disk();
+    LocalWorkers local = new LocalWorkers();
+    local.addDisks(() -> furtherFaults);
     return new WorkerMachine(
         machine,
         (settings, addresses, scheduler) ->
@@ -187,7 +214,7 @@ public final class SimulatedCluster {
                 }),
         disk,
         (step, slot) -> moves.accept(step, machine.scheduler()),
-        new LocalWorkers());
+        local);
   }
 
   private Closeable startMaster(Host host, Machine machine) throws IOException {

@@ -15,7 +15,6 @@ import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
-import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
 import java.time.InstantSource;
@@ -39,8 +38,8 @@ import picocli.CommandLine;
  * calling task sends its requests one at a time. Virtual time stands still in between.
  */
 record SimulatedCommands(SimulatedClient client, NodeUrl node, String token, InstantSource clock) {
-  /** How a command has ended, and what it has printed on standard error. */
-  record Ended(int exitCode, String messages) {}
+  /** How a command has ended, and what it has printed on standard error and on standard output. */
+  record Ended(int exitCode, String messages, String output) {}
 
   private static final ImmutableList<String> RESPONSE_FIELDS =
       ImmutableList.<String>builder()
@@ -64,6 +63,7 @@ record SimulatedCommands(SimulatedClient client, NodeUrl node, String token, Ins
     BlockingQueue<Runnable> requests = new LinkedBlockingQueue<>();
     Interceptor network =
         chain -> CompletableFuture.supplyAsync(() -> send(chain.request()), requests::add).join();
+    StringWriter messages = new StringWriter();
     StringWriter output = new StringWriter();
     CommandLine line =
         Main.commandLine(
@@ -77,8 +77,8 @@ record SimulatedCommands(SimulatedClient client, NodeUrl node, String token, Ins
                         CompletableFuture.runAsync(() -> client.pause(pause), requests::add)
                             .join()),
                 arguments[0])
-            .setOut(new PrintWriter(Writer.nullWriter()))
-            .setErr(new PrintWriter(output, true));
+            .setOut(new PrintWriter(output, true))
+            .setErr(new PrintWriter(messages, true));
     CompletableFuture<Integer> exitCode =
         CompletableFuture.supplyAsync(
             () -> line.execute(arguments), task -> new Thread(task).start());
@@ -86,7 +86,7 @@ record SimulatedCommands(SimulatedClient client, NodeUrl node, String token, Ins
     while (!exitCode.isDone()) {
       Uninterruptibles.takeUninterruptibly(requests).run();
     }
-    return new Ended(exitCode.join(), output.toString());
+    return new Ended(exitCode.join(), messages.toString(), output.toString());
   }
 
   private Response send(Request request) {

@@ -50,7 +50,7 @@ final class SimulatedDisk implements FileSystems {
   private Optional<Fault> fault = Optional.empty();
 
   /** The error for new files, while the open databases can still write. */
-  private Optional<String> fileError = Optional.empty();
+  private Optional<IOException> fileError = Optional.empty();
 
   /** The process that has opened it last. */
   private SimulatedProcess user;
@@ -144,7 +144,12 @@ final class SimulatedDisk implements FileSystems {
 
   /** Fails new files with an error until {@link #repair}. The open databases go on. */
   void refuseFiles(String error) {
-    fileError = Optional.of(error);
+    refuseFiles(new IOException(error));
+  }
+
+  /** The same with this failure. */
+  void refuseFiles(IOException failure) {
+    fileError = Optional.of(failure);
   }
 
   void repair() {
@@ -188,7 +193,7 @@ final class SimulatedDisk implements FileSystems {
       throw new TrialWrite.FullException(null);
     }
     if (fileError.isPresent()) {
-      throw new IOException(fileError.get());
+      throw fileError.get();
     }
     requireWritable();
   }
