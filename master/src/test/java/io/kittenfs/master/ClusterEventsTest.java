@@ -12,6 +12,7 @@ import io.kittenfs.master.registry.ChangeRebalance;
 import io.kittenfs.master.registry.Drain;
 import io.kittenfs.master.registry.Rebalance;
 import io.kittenfs.model.SlotRange;
+import io.kittenfs.wire.RebalanceStatus;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -183,7 +184,7 @@ class ClusterEventsTest {
     drained.apply(new Drain(2, true, new TreeSet<>(Set.of(0, 1)), Instant.EPOCH));
     Rebalance ended =
         new Rebalance(
-            Rebalance.State.IDLE,
+            RebalanceStatus.State.IDLE,
             new TreeSet<>(),
             List.of(),
             4321,

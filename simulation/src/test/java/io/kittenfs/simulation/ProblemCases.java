@@ -16,6 +16,7 @@ import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.model.EventRule;
 import io.kittenfs.model.ProblemType;
 import io.kittenfs.model.PublicPrefixes;
+import io.kittenfs.model.Setting;
 import io.kittenfs.model.SettingsChange;
 import io.kittenfs.s3.rules.NotificationConfiguration;
 import io.kittenfs.simulation.SimulatedDisk.Fault;
@@ -268,7 +269,9 @@ final class ProblemCases {
     add(ProblemType.LOCK_WITHOUT_QUOTA, test -> createBucket(test, "lock_days=1"));
     List<String> whole = List.of(BUCKET + "/");
     PublicPrefixes uploads = new PublicPrefixes(List.of(), List.of(), whole, List.of());
-    add(ProblemType.PUBLIC_UPLOADS, test -> change(test, SettingsChange.of(BUCKET).open(uploads)));
+    add(
+        ProblemType.PUBLIC_UPLOADS,
+        test -> change(test, SettingsChange.of(BUCKET).set(Setting.PUBLIC_FOLDERS, uploads)));
     String reads = "<Event>" + EventRule.READS + "</Event><Queue>";
     add(
         ProblemType.NO_READ_EVENTS,
@@ -280,12 +283,12 @@ final class ProblemCases {
     add(
         ProblemType.EVENTS_LOST,
         test -> {
+          // A master reads the limit when it starts.
+          test.cluster().network().receiver().setMaxWaiting(0);
+          crashMaster(test, 0);
+          test.cluster().master().start();
+          test.awaitReady();
           deleteWhileReceiverIsDown(test);
-          new Operator(test.cluster(), 0, Duration.ZERO).letPass(Duration.ofDays(9));
-          for (Host node : test.cluster().nodes()) {
-            test.cluster().crash(node, true);
-            node.start();
-          }
         });
   }
 
@@ -298,7 +301,7 @@ final class ProblemCases {
 
   private static void setRule(Scenario test, String xml) {
     List<EventRule> rules = NotificationConfiguration.parse(xml.getBytes(StandardCharsets.UTF_8));
-    change(test, SettingsChange.of(BUCKET).events(rules));
+    change(test, SettingsChange.of(BUCKET).set(Setting.EVENTS, rules));
   }
 
   private static void change(Scenario test, SettingsChange change) {

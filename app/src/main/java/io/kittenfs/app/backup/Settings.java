@@ -8,11 +8,11 @@ import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.client.internal.Transport;
 import io.kittenfs.error.ErrorCode;
-import io.kittenfs.master.registry.RestoreSettings;
 import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.Gap;
 import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.model.Setting;
+import io.kittenfs.wire.backup.RestoreReport;
 import io.kittenfs.wire.backup.SavedSettings;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -78,7 +78,7 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
     Optional<SavedSettings> rest = saved.afterKeys();
     try {
       if (rest.isPresent()) {
-        RestoreSettings.Report planned = send(rest.get(), isForced, true);
+        RestoreReport planned = send(rest.get(), isForced, true);
         if (!planned.needsForce().isEmpty()) {
           tell(planned, true, messages);
           rest = Optional.empty();
@@ -135,7 +135,7 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
           Maps.filterKeys(
               keys.read(Call.of("GET", "/settings:backup"), SettingsDocument.class).withVersions(),
               gaps::containsKey);
-      RestoreSettings.Report unused =
+      RestoreReport unused =
           send(
               new SavedSettings(
                   null,
@@ -157,14 +157,14 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
     }
   }
 
-  private RestoreSettings.Report send(Object settings, boolean isForced, boolean isDryRun)
+  private RestoreReport send(Object settings, boolean isForced, boolean isDryRun)
       throws IOException {
     Call call =
         Transport.post("/settings:restore", settings).with("force", Boolean.toString(isForced));
-    return keys.read(isDryRun ? call.with("dry_run", true) : call, RestoreSettings.Report.class);
+    return keys.read(isDryRun ? call.with("dry_run", true) : call, RestoreReport.class);
   }
 
-  private void tell(RestoreSettings.Report report, boolean isDryRun, PrintWriter messages) {
+  private void tell(RestoreReport report, boolean isDryRun, PrintWriter messages) {
     List<String> restored = report.restored();
     if (!restored.isEmpty()) {
       messages.println(
@@ -176,7 +176,7 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
       omissions.add(String.join(", ", waiting) + " (the store is in use; --settings adds them)");
     }
     omissions.addAll(report.leftOut());
-    for (RestoreSettings.Failure failure : report.failed()) {
+    for (RestoreReport.Failure failure : report.failed()) {
       failures.add(failure.name(), failure.detail() + " Then repeat this with --settings.");
       omissions.add(failure.name());
     }

@@ -4,11 +4,10 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.api.ClusterStatus;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.error.ErrorCode;
-import io.kittenfs.master.rebalance.RebalanceStatus;
-import io.kittenfs.master.registry.Rebalance;
 import io.kittenfs.model.Group;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.wire.GroupSummary;
+import io.kittenfs.wire.RebalanceStatus;
 import io.kittenfs.wire.WorkerStatus;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -63,7 +62,7 @@ record ClusterWork(RemoteKeys cluster, PrintWriter messages) {
   }
 
   private static boolean isRunning(RebalanceStatus rebalance) {
-    return rebalance.state() == Rebalance.State.RUNNING;
+    return rebalance.state() == RebalanceStatus.State.RUNNING;
   }
 
   private <T> T read(String path, Class<T> type) throws IOException {
@@ -99,7 +98,7 @@ record ClusterWork(RemoteKeys cluster, PrintWriter messages) {
     for (RebalanceStatus rebalance = read("/rebalance", RebalanceStatus.class);
         !goal.isReached(rebalance);
         rebalance = read("/rebalance", RebalanceStatus.class)) {
-      if (rebalance.state() == Rebalance.State.STOPPED) {
+      if (rebalance.state() == RebalanceStatus.State.STOPPED) {
         throw new CommandFailure(
             "Somebody has stopped the moves. kittenfs cluster rebalance continues them.");
       }
@@ -186,6 +185,8 @@ record ClusterWork(RemoteKeys cluster, PrintWriter messages) {
   /** Spreads the slots by the sizes of the disks. */
   void rebalance() throws IOException {
     cluster.ask(Call.of("POST", "/rebalance"));
-    await(rebalance -> rebalance.state() == Rebalance.State.IDLE && rebalance.members().isEmpty());
+    await(
+        rebalance ->
+            rebalance.state() == RebalanceStatus.State.IDLE && rebalance.members().isEmpty());
   }
 }

@@ -13,11 +13,11 @@ import io.kittenfs.client.KittenClient;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.client.internal.Transport;
 import io.kittenfs.error.ErrorCode;
-import io.kittenfs.master.registry.RestoreSettings;
 import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.Setting;
 import io.kittenfs.wire.KvProtocol;
+import io.kittenfs.wire.backup.RestoreReport;
 import io.kittenfs.wire.backup.SavedSettings;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -244,14 +244,14 @@ public final class MinioImport {
     PrefixRules rules =
         PrefixRules.NONE.with(
             new TreeMap<>(Maps.transformValues(survey.buckets, part::apply)), begun);
-    RestoreSettings.Report report =
+    RestoreReport report =
         keys.read(
             Transport.post(
                     "/settings:restore",
                     new SavedSettings(null, rules.open(), rules.expiries(), rules.further(), added))
                 .with("force", true)
                 .with("dry_run", Boolean.toString(isDryRun)),
-            RestoreSettings.Report.class);
+            RestoreReport.class);
     Stream.concat(
             report.leftOut().stream(),
             report.failed().stream().map(it -> it.name() + ": " + it.detail()))

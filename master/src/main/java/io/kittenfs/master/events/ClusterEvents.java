@@ -13,6 +13,7 @@ import io.kittenfs.model.PeerId;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.text.WireName;
 import io.kittenfs.wire.DiskSpace;
+import io.kittenfs.wire.RebalanceStatus;
 import io.kittenfs.wire.WorkerStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -310,7 +311,7 @@ public final class ClusterEvents {
       info(
           "rebalance-ended",
           "The rebalance {}: {} of {} slots moved, {} bytes in {} s",
-          rebalance.state() == Rebalance.State.STOPPED ? "was stopped" : "ended",
+          rebalance.state() == RebalanceStatus.State.STOPPED ? "was stopped" : "ended",
           rebalance.done(now.facts().table()),
           rebalance.planned(),
           now.bytesMoved(),

@@ -10,6 +10,7 @@ import io.kittenfs.model.Group;
 import io.kittenfs.model.MemberState;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.wire.GroupReport;
+import io.kittenfs.wire.RebalanceStatus;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -88,7 +89,8 @@ sealed interface NextStep {
     boolean due =
         rebalance.isRunning()
             ? isPlanSpent(facts, automatic)
-            : rebalance.state() == Rebalance.State.IDLE && (automatic || hasSlotsToDrain(facts));
+            : rebalance.state() == RebalanceStatus.State.IDLE
+                && (automatic || hasSlotsToDrain(facts));
     return due ? new Plan() : new Wait();
   }
 

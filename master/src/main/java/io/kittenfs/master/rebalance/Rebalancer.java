@@ -26,6 +26,7 @@ import io.kittenfs.tasks.Mutex;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.GroupRecovery;
 import io.kittenfs.wire.MoveProgress;
+import io.kittenfs.wire.RebalanceStatus;
 import io.kittenfs.wire.ReplicaContents;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -171,7 +172,7 @@ public final class Rebalancer {
     if (moves.isEmpty()) {
       balanced = considered;
       if (rebalance.isRunning()) {
-        change(rebalance, rebalance.ended(Rebalance.State.IDLE, now));
+        change(rebalance, rebalance.ended(RebalanceStatus.State.IDLE, now));
       }
       return;
     }
@@ -284,7 +285,8 @@ public final class Rebalancer {
     deciding.run(
         () ->
             change(
-                rebalance -> rebalance.ended(Rebalance.State.STOPPED, settings.clock().instant())));
+                rebalance ->
+                    rebalance.ended(RebalanceStatus.State.STOPPED, settings.clock().instant())));
   }
 
   /**

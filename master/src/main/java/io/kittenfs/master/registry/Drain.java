@@ -3,6 +3,7 @@ package io.kittenfs.master.registry;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.model.Group;
+import io.kittenfs.wire.RebalanceStatus;
 import java.time.Instant;
 import java.util.SortedSet;
 
@@ -20,7 +21,7 @@ public record Drain(int index, boolean draining, SortedSet<Integer> available, I
   @Override
   public Applied<Void> applyTo(RegistrySnapshot before) {
     MemberRecord member = before.requireWorker(index);
-    boolean isToGoOn = draining && before.rebalance().state() == Rebalance.State.STOPPED;
+    boolean isToGoOn = draining && before.rebalance().state() == RebalanceStatus.State.STOPPED;
     if (member.draining() == draining && !isToGoOn) {
       return before.answer(null);
     }

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.kittenfs.master.plan.Move;
 import io.kittenfs.model.SlotTable;
-import io.kittenfs.text.WireName;
+import io.kittenfs.wire.RebalanceStatus.State;
 import java.time.Instant;
 import java.util.List;
 import java.util.SortedSet;
@@ -38,16 +38,6 @@ public record Rebalance(
   /** The state before the first rebalance. */
   public static final Rebalance NONE =
       new Rebalance(State.IDLE, new TreeSet<>(), List.of(), 0, null, null, false);
-
-  /** Whether slots move. */
-  public enum State implements WireName {
-    /** No slots need to move. */
-    IDLE,
-    /** Slots are moving, or will move. */
-    RUNNING,
-    /** It was stopped by a request. It stays stopped until it is started, or the workers change. */
-    STOPPED;
-  }
 
   /** Copies the lists. */
   public Rebalance {

@@ -9,6 +9,8 @@ import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.PublicPrefixes;
 import io.kittenfs.model.Setting;
 import io.kittenfs.model.Versioning;
+import io.kittenfs.wire.backup.RestoreReport;
+import io.kittenfs.wire.backup.RestoreReport.Failure;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +39,7 @@ public record RestoreSettings(
     boolean mayChange,
     boolean isForced,
     Instant time)
-    implements RegistryCommand<RestoreSettings.Report> {
+    implements RegistryCommand<RestoreReport> {
 
   /**
    * The tokens of a cluster at one time.
@@ -55,34 +57,6 @@ public record RestoreSettings(
     }
   }
 
-  /** Something that the cluster has refused. */
-  public record Failure(String name, String detail) {}
-
-  /**
-   * Names each token and rule, unless the cluster had it already.
-   *
-   * @param needsForce not restored, because the cluster is in use
-   * @param leftOut not restored, because the cluster has changed them since; each with the reason
-   */
-  public record Report(
-      List<String> restored, List<String> needsForce, List<String> leftOut, List<Failure> failed) {
-    /** The same with something more that is left out. */
-    public Report leavingOut(String what) {
-      return new Report(restored, needsForce, concat(leftOut, List.of(what)), failed);
-    }
-
-    /** The same with further failures, which matter only if the cluster was to change. */
-    public Report with(List<Failure> others, boolean mayChange) {
-      return mayChange
-          ? new Report(restored, needsForce, leftOut, concat(failed, others))
-          : new Report(
-              restored,
-              concat(needsForce, others.stream().map(Failure::name).toList()),
-              leftOut,
-              failed);
-    }
-  }
-
   /** What reports call a setting of a bucket. */
   public static String nameOf(Setting<?> setting, String bucket) {
     return setting.label() + " of the bucket " + bucket;
@@ -94,7 +68,7 @@ public record RestoreSettings(
   }
 
   @Override
-  public Applied<Report> applyTo(RegistrySnapshot now) {
+  public Applied<RestoreReport> applyTo(RegistrySnapshot now) {
     List<String> ofTokens = new ArrayList<>();
     List<String> ofRules = new ArrayList<>();
     List<String> leftOut = new ArrayList<>();
@@ -133,7 +107,7 @@ public record RestoreSettings(
                   after.rules(), after.rules().withPolicies(policies, time), false));
     }
     return after.answer(
-        new Report(restored, needsForce, leftOut, List.of()).with(failed, mayChange));
+        new RestoreReport(restored, needsForce, leftOut, List.of()).with(failed, mayChange));
   }
 
   private TokenRow tokensAfter(

@@ -24,12 +24,11 @@ import io.kittenfs.master.node.MasterNode;
 import io.kittenfs.master.node.MasterStore;
 import io.kittenfs.master.node.ProblemWatch;
 import io.kittenfs.master.rebalance.MissingReplicas;
-import io.kittenfs.master.rebalance.RebalanceStatus;
-import io.kittenfs.master.registry.Rebalance;
 import io.kittenfs.model.MemberState;
 import io.kittenfs.model.SpaceUse;
 import io.kittenfs.wire.CacheStats;
 import io.kittenfs.wire.DiskSpace;
+import io.kittenfs.wire.RebalanceStatus;
 import io.kittenfs.wire.UsageStats;
 import io.kittenfs.wire.WorkerStatus;
 import java.io.IOException;
@@ -330,7 +329,7 @@ public final class AdminRoutes {
   private Figures figures(MasterStore store) {
     ClusterFacts facts = store.facts();
     RebalanceStatus rebalance = store.rebalancer().status();
-    boolean moves = rebalance.state() == Rebalance.State.RUNNING;
+    boolean moves = rebalance.state() == RebalanceStatus.State.RUNNING;
     BucketWatch.Figures usage = buckets.figures();
     ProblemList list = problems.now();
     Stats stats = stats(store, store.status(list));

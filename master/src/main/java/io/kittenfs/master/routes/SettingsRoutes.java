@@ -19,14 +19,14 @@ import io.kittenfs.master.notify.Notifier;
 import io.kittenfs.master.registry.RegistryCommand;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.master.registry.RestoreSettings;
-import io.kittenfs.master.registry.RestoreSettings.Failure;
-import io.kittenfs.master.registry.RestoreSettings.Report;
 import io.kittenfs.master.registry.RestoreSettings.SavedTokens;
 import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.Setting;
 import io.kittenfs.wire.ClusterView;
 import io.kittenfs.wire.WireJson;
+import io.kittenfs.wire.backup.RestoreReport;
+import io.kittenfs.wire.backup.RestoreReport.Failure;
 import io.kittenfs.wire.backup.SavedSettings;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -109,8 +109,8 @@ public record SettingsRoutes(
             isForced,
             node.now());
     RegistrySnapshot before = snapshot();
-    RegistryCommand.Applied<Report> planned = command.applyTo(before);
-    Report report = planned.answer();
+    RegistryCommand.Applied<RestoreReport> planned = command.applyTo(before);
+    RestoreReport report = planned.answer();
     if (!isDryRun && planned.state() != before) {
       report = notifier.change(command, () -> nodes.change(node, command));
       rulesChanged.run();

@@ -19,6 +19,7 @@ import io.kittenfs.model.SlotRange;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.wire.GroupOrder;
 import io.kittenfs.wire.GroupReport;
+import io.kittenfs.wire.RebalanceStatus;
 import io.kittenfs.wire.SlotReport;
 import java.time.Duration;
 import java.time.Instant;
@@ -98,7 +99,7 @@ class DissolvedGroupsTest {
     Rebalance running = cluster.snapshot().rebalance();
     boolean ended =
         cluster.apply(
-            new ChangeRebalance(running, running.ended(Rebalance.State.IDLE, Instant.EPOCH)));
+            new ChangeRebalance(running, running.ended(RebalanceStatus.State.IDLE, Instant.EPOCH)));
     assertThat(ended).isTrue();
   }
 

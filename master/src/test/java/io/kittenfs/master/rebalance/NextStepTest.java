@@ -10,6 +10,7 @@ import io.kittenfs.master.registry.ChangeRebalance;
 import io.kittenfs.master.registry.Rebalance;
 import io.kittenfs.master.registry.Remove;
 import io.kittenfs.model.SlotTable;
+import io.kittenfs.wire.RebalanceStatus;
 import io.kittenfs.wire.SlotReport;
 import java.time.Duration;
 import java.time.Instant;
@@ -135,7 +136,8 @@ class NextStepTest {
     bootstrapAndClaim();
     Rebalance before = cluster.snapshot().rebalance();
     boolean unused =
-        cluster.apply(new ChangeRebalance(before, before.ended(Rebalance.State.STOPPED, NOW)));
+        cluster.apply(
+            new ChangeRebalance(before, before.ended(RebalanceStatus.State.STOPPED, NOW)));
     assertThat(next(true)).isEqualTo(WAIT);
   }
 

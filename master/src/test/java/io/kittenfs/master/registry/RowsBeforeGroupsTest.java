@@ -8,6 +8,7 @@ import io.kittenfs.model.Group;
 import io.kittenfs.model.Member;
 import io.kittenfs.model.PeerId;
 import io.kittenfs.model.SlotTable;
+import io.kittenfs.wire.RebalanceStatus;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -71,7 +72,7 @@ class RowsBeforeGroupsTest {
         "{'state':'running','workers':[0,1,2],'moves':[[5,0,2],[6,1,2]],'moves_before':3,"
             + "'started_at':'1970-01-01T00:00:00Z','ended_at':null}",
         new Rebalance(
-            Rebalance.State.RUNNING,
+            RebalanceStatus.State.RUNNING,
             new TreeSet<>(List.of(0, 1, 2)),
             List.of(new Move(5, 0, 2), new Move(6, 1, 2)),
             3,

@@ -8,6 +8,7 @@ import io.kittenfs.master.plan.Move;
 import io.kittenfs.model.SlotRange;
 import io.kittenfs.model.SlotTable;
 import io.kittenfs.wire.ClusterView;
+import io.kittenfs.wire.RebalanceStatus;
 import io.kittenfs.wire.RejectionReason;
 import java.time.Instant;
 import java.util.List;
@@ -346,14 +347,14 @@ class SlotRulesTest {
   void aJoinWakesARebalanceThatWasStopped() {
     bootstrapAndClaim();
     Rebalance stopped =
-        Rebalance.NONE.requested(SlotTable.EMPTY, NOW).ended(Rebalance.State.STOPPED, NOW);
+        Rebalance.NONE.requested(SlotTable.EMPTY, NOW).ended(RebalanceStatus.State.STOPPED, NOW);
     master.apply(new ChangeRebalance(Rebalance.NONE, stopped));
     zero.restart();
     zero.register(master);
-    assertThat(master.rebalance().state()).isEqualTo(Rebalance.State.STOPPED);
+    assertThat(master.rebalance().state()).isEqualTo(RebalanceStatus.State.STOPPED);
 
     two.register(master);
-    assertThat(master.rebalance().state()).isEqualTo(Rebalance.State.IDLE);
+    assertThat(master.rebalance().state()).isEqualTo(RebalanceStatus.State.IDLE);
   }
 
   @Test

@@ -1,11 +1,10 @@
-package io.kittenfs.master.rebalance;
+package io.kittenfs.wire;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import io.kittenfs.master.registry.Rebalance;
-import io.kittenfs.wire.MoveProgress;
+import io.kittenfs.text.WireName;
 import java.time.Instant;
 import java.util.List;
 
@@ -30,7 +29,7 @@ import java.util.List;
  * @param members planned changes of the members of replicated groups; omitted when there are none
  */
 public record RebalanceStatus(
-    Rebalance.State state,
+    State state,
     String waitingFor,
     @JsonProperty("short") @JsonInclude(JsonInclude.Include.NON_NULL) String missing,
     Instant startedAt,
@@ -71,4 +70,14 @@ public record RebalanceStatus(
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record MemberChange(
       int group, Integer add, Integer remove, Long lacks, Long missingBlobs, String problem) {}
+
+  /** Whether slots move. */
+  public enum State implements WireName {
+    /** No slots need to move. */
+    IDLE,
+    /** Slots are moving, or will move. */
+    RUNNING,
+    /** It was stopped by a request. It stays stopped until it is started, or the workers change. */
+    STOPPED;
+  }
 }

@@ -1,0 +1,37 @@
+package io.kittenfs.wire.backup;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The answer to {@code POST /settings:restore}. Names each token and rule, unless the cluster had
+ * it already.
+ *
+ * @param needsForce not restored, because the cluster is in use
+ * @param leftOut not restored, because the cluster has changed them since; each with the reason
+ */
+public record RestoreReport(
+    List<String> restored, List<String> needsForce, List<String> leftOut, List<Failure> failed) {
+  /** The same with something more that is left out. */
+  public RestoreReport leavingOut(String what) {
+    return new RestoreReport(restored, needsForce, concat(leftOut, List.of(what)), failed);
+  }
+
+  /** The same with further failures, which matter only if the cluster was to change. */
+  public RestoreReport with(List<Failure> others, boolean mayChange) {
+    return mayChange
+        ? new RestoreReport(restored, needsForce, leftOut, concat(failed, others))
+        : new RestoreReport(
+            restored,
+            concat(needsForce, others.stream().map(Failure::name).toList()),
+            leftOut,
+            failed);
+  }
+
+  /** Something that the cluster has refused. */
+  public record Failure(String name, String detail) {}
+
+  private static <T> List<T> concat(List<T> first, List<T> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
+  }
+}
