@@ -338,7 +338,7 @@ final class IdentityProvider {
         // The library would overflow, and take such a time for the past.
         if (Objects.requireNonNullElse(signed.getPayload().toJSONObject(), Map.of()).get(time)
                 instanceof Number seconds
-            && Math.abs(seconds.doubleValue()) > Long.MAX_VALUE / 2_000) {
+            && Math.abs(seconds.doubleValue()) > Long.MAX_VALUE / 2_000.0) {
           throw new BadJOSEException("its " + time + " is no time.");
         }
       }
