@@ -10,7 +10,7 @@ import java.util.List;
 /** The part of a queue that one group has. */
 final class QueueInGroup implements EventSource {
   /** After a crash, the receiver may get so many events again. */
-  private static final int PAGE_EVENTS = 100;
+  private static final int PAGE_EVENTS = EventRequest.MAX_EVENTS;
 
   private final GroupFeeds feeds;
   private final int group;
