@@ -98,7 +98,10 @@ public final class Main {
     return commandLine(context, commands(context));
   }
 
-  /** The same for one run. Reading the flags of all other commands would delay its start. */
+  /**
+   * The command line for one run. If the named command exists, no other is built, because reading
+   * the flags of all commands would delay the start.
+   */
   public static CommandLine commandLine(CommandContext context, String command) {
     Map<String, Supplier<Object>> commands = commands(context);
     if (commands.containsKey(command) && !command.equals(COMPLETION)) {
@@ -106,7 +109,8 @@ public final class Main {
     }
     CommandLine all = commandLine(context, commands);
     CommandLine named = all.getSubcommands().get(command);
-    // Clients take names of files, which may begin with @. For others it names a file of flags.
+    // Client commands take file names, which may begin with @. For the other commands, @FILE names
+    // a file of flags.
     return all.setExpandAtFiles(
         named == null
             || !(named.getCommand() instanceof ClientCommand
@@ -125,11 +129,11 @@ public final class Main {
     all.registerConverter(Since.class, new Since.Converter(context));
     all.getHelpSectionMap()
         .put(CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST, new CommandGroups());
-    // Only subcommands that exist get a handler.
+    // Picocli passes a handler only to the subcommands that exist when it is set, so set it again.
     return all.setParameterExceptionHandler(all.getParameterExceptionHandler());
   }
 
-  /** By name, in the order of the help. */
+  /** The factories of the commands by name, in the order of the help. */
   private static Map<String, Supplier<Object>> commands(CommandContext context) {
     Map<String, String> environment = context.environment();
     Map<String, Supplier<Object>> all = new LinkedHashMap<>();
@@ -162,13 +166,13 @@ public final class Main {
     all.put("start", () -> ofNodes(new Start(environment), environment));
     all.put("down", () -> ofNodes(new Down(environment), environment));
     all.put("demo", () -> new Demo(environment));
-    // No method reference: one to a class as old as picocli crashes Java 25 when it writes its AOT
-    // cache.
+    // A lambda, because a method reference to a class file as old as picocli's crashes Java 25 when
+    // it writes its AOT cache.
     all.put(COMPLETION, () -> new AutoComplete.GenerateCompletion());
     return all;
   }
 
-  /** A command whose flags have variables. */
+  /** The command line of a command whose flags can also be set by environment variables. */
   private static CommandLine ofNodes(Object command, Map<String, String> environment) {
     return NodeOptions.commandLine(command, new EnvironmentDefaults(environment, Map.of()));
   }

@@ -41,8 +41,8 @@ import okhttp3.RequestBody;
 import okhttp3.Response;
 
 /**
- * The load from which Java learns for its AOT cache: three machines with TLS and three copies,
- * under {@code /kv} and S3. They share this process, so that it sees the work of leaders and of
+ * The workload that trains Java's AOT cache: three machines with TLS and three copies, used through
+ * {@code /kv} and S3. They share this process, so that the cache covers the work of leaders and of
  * followers.
  */
 final class TrainingRun {
@@ -52,7 +52,7 @@ final class TrainingRun {
   private static final int MACHINES = 3;
   private static final int CLIENTS = 24;
 
-  /** So many of them use S3. */
+  /** How many of the clients use S3. */
   private static final int S3_CLIENTS = 6;
 
   private static final String S3_USER = "training";
@@ -68,7 +68,7 @@ final class TrainingRun {
     this.directory = directory;
   }
 
-  /** Runs the load if it is asked for. Its machines stop with the process. */
+  /** Runs the training if a system property asks for it. The machines stop with the process. */
   static void ifRequested() {
     if ("commands".equals(System.getProperty("kittenfs.rehearsal"))) {
       rehearseCommands();
@@ -84,7 +84,7 @@ final class TrainingRun {
     }
   }
 
-  /** Loads the classes of everyday commands, and those of TLS, for their archive. */
+  /** Loads the classes of everyday commands and of TLS, so that they get into the class archive. */
   private static void rehearseCommands() {
     String copy = System.getProperty("java.io.tmpdir") + "/cat";
     for (String line :
@@ -197,7 +197,7 @@ final class TrainingRun {
     return directory.resolve(Integer.toString(port));
   }
 
-  /** Asks as curl does: over HTTP/1.1, with the key in the path. */
+  /** Sends requests as curl does: over HTTP/1.1, with the key in the path. */
   private void use(OkHttpClient http, int port, Random random, long end) {
     while (System.nanoTime() - end < 0) {
       Request.Builder request =
@@ -213,7 +213,8 @@ final class TrainingRun {
       try (Response answer = http.newCall(request.build()).execute()) {
         byte[] unused = answer.body().bytes();
       } catch (IOException e) {
-        // A slow machine may need an election, which is worth learning, too.
+        // A request may fail during an election on a slow machine. That code is worth training,
+        // too.
       }
     }
   }
@@ -225,7 +226,8 @@ final class TrainingRun {
       try {
         objects.add(s3.storeAndRead(random) ? 1 : 0);
       } catch (IOException e) {
-        // As above.
+        // A request may fail during an election on a slow machine. That code is worth training,
+        // too.
       }
     }
   }

@@ -258,7 +258,10 @@ public final class Background {
     }
   }
 
-  /** Whether a node does not run. A process has no command line while it begins. */
+  /**
+   * Whether a node does not run. Checks twice, because a process has no command line while it
+   * starts.
+   */
   private static boolean isGone(BackgroundNode node) throws IOException {
     if (node.process().isPresent()) {
       return false;
@@ -305,15 +308,15 @@ public final class Background {
   }
 
   /**
-   * Stops running nodes, first the workers. These stop at the same time, because each waits until
-   * others lead its groups.
+   * Stops running nodes, the workers first. The workers stop at the same time, because each waits
+   * until others lead its groups.
    */
   void stop(List<BackgroundNode> nodes) throws IOException {
     for (String role : List.of("worker", "master")) {
       Map<BackgroundNode, ProcessHandle> stopping = new LinkedHashMap<>();
       for (BackgroundNode node : nodes) {
         Optional<ProcessHandle> running = node.process();
-        // Otherwise it ended by itself meanwhile.
+        // A node without a process has ended by itself meanwhile.
         if (node.role().equals(role) && running.isPresent()) {
           stopping.put(node, running.get());
           beginToStop(node, running.get());
@@ -327,7 +330,8 @@ public final class Background {
 
   private void beginToStop(BackgroundNode node, ProcessHandle process) throws IOException {
     if (!process.supportsNormalTermination()) {
-      // Windows can only kill a process. With its store closed, the node answers what it has begun.
+      // Windows can only kill a process. Closing the store first lets the node finish the requests
+      // that it has begun.
       close(node);
     }
     process.destroy();

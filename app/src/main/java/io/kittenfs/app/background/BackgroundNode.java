@@ -35,7 +35,7 @@ public record BackgroundNode(Home home, String role, int port) {
     return home.run().resolve(name() + ".pid");
   }
 
-  /** The option of Java by which its process is recognized. */
+  /** The JVM option by which the process of this node is recognized. */
   String mark() {
     return "-Dkittenfs.node=" + data();
   }
@@ -67,8 +67,8 @@ public record BackgroundNode(Home home, String role, int port) {
   }
 
   /**
-   * Process IDs are reused, but only after the node has ended. For Windows, where command lines are
-   * invisible.
+   * Whether a process started no later than the PID file was written. A process that reuses the ID
+   * starts later. For Windows, where command lines are invisible.
    */
   private static boolean isAsOldAs(Instant pidFile, ProcessHandle process) {
     return process.info().startInstant().filter(start -> !start.isAfter(pidFile)).isPresent();
@@ -81,7 +81,10 @@ public record BackgroundNode(Home home, String role, int port) {
     return line.contains(" " + mark() + " ") || line.contains(" --data " + data() + " ");
   }
 
-  /** Whether its command line, where that is visible, shows that it was given no secret. */
+  /**
+   * Whether the command line of the node, where it is visible, shows that the node was given no
+   * secret.
+   */
   boolean runsWithoutSecret() throws IOException {
     return process()
         .flatMap(process -> process.info().commandLine())

@@ -37,7 +37,7 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Runs a cluster to show around, whose workers can be killed from a web page. */
+/** Runs a demonstration cluster, whose workers can be killed from a web page. */
 @Command(
     name = "demo",
     description = {
@@ -50,7 +50,7 @@ public final class Demo implements Callable<Integer> {
   private static final int FIRST_PORT = 4000;
   private static final int COPIES = 3;
 
-  /** The master, the workers and the page. */
+  /** The number of ports: for the master, the workers and the page. */
   private static final int PORTS = 1 + COPIES + 1;
 
   private static final String PAGE = "/demo";
@@ -202,7 +202,7 @@ public final class Demo implements Callable<Integer> {
     } catch (IOException e) {
       System.err.println("Delete " + directory + " yourself: " + e);
     }
-    // Without its directory, no other node can start.
+    // Kill any node that has started meanwhile. Without the directory, no further one can start.
     killChildren();
   }
 

@@ -69,7 +69,8 @@ final class LocalCluster {
         continue;
       }
       if (Files.exists(node.data())) {
-        // It may have an index, which it must register before new workers get theirs.
+        // A worker with data may have an index, which it must register before new workers get
+        // theirs.
         background.start(node, flag);
       } else {
         cluster.ask(Call.of("GET", "/add_worker").with("url", url));

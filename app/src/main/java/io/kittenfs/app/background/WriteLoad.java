@@ -41,13 +41,13 @@ final class WriteLoad implements Closeable {
 
   private static final Duration PAUSE = Duration.ofMillis(10);
 
-  /** Between a write and its comparison. */
+  /** The time between a write and its comparison. */
   private static final Duration DELAY = Duration.ofSeconds(3);
 
-  /** So that the keys do not fill the disk. */
+  /** The TTL of each key, so that the keys do not fill the disk. */
   private static final String LIFETIME = "10m";
 
-  /** A worker that starts accepts connections before it answers. */
+  /** The time limit of a request. A worker that starts accepts connections before it answers. */
   private static final Duration DEADLINE = Duration.ofSeconds(2);
 
   private final List<HttpUrl> nodes;
@@ -57,12 +57,12 @@ final class WriteLoad implements Closeable {
       new OkHttpClient.Builder().callTimeout(DEADLINE).retryOnConnectionFailure(false).build();
   private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
 
-  // Only the thread uses these.
+  // Only the writing thread uses these three fields.
   private final Queue<Write> uncompared = new ArrayDeque<>();
   private long requests;
   private long keys;
 
-  /** Guarded by this, as the time below. */
+  /** This field and {@code lastAcknowledged} are guarded by this object. */
   private Counts counts = new Counts(0, 0, 0, 0);
 
   private Optional<Long> lastAcknowledged = Optional.empty();
@@ -90,7 +90,8 @@ final class WriteLoad implements Closeable {
   }
 
   private Counts counts(int acknowledged, int compared, int lost) {
-    // The wait for the first write is not a pause: its code has never run.
+    // The wait for the first write does not count as a pause, because it includes the warm-up of
+    // the code.
     long pause =
         lastAcknowledged
             .map(then -> Duration.ofNanos(nanoTime.getAsLong() - then).toMillis())

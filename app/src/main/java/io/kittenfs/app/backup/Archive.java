@@ -31,10 +31,11 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
 
 /**
- * A backup: a tar file with runs of values, each in the order of their keys, followed by a {@link
- * Manifest} and by lists of all keys, including those whose values are in an earlier backup.
- * Extended headers hold each key and its fields; the name of a value's entry has no meaning. It may
- * be packed with gzip. Earlier releases read the first run and the last entry. Not thread-safe.
+ * A backup file. It is a tar file with runs of values, followed by a {@link Manifest} and by lists
+ * of all keys, including those whose values are in an earlier backup. A run has the values that one
+ * pass over the keys has saved, in the order of their keys. Extended headers hold each key and its
+ * fields; the name of a value's entry has no meaning. The file may be packed with gzip. Earlier
+ * releases read the first run and the last entry. Not thread-safe.
  */
 final class Archive implements Closeable {
   static final String MANIFEST = "kittenfs-manifest";
@@ -48,11 +49,12 @@ final class Archive implements Closeable {
   static final String DIGEST = FIELD + "digest";
 
   /**
-   * The id of a value in {@link Part#HISTORY}. Those of a key are sorted by it, the newest first.
+   * The header with the version id of a value in {@link Part#HISTORY}. The versions of a key are
+   * sorted by id, the newest first.
    */
   static final String VERSION = FIELD + "version";
 
-  /** Names the run of a value: see {@link Part#run}. Omitted in the first. */
+  /** The header that names the run of a value: see {@link Part#run}. Omitted in the first run. */
   static final String RUN = FIELD + "run";
 
   static final String FIRST_RUN = "1";
@@ -138,7 +140,8 @@ final class Archive implements Closeable {
   private static TarArchiveEntry next(TarArchiveInputStream tar) throws IOException {
     TarArchiveEntry entry = tar.getNextEntry();
     if (entry != null && entry.getExtraPaxHeader(KEY) != null) {
-      // A name that a NUL cuts off after a slash would be a folder, and its value further entries.
+      // Tar would take a name that a NUL cuts off after a slash for a folder, and read its value as
+      // further entries.
       entry.setName("value");
     }
     return entry;
@@ -152,7 +155,7 @@ final class Archive implements Closeable {
     return written.compareTo(other.written) < 0;
   }
 
-  /** Empty if it is damaged. */
+  /** The manifest; empty if it is damaged. */
   Optional<Manifest> manifest() {
     return manifest;
   }
@@ -203,7 +206,7 @@ final class Archive implements Closeable {
       return Archive.this;
     }
 
-    /** Moves to the value that a key had in this version; returns whether the run has it. */
+    /** Moves to the value of the wanted key and version, and returns whether this run has it. */
     boolean find(Line wanted) throws IOException {
       for (; entry != null; entry = next(tar)) {
         String key = entry.getExtraPaxHeader(KEY);

@@ -49,7 +49,7 @@ final class ArchiveWriter {
     StoredFields.requireTags(name -> value.header(name).orElse(null));
     long size = value.size();
     String key = line.key().text();
-    // Otherwise tar would unpack a former value over the present one.
+    // Former values get other names, or tar would unpack them over the present value.
     Part part = Part.ofRun(run);
     TarArchiveEntry entry =
         entry(
@@ -90,7 +90,9 @@ final class ArchiveWriter {
     return name.endsWith("/") ? name + "value" : name;
   }
 
-  /** Fills what is missing with zeros, because the header has announced the size. */
+  /**
+   * Ends an entry. Fills its missing bytes with zeros, because the header has announced the size.
+   */
   private void endEntry(long missing) throws IOException {
     byte[] zeros = new byte[(int) Math.min(missing, 64 << 10)];
     for (long left = missing; left > 0; left -= zeros.length) {
@@ -106,7 +108,7 @@ final class ArchiveWriter {
     return entry;
   }
 
-  /** Writes the end, without which the backup is not complete. */
+  /** Writes the manifest and the lists of keys, without which the backup is not complete. */
   void finish(Manifest manifest, KeyList former, KeyList keys) throws IOException {
     byte[] json = manifest.json();
     TarArchiveEntry entry = entry(Archive.MANIFEST, json.length);

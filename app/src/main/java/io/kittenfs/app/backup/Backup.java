@@ -101,7 +101,7 @@ public final class Backup extends ClientCommand {
     return RemoteKeys.folder(keyOrFolder(places.get(0)));
   }
 
-  /** Empty for standard output. */
+  /** The file to create; empty for standard output. */
   private Optional<Path> file() throws IOException {
     String name = places.get(places.size() - 1);
     if (name.equals(StandardOutput.NAME)) {

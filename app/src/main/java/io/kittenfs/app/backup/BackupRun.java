@@ -25,12 +25,13 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Reads a cluster for one backup. A key that is renamed may move to where the list has been
- * already, so it lists again until nothing is new. The feed would tell the same, but it either
- * forgets, or makes the cluster keep the names of deleted keys. Not thread-safe.
+ * Reads a cluster for one backup. A key that is renamed may move to a position that the listing has
+ * passed, so the keys are listed again until nothing is new. The feed would report the same
+ * changes, but it either forgets deletions, or makes the cluster keep the names of deleted keys.
+ * Not thread-safe.
  */
 final class BackupRun {
-  /** A busy cluster always has something new. */
+  /** Limits the passes over the keys, because a busy cluster always has something new. */
   private static final int MAX_RUNS = 4;
 
   private static final String NAME = "this backup";
@@ -47,12 +48,12 @@ final class BackupRun {
   private long bytes;
   private long unchanged;
 
-  /** How many values it has asked for. */
+  /** How many values have been requested so far. */
   private long requests;
 
   /**
    * @param folder the prefix of the keys
-   * @param since its values are left out
+   * @param since an earlier backup, whose values are left out
    */
   BackupRun(
       RemoteKeys keys,
@@ -90,7 +91,8 @@ final class BackupRun {
     try (Closer lists = Closer.create()) {
       KeyList present = lists.register(new KeyList(NAME));
       run(archive, 1, lists.register(new KeyList(NAME)), present);
-      // Before the further runs, which find a held value that undo brings back meanwhile.
+      // Save the history before the further runs, which then find a held value that undo brings
+      // back meanwhile.
       KeyList former = lists.register(new KeyList(NAME));
       history.run(archive, 1, new KeyList(NAME), former);
       boolean hasNews = true;
@@ -101,7 +103,7 @@ final class BackupRun {
         present = next;
         hasNews = requests > before;
         if (hasNews) {
-          // What those keys had before is an old version now.
+          // The values that the changed keys had before are old versions now.
           KeyList all = lists.register(new KeyList(NAME));
           history.run(archive, number, former, all);
           former = all;
@@ -138,7 +140,7 @@ final class BackupRun {
         });
   }
 
-  /** Notes about webhooks are about events that no backup has. */
+  /** Leaves out excluded keys, and the notes about webhooks, whose events are in no backup. */
   private boolean isWanted(String key) {
     return !key.startsWith(InternalKeys.EVENT_NOTES) && !selection.excludes(key, folder);
   }
@@ -147,7 +149,7 @@ final class BackupRun {
     return since.isPresent() ? since.get().list(Part.PRESENT) : new KeyList(NAME).open();
   }
 
-  /** Whether an earlier backup has this version where all releases find it. */
+  /** Whether the earlier backup has this version in a first run, where all releases find it. */
   private static boolean has(KeyList.Reader before, Line wanted) throws IOException {
     return before
         .find(wanted.key())
@@ -195,19 +197,22 @@ final class BackupRun {
     }
   }
 
-  /** A key that has failed was named, and one beside a damaged record has no version. */
+  /**
+   * Whether a saved key has changed since. A key that has failed was already reported, and a key
+   * beside a damaged record has no ETag to compare.
+   */
   private static boolean isOutdated(Line known, Line listed) {
     return known.isSaved() && listed.isSaved() && !known.etag().equals(listed.etag());
   }
 
-  /** Returns the line that the key has afterwards. */
+  /** Saves the value of a key, and returns the line that the key has afterwards. */
   private Optional<Line> save(
       ArchiveWriter archive, int run, Line listed, Optional<Line> former, ReadAhead.Request request)
       throws IOException {
     Key key = listed.key();
     requests++;
     try (Value value = request.open()) {
-      // The list has milliseconds, but the key may have changed since.
+      // Prefer the listed times, which have milliseconds, unless the key has changed since.
       Line line =
           listed.etag().equals(value.header("ETag").orElse(null)) ? listed : line(key, value);
       archive.add(Integer.toString(run), line, value);
@@ -219,7 +224,7 @@ final class BackupRun {
         throw e;
       }
       if (e.is(ErrorCode.NOT_FOUND)) {
-        // It was deleted since it was listed.
+        // The key was deleted since it was listed.
         return former;
       }
       failures.add("kv:" + key.text(), e);
@@ -237,7 +242,9 @@ final class BackupRun {
         .asNewest(value.header(KvProtocol.VERSION_ID), false);
   }
 
-  /** Also notes what the backup leaves out. */
+  /**
+   * Reads the settings, unless the backup is of a folder, and records what the backup leaves out.
+   */
   private Optional<SettingsDocument> settings() throws IOException {
     if (history.heldLeftOut() > 0) {
       omissions.add(
@@ -277,7 +284,7 @@ final class BackupRun {
     }
   }
 
-  /** What it has done, in words. */
+  /** The line for the user that sums up the backup. */
   String summary() {
     return "%,d objects %s, %,d unchanged (earlier backup: %s)%s%s"
         .formatted(

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * A backup, after those that it continues.
+ * A backup, together with the earlier backups that it continues.
  *
  * @param isWanted selects keys
  */
@@ -28,9 +28,11 @@ record Chain(List<Archive> archives, Predicate<String> isWanted) {
   }
 
   /**
-   * @param keys how many keys are wanted
-   * @param held how many held values are
-   * @param versions how many old versions are
+   * What a restore would take from the chain.
+   *
+   * @param keys the number of wanted keys
+   * @param held the number of wanted held values
+   * @param versions the number of wanted old versions
    * @param unused the files whose values are all outdated
    */
   record Contents(long keys, long held, long versions, Set<Archive> unused) {}
@@ -39,7 +41,7 @@ record Chain(List<Archive> archives, Predicate<String> isWanted) {
     return Iterables.getLast(archives);
   }
 
-  /** Visits a part of the last backup. All runs are sorted, so it reads each once. */
+  /** Visits a part of the last backup. All runs are sorted, so each is read once. */
   void visit(Part part, Visitor visitor) throws IOException {
     try (Closer closer = Closer.create();
         KeyList.Reader list = last().list(part)) {
@@ -132,7 +134,10 @@ record Chain(List<Archive> archives, Predicate<String> isWanted) {
             .collect(Collectors.joining());
   }
 
-  /** A backup made with {@code --since} has only some of its values. */
+  /**
+   * Counts lines of a part. Fails if the chain lacks a value for them, since a backup made with
+   * {@code --since} has only some of its values.
+   */
   private long count(Part part, Predicate<Line> which, Set<Archive> unused) throws IOException {
     AtomicLong all = new AtomicLong();
     AtomicLong missing = new AtomicLong();

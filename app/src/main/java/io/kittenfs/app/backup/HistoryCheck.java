@@ -77,6 +77,8 @@ final class HistoryCheck {
   }
 
   /**
+   * Fails unless the cluster can take all wanted versions.
+   *
    * @param coming the settings that the restore adds first
    */
   void require(Map<String, BucketSettings> coming) throws IOException {
@@ -101,7 +103,7 @@ final class HistoryCheck {
     }
   }
 
-  /** Only an admin may ask for a held value. */
+  /** Checks for the admin right by requesting a held value, which only an admin may do. */
   private void requireAdmin() throws IOException {
     try {
       keys.send(Call.of("HEAD", SavedValue.HELD_ROUTE).with("key", buckets.firstKey())).close();
@@ -173,7 +175,7 @@ final class HistoryCheck {
       }
       ObjectLock lock = ListedKey.lockOf(there);
       boolean isPresent = there.latest() && there.value() != null;
-      // A restore deletes no object, so a saved deletion has no place above one.
+      // A restore deletes no object, so a saved delete marker cannot be placed above a present one.
       boolean isInTheWay =
           isInForce(lock)
               || (isPresent

@@ -29,7 +29,7 @@ final class KeyList implements Closeable {
 
   private final String backup;
 
-  /** Both are null while it is empty. */
+  /** The file and its stream are null while the list is empty. */
   private Path file;
 
   private OutputStream out;
@@ -144,7 +144,7 @@ final class KeyList implements Closeable {
       return next.filter(line -> line.key().equals(key)).isPresent() ? read() : Optional.empty();
     }
 
-    /** The same in a list of histories. Returns whether it has this value. */
+    /** Reads a list of histories up to a version of a key, and returns whether the list has it. */
     boolean has(Line wanted) throws IOException {
       while (isBefore(wanted.key())
           || next.filter(

@@ -79,7 +79,7 @@ record Line(
     return new Line(key, "", GivenTimes.NONE);
   }
 
-  /** That of a present value. */
+  /** The line of a present value. */
   static Line of(ListingEntry listed) {
     RemoteKeys.Entry entry = RemoteKeys.entry(listed);
     return new Line(Key.of(entry.key()), entry.etag(), entry.times())
@@ -96,7 +96,10 @@ record Line(
         .orElse(this);
   }
 
-  /** That of a former value. Its id and its content stand for its version. */
+  /**
+   * The line of a former value or a delete marker. Its version id and digest take the place of the
+   * ETag.
+   */
   static Line of(VersionEntry former) {
     Optional<ListingEntry> value = Optional.ofNullable(former.value());
     GivenVersion.Kind kind =
@@ -119,7 +122,7 @@ record Line(
                     Optional.ofNullable(former.endedAt())))));
   }
 
-  /** Adds what the list of histories knows of its version. */
+  /** This line with the origin and the fields that the list of histories has for its version. */
   Line with(VersionEntry entry, Optional<VersionDetails> details) throws CommandFailure {
     StoredFields.requireTags(details.map(VersionDetails::fields).orElse(Map.of())::get);
     GivenOrigin origin =
@@ -137,12 +140,12 @@ record Line(
         storedBy);
   }
 
-  /** Names the token that stored its value. */
+  /** This line with the name of the token that stored its value. */
   Line by(String token) {
     return new Line(key, etag, times, ofFirstRun, fields, token);
   }
 
-  /** Whether it needs a bucket with versions. */
+  /** Whether this line can be restored only into a bucket with versions. */
   boolean isVersion() {
     return times.version().isPresent() && !is(GivenVersion.Kind.HELD);
   }
@@ -165,7 +168,10 @@ record Line(
     return !etag.isEmpty();
   }
 
-  /** This line for a value in a later run, in place of the one that the key had. */
+  /**
+   * This line as that of a later run, which replaces the former line of its key. The line of the
+   * first run is kept for earlier releases.
+   */
   Line replacing(Optional<Line> former) {
     Line first = former.map(line -> line.ofFirstRun.orElse(line)).orElse(ofUnsaved(key));
     return new Line(key, etag, times, Optional.of(first), fields, storedBy);

@@ -43,7 +43,7 @@ record Manifest(
           List.of(Settings.NAME + ", and held versions (an earlier release made the backup)"),
           Map.of());
 
-  /** Stands for one that cannot be read. */
+  /** Stands for a manifest that cannot be read. */
   static final Manifest DAMAGED =
       new Manifest("", "", List.of(), false, Optional.empty(), List.of(Settings.NAME), Map.of());
 
@@ -58,7 +58,7 @@ record Manifest(
       List<String> omissions,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<Gap>> gaps) {}
 
-  /** Empty if the bytes do not have this digest. */
+  /** Parses a manifest; empty if the bytes do not have this digest. */
   static Optional<Manifest> read(byte[] bytes, String digest) throws IOException {
     if (!digest(bytes).equals(digest)) {
       return Optional.empty();
@@ -84,7 +84,7 @@ record Manifest(
         new Json(cluster, folder, excluded, continues, settings.orElse(null), omissions, gaps));
   }
 
-  /** Whether it is known to be of other keys than an earlier backup. */
+  /** Whether this backup is known to be of another cluster or folder than an earlier one. */
   boolean isUnrelatedTo(Manifest earlier) {
     return !continues
         && !cluster.isEmpty()
@@ -101,7 +101,9 @@ record Manifest(
                 .noneMatch(pattern -> pattern.matches(key.substring(folder.length())));
   }
 
-  /** The last line of a command, with its own further omissions. */
+  /**
+   * The last line that a command prints: what the backup omits, and what the command has omitted.
+   */
   String notIncluded(List<String> further) {
     return "Not included: "
         + String.join("; ", Stream.concat(omissions.stream(), further.stream()).toList())

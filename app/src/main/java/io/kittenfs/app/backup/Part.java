@@ -1,6 +1,6 @@
 package io.kittenfs.app.backup;
 
-/** What a backup has of keys. Each part has a list, and runs of values. */
+/** A section of a backup. Each part has a list of keys, and runs of values. */
 enum Part {
   PRESENT("kittenfs-keys", "", "keys"),
   /** One held value for each key, in the backups of 1.0.0, and of clusters that ran it. */
@@ -18,7 +18,10 @@ enum Part {
     this.plural = plural;
   }
 
-  /** The entry name of its list. The entry of a value with this key differs by its headers. */
+  /**
+   * The name of the tar entry with the list. A value whose key has the same name differs from that
+   * entry by its headers.
+   */
   String list() {
     return list;
   }

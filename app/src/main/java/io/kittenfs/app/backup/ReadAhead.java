@@ -16,9 +16,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * Runs the steps of a backup in order, and asks for small values a few steps before their turn. A
- * large one is asked for only then, because a node does not wait long for its reader. Used by one
- * thread.
+ * Runs the steps of a backup in order, and requests small values a few steps before their turn. A
+ * large value is requested only at its turn, because a node does not wait long for its reader. Used
+ * by one thread.
  */
 final class ReadAhead implements Closeable {
 
@@ -31,12 +31,12 @@ final class ReadAhead implements Closeable {
   private final ExecutorService threads = Executors.newFixedThreadPool(PARALLELISM);
   private final Deque<Waiting> waiting = new ArrayDeque<>();
 
-  /** Opens a value, or fails as its GET has. */
+  /** Opens a value, or throws the failure of its GET. */
   interface Request {
     Value open() throws IOException;
   }
 
-  /** A step that needs a value. It opens and closes it. */
+  /** A step that needs a value. The step opens and closes the value. */
   interface Step {
     void run(Request request) throws IOException;
   }

@@ -325,7 +325,8 @@ public final class Restore extends ClientCommand {
             });
     held.addAll(
         run.forEach(Part.HISTORY, line -> line.is(GivenVersion.Kind.HELD), target::addFormer));
-    // The newest entry of each key first: an older one would get a marker of its own above it.
+    // Restore the marker at the top of each history first, or the cluster would add a marker of its
+    // own above an older entry.
     Predicate<Line> isNewest =
         line -> line.times().version().flatMap(GivenVersion::ended).isEmpty();
     Predicate<Line> isMarker = line -> !isWithoutVersions && line.is(GivenVersion.Kind.MARKER);
@@ -382,7 +383,9 @@ public final class Restore extends ClientCommand {
     return count == 0 ? "" : ", %,d %s".formatted(count, what);
   }
 
-  /** Asks once for all keys. */
+  /**
+   * Fails unless the user agrees to a replacement that cannot be undone. Asks once for all keys.
+   */
   private synchronized void requireConsent(String key, String why) throws IOException {
     if (!isSure && selection.isDryRun()) {
       messages().printf("kv:%s would need --yes: %s.%n", printable(key), why);

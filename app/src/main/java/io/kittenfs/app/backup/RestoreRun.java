@@ -21,11 +21,11 @@ final class RestoreRun {
     Outcome apply(SavedValue value) throws IOException;
   }
 
-  /** The versions of one key that were begun so far. */
+  /** A key, and whether all its versions that were begun so far have been stored. */
   private record OfKey(String key, CompletableFuture<Boolean> areStored) {
     static final OfKey NONE = new OfKey("", CompletableFuture.completedFuture(true));
 
-    /** Lets a step wait for them where the order matters. */
+    /** Makes a step wait for those versions, if its value must be stored after them. */
     Step before(Step step) {
       return value -> {
         if (value.followsNewerVersions() && !areStored.join()) {

@@ -24,7 +24,7 @@ import java.util.Optional;
 final class RestoreTarget {
   private static final int MAX_ATTEMPTS = 8;
 
-  /** The network may be why a value does not arrive. */
+  /** A read is repeated, because the network may be why a value does not arrive. */
   private static final int READ_ATTEMPTS = 3;
 
   /** What a restore has done with a value. */
@@ -55,11 +55,11 @@ final class RestoreTarget {
   private volatile boolean takesAuthors = true;
   private Optional<Boolean> takesOrigins = Optional.empty();
 
-  /** Empty until a node has told. */
+  /** Empty until a node has reported whether undo is off. */
   private Optional<Boolean> isUndoOff = Optional.empty();
 
   /**
-   * @param isOnlyMissing whether other values stay
+   * @param isOnlyMissing whether keys that have another value are left as they are
    */
   RestoreTarget(
       RemoteKeys keys,
@@ -122,7 +122,9 @@ final class RestoreTarget {
     return outcome;
   }
 
-  /** Whether this is how a cluster of format 6 refuses what it cannot store. */
+  /**
+   * Whether a refusal is the kind with which a cluster of format 6 refuses what it cannot store.
+   */
   private static boolean mayNeedUpgrade(CommandFailure refusal) {
     return refusal.is(ErrorCode.CONFLICT) || refusal.is(ErrorCode.INVALID_REQUEST);
   }
@@ -137,7 +139,10 @@ final class RestoreTarget {
     return hasLostHolds;
   }
 
-  /** Empty unless the key was missing, and has this version as its value now. */
+  /**
+   * Stores a value under its saved version id. Empty if the caller must store it as a new version
+   * instead.
+   */
   private Optional<Outcome> storeWithId(SavedValue value) throws IOException {
     Outcome outcome = addVersion(value);
     if (outcome == Outcome.LEFT_OUT || (outcome == Outcome.THERE && !hasWithLock(value))) {
@@ -146,7 +151,7 @@ final class RestoreTarget {
       Outcome unused = addVersion(value.asExpired());
       return Optional.of(outcome);
     }
-    // The cluster may have a later deletion.
+    // The key may still be missing, because the cluster may have a later deletion.
     return outcome == Outcome.RESTORED && keys.exists(value.key())
         ? Optional.of(outcome)
         : Optional.empty();
@@ -171,7 +176,8 @@ final class RestoreTarget {
   }
 
   /**
-   * Whether the cluster has a version already. If its lock is weaker there, it gets the saved one.
+   * Whether the cluster has a version already. If its lock is weaker there, the saved lock is
+   * applied.
    */
   private boolean hasWithLock(SavedValue value) throws IOException {
     ObjectLock there;
@@ -192,7 +198,10 @@ final class RestoreTarget {
     return true;
   }
 
-  /** A cluster that is not upgraded takes no origins. It shows that by a gap without an end. */
+  /**
+   * The value in a form that the cluster accepts. A cluster that is not upgraded takes no origins,
+   * and is recognized by a gap without an end in its history.
+   */
   private synchronized SavedValue sendable(SavedValue value) throws IOException {
     if (value.times().equals(value.times().withoutOrigin())) {
       return value;
@@ -207,12 +216,15 @@ final class RestoreTarget {
     return takesOrigins.get() ? value : value.withoutOrigin();
   }
 
-  /** Whether the cluster has not taken who stored the versions. */
+  /** Whether versions were stored without their authors, because the cluster is not upgraded. */
   synchronized boolean hasLostOrigins() {
     return !takesOrigins.orElse(true);
   }
 
-  /** THERE if the key has a value that is in the way. */
+  /**
+   * Stores a value under its version id. Returns {@code THERE} if the key has a value that is in
+   * the way.
+   */
   private Outcome addVersion(SavedValue value) throws IOException {
     boolean isPresent =
         value
@@ -243,7 +255,10 @@ final class RestoreTarget {
     }
   }
 
-  /** Empty if the key has changed meanwhile. */
+  /**
+   * Replaces the present value of a key, with consent if undo would lose something. Empty if the
+   * key has changed meanwhile.
+   */
   private Optional<Outcome> replace(SavedValue value) throws IOException {
     Map<String, String> condition;
     Optional<String> loss;
@@ -275,7 +290,7 @@ final class RestoreTarget {
         : Optional.of(putObject(value, condition)).filter(outcome -> outcome != Outcome.THERE);
   }
 
-  /** A damaged value still has the right fields. */
+  /** Reads the whole value, because a damaged value still has the right header fields. */
   private boolean isReadable(String key, int attempts) throws IOException {
     try (Value present = keys.send("GET", key)) {
       RemoteKeys.copy(present, OutputStream.nullOutputStream());
@@ -331,7 +346,10 @@ final class RestoreTarget {
     }
   }
 
-  /** In a dry run, it tells what would happen if the key had to be new. */
+  /**
+   * Sends a value. A dry run only returns the outcome that a write with the condition "key is new"
+   * would have.
+   */
   private Outcome put(SavedValue value, String route, Map<String, String> condition)
       throws IOException {
     if (isDryRun) {

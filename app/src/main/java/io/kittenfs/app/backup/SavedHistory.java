@@ -56,7 +56,7 @@ final class SavedHistory {
   private record Detailed(VersionEntry entry, Optional<VersionDetails> details) {}
 
   /**
-   * @param since its values are left out
+   * @param since an earlier backup, whose values are left out
    */
   SavedHistory(
       RemoteKeys keys,
@@ -72,7 +72,8 @@ final class SavedHistory {
   }
 
   /**
-   * Lists all anew, and saves the values that neither the runs so far nor the earlier backup have.
+   * Lists all histories again, and saves the values that neither the runs so far nor the earlier
+   * backup have.
    */
   void run(ArchiveWriter archive, int number, KeyList soFar, KeyList next) throws IOException {
     versions = 0;
@@ -148,7 +149,7 @@ final class SavedHistory {
   /**
    * Copies the list of present values, and adds who stored those that have no version.
    *
-   * @return false if a damaged record has kept it from finding all names
+   * @return false if a damaged record has hidden some of the names
    */
   boolean nameAuthors(KeyList present, KeyList named) throws IOException {
     AtomicBoolean lacksAny = new AtomicBoolean();
@@ -221,7 +222,10 @@ final class SavedHistory {
     }
   }
 
-  /** The times for which an entry knows of a value that a restore may not bring back. */
+  /**
+   * The time spans in which, according to an entry, the key had a value that a restore may not
+   * bring back.
+   */
   private static List<Span> unsaved(Detailed listed) {
     List<Span> spans = new ArrayList<>();
     VersionEntry entry = listed.entry();
@@ -242,7 +246,8 @@ final class SavedHistory {
   }
 
   /**
-   * What the saved history of each whole bucket with versions lacks, including all after a time.
+   * The gaps in the saved history of each whole bucket with versions, including all the time after
+   * the backup began.
    */
   Map<String, List<Gap>> gaps(Instant begun) {
     return Maps.transformEntries(
@@ -254,7 +259,10 @@ final class SavedHistory {
                 .toList());
   }
 
-  /** The present value is in another part, and what undo keeps without holding it in none. */
+  /**
+   * Whether an entry belongs to the saved history. The present value is in another part, and a
+   * value that undo keeps without holding it is not saved.
+   */
   private static boolean belongsHere(VersionEntry entry) {
     return entry.kind() == VersionEntry.Kind.UNDO
         ? entry.held()
@@ -286,7 +294,10 @@ final class SavedHistory {
     }
   }
 
-  /** Then the token may not read it. Otherwise it was removed meanwhile. */
+  /**
+   * Whether a version that was not found is still listed, which means that the token may not read
+   * it. Otherwise it was removed meanwhile.
+   */
   private boolean isStillListed(Line line) throws IOException {
     LongAdder found = new LongAdder();
     new KeyVersions(keys)

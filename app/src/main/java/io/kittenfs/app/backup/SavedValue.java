@@ -43,7 +43,7 @@ record SavedValue(
     Body body,
     Optional<Path> spool)
     implements Closeable {
-  /** The route for the values that keys hold. */
+  /** The route for held values. */
   static final String HELD_ROUTE = "/kv:held";
 
   /** Larger values are buffered on disk instead of in memory. */
@@ -85,18 +85,18 @@ record SavedValue(
     return value;
   }
 
-  /** A delete marker, which only the list has. */
+  /** A delete marker, which has a line in the list but no tar entry. */
   static SavedValue marker(Line line) {
     return new SavedValue(
         line.key().text(), Map.of(), line.times(), "", Body.of(new byte[0]), Optional.empty());
   }
 
-  /** The same as a new version. */
+  /** This value without its version id, to be stored as a new version. */
   SavedValue withoutId() {
     return with(new GivenTimes(times.modified(), times.expires()));
   }
 
-  /** The same as a new version that keeps who stored it. */
+  /** This value as a new version that keeps the name of its author. */
   SavedValue asObject() {
     return with(times.with(GivenVersion.ofObject(storedBy)));
   }
@@ -131,15 +131,15 @@ record SavedValue(
   }
 
   /**
-   * Whether the newer versions of its key must be there first: none fits above a lock, and a twin
-   * needs its bytes.
+   * Whether the newer versions of its key must be stored first. No version can be placed above a
+   * locked one, and a version that shares the bytes of a newer one needs those bytes.
    */
   boolean followsNewerVersions() {
     return fields.containsKey(RepresentationFields.LOCK)
         || times.version().filter(place -> !place.origin().sameAs().isEmpty()).isPresent();
   }
 
-  /** The same as an old version that ended when it expired. */
+  /** This value as an old version that ended when it expired. */
   SavedValue asExpired() {
     GivenVersion was = times.version().orElseThrow();
     GivenVersion old =
@@ -174,7 +174,7 @@ record SavedValue(
             .equals(times.expires().map(time -> time.truncatedTo(ChronoUnit.SECONDS)));
   }
 
-  /** Sends it to a route, if a condition holds. */
+  /** Sends this value to a route, with the header fields of a condition. */
   void put(RemoteKeys keys, String route, Map<String, String> condition) throws IOException {
     Map<String, String> headers = StoredFields.ofPut(fields, body.length());
     headers.putAll(condition);

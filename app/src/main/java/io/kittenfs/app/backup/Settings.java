@@ -30,7 +30,8 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
   static final String NAME = "tokens and bucket settings";
 
   /**
-   * Whether a request is beyond this token, or beyond this node: a worker, or an earlier release.
+   * Whether a request was refused because the token lacks the right, or because the node lacks the
+   * route: a worker, or an earlier release.
    */
   static boolean isNotOffered(CommandFailure refusal) {
     return Stream.of(
@@ -62,12 +63,13 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
   }
 
   /**
-   * Restores all but quotas and rules for events: a bucket may have been above its quota, and
-   * restored keys are no news.
+   * Restores all settings but quotas and event rules. Those wait until the keys are restored,
+   * because a bucket may have been above its quota, and restored keys must cause no events.
    *
    * @param isForced whether the cluster may be in use
    * @return the settings that are due after the keys
-   * @throws CommandFailure if a repetition may succeed; with keys, the cluster would be in use then
+   * @throws CommandFailure if a repetition may succeed; once it had keys, the cluster would count
+   *     as in use
    */
   Optional<SavedSettings> restore(
       SettingsDocument saved, boolean isForced, boolean isDryRun, PrintWriter messages)
@@ -123,7 +125,7 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
   }
 
   /**
-   * Tells the cluster how complete the histories are that it has got. Until then, it takes them for
+   * Sends the gaps of the restored histories. Until then, the cluster treats those histories as
    * incomplete.
    */
   void restoreGaps(Map<String, List<Gap>> gaps) throws IOException {

@@ -24,7 +24,10 @@ record SettingsDocument(@JsonValue Map<String, Object> members) {
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
   SettingsDocument {}
 
-  /** Empty if this release cannot read them; the master then says why. */
+  /**
+   * The parsed settings; empty if this release cannot read them, in which case the master reports
+   * why.
+   */
   private Optional<SavedSettings> known() {
     try {
       return Optional.of(WireJson.read(WireJson.write(members), SavedSettings.class));
@@ -44,7 +47,9 @@ record SettingsDocument(@JsonValue Map<String, Object> members) {
     return known().map(SavedSettings::sealedTokens).isPresent();
   }
 
-  /** Only the quotas and the rules for events, if it has any. */
+  /**
+   * The settings that are restored after the keys: quotas and event rules. Empty if there are none.
+   */
   Optional<SavedSettings> afterKeys() {
     return known()
         .filter(
@@ -66,7 +71,7 @@ record SettingsDocument(@JsonValue Map<String, Object> members) {
                                 .with(Setting.EVENTS, bucket.events()))));
   }
 
-  /** All the rest. */
+  /** The settings that are restored before the keys: all but quotas and event rules. */
   SettingsDocument beforeKeys() {
     Map<String, Object> rest = new LinkedHashMap<>(members);
     if (afterKeys().isPresent()) {

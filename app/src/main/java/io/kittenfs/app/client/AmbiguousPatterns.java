@@ -11,11 +11,11 @@ import java.util.stream.Collectors;
  * read them, if it would leave out further names as a choice.
  */
 public record AmbiguousPatterns(ClientCommand command, Selection selection) {
-  /** Such as [draft] or [2019], unlike [ch] and [a-z]. */
+  /** Matches a word in brackets, such as [draft] or [2019], but not [ch] or [a-z]. */
   private static final Pattern WORD = Pattern.compile("\\[[\\p{L}\\p{N} _]{3,}]");
 
   /**
-   * Compares the readings of these patterns.
+   * Refuses each pattern that is ambiguous for these names.
    *
    * @param names relative to the folder that the user has named; read only for patterns with a
    *     choice
@@ -56,7 +56,7 @@ public record AmbiguousPatterns(ClientCommand command, Selection selection) {
         });
   }
 
-  /** The same choice in a spelling that names do not have. */
+  /** The same choice, rewritten so that it no longer looks like a part of a file name. */
   private static String inOtherWords(String choice) {
     String inner = choice.substring(1, choice.length() - 1);
     if (WORD.matcher(choice).matches() || inner.matches("[\\p{L}\\p{N}]{2}")) {

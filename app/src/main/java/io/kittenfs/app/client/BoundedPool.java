@@ -6,7 +6,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 
-/** Threads for one producer, who waits while their tasks take too much room. */
+/**
+ * A thread pool for one producer, which waits while the unfinished tasks weigh too much together.
+ */
 public final class BoundedPool implements AutoCloseable {
   private final ExecutorService threads;
   private final Semaphore room;
@@ -16,7 +18,7 @@ public final class BoundedPool implements AutoCloseable {
     this.room = new Semaphore(room);
   }
 
-  /** Runs tasks that each take this much room until they end. */
+  /** An executor whose tasks each have this weight until they end. */
   public Executor taking(int weight) {
     return task -> {
       room.acquireUninterruptibly(weight);

@@ -55,7 +55,9 @@ public final class BucketCommands {
       return nameIn(place);
     }
 
-    /** Also takes the bucket as other commands name it: kv:photos/. */
+    /**
+     * The bucket name in an argument, which may also be written as in other commands: kv:photos/.
+     */
     final String nameIn(String argument) {
       String name = CharMatcher.is('/').trimTrailingFrom(keyOrFolder(argument));
       if (!BucketName.isValid(name)) {
@@ -202,7 +204,7 @@ public final class BucketCommands {
         if (!e.is(ErrorCode.NOT_FOUND)) {
           throw e;
         }
-        // If the bucket exists, the store runs a release that cannot count them.
+        // If the bucket exists, the store runs a release that cannot count the old versions.
         keys.ask(Call.of("GET", path()));
         amount = "all old versions";
       }

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Describes buckets to people. */
+/** Formats buckets as human-readable text. */
 final class BucketText {
   private static final String ROW = "%-24s  %13s  %8s  %s";
   private static final String COUNTING = "counting";

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Names what a thief may have changed beside the objects, since going back restores only those. */
+/**
+ * Reports the settings and tokens that an attacker may have changed, since an undo restores only
+ * objects.
+ */
 record ChangedSettings(ClientCommand command, RemoteKeys keys) {
 
   /**
@@ -56,7 +59,7 @@ record ChangedSettings(ClientCommand command, RemoteKeys keys) {
     }
   }
 
-  /** Empty if the store has no such thing, or this token may not read it. */
+  /** The document at a path; empty if the store has none, or this token may not read it. */
   private <T> Optional<T> read(String path, Class<T> type) throws IOException {
     try {
       return Optional.of(keys.ask(path, type));

@@ -212,7 +212,7 @@ public abstract class ClientCommand implements Callable<Integer> {
     return new ParameterException(command.commandLine(), message);
   }
 
-  /** Text of users that cannot control the terminal. */
+  /** Text from users, with a question mark for each character that could control a terminal. */
   public static String printable(String text) {
     return SafeText.UNSAFE.replaceFrom(text, '?');
   }

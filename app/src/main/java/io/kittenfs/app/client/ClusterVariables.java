@@ -33,7 +33,7 @@ record ClusterVariables(Addresses addresses, Optional<Path> authorities) {
                   .orElse(
                       "its certificate is not trusted. Set KITTEN_TLS_CA to the ca.pem of the store."));
 
-  /** Attempts for a request that is refused as unavailable, and so has no effect. */
+  /** The number of attempts for a request that is refused as unavailable, and so has no effect. */
   private static final int ATTEMPTS = 10;
 
   static ClusterVariables read(Map<String, String> environment) throws CommandFailure {
@@ -74,7 +74,10 @@ record ClusterVariables(Addresses addresses, Optional<Path> authorities) {
         NAMES);
   }
 
-  /** Once a request has used all its attempts, the command has failed, and waits no more. */
+  /**
+   * Retries with pauses. Once one request has used all its attempts, the command has failed, so no
+   * later request is retried.
+   */
   private static RetryPolicy retries(CommandContext context) {
     AtomicBoolean hasGivenUp = new AtomicBoolean();
     return (failed, closed) -> {

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Starts work that moves data, and shows its progress until it is done. It goes on without this
- * program.
+ * Starts work that moves data, and shows its progress until it is done. The work continues if this
+ * program ends.
  */
 record ClusterWork(RemoteKeys cluster, PrintWriter messages) {
   private static final Duration PAUSE = Duration.ofSeconds(1);
@@ -142,7 +142,10 @@ record ClusterWork(RemoteKeys cluster, PrintWriter messages) {
         });
   }
 
-  /** Drains a worker as far as its data is wanted, and removes it. */
+  /**
+   * Drains a worker and removes it. If its data is discarded, only its copies of replicated groups
+   * are moved.
+   */
   void remove(int index, boolean discards) throws IOException {
     if (isMember(index, discards)) {
       drain(index, discards);

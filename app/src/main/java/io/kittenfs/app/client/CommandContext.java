@@ -16,7 +16,7 @@ import okhttp3.Interceptor;
 /**
  * What a command gets from its process.
  *
- * @param files has the paths among the arguments
+ * @param files resolves the paths among the arguments
  * @param in standard input
  * @param network sees each request to a cluster
  * @param pause waits between attempts
@@ -41,7 +41,7 @@ public record CommandContext(
     this(environment, files, in, network, clock, pause, () -> false);
   }
 
-  /** That of this process, with these variables. */
+  /** The context of this process, with these variables. */
   public static CommandContext ofProcess(Map<String, String> environment) {
     return new CommandContext(
         environment,
@@ -59,7 +59,7 @@ public record CommandContext(
     return Optional.ofNullable(System.console()).isPresent();
   }
 
-  /** The zone of the user. */
+  /** The time zone of the user. */
   ZoneId zone() {
     return Optional.ofNullable(environment.get("TZ"))
         .filter(ZoneId.getAvailableZoneIds()::contains)
@@ -67,7 +67,7 @@ public record CommandContext(
         .orElseGet(ZoneId::systemDefault);
   }
 
-  /** The same with other variables. */
+  /** This context with other variables. */
   CommandContext with(Map<String, String> variables) {
     return new CommandContext(variables, files, in, network, clock, pause, isAtTerminal);
   }

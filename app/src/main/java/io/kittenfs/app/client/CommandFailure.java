@@ -70,7 +70,7 @@ public final class CommandFailure extends IOException {
     return new CommandFailure("There is nothing under kv:" + key + ".", NOT_FOUND);
   }
 
-  /** The same failure, after what was done before it. */
+  /** This failure, with a message that first says what the command had already done. */
   public CommandFailure after(String done) {
     return new CommandFailure(done + " " + getMessage(), afterChanges(exitCode), status);
   }
@@ -107,7 +107,7 @@ public final class CommandFailure extends IOException {
 
   /**
    * Whether the cause is a node, a disk or the network, and may end by itself. A proxy answers 502
-   * then.
+   * in that case.
    */
   public boolean isTransient() {
     return exitCode == UNAVAILABLE
@@ -115,7 +115,10 @@ public final class CommandFailure extends IOException {
         || is(ErrorCode.BAD_GATEWAY);
   }
 
-  /** The same failure, of the cluster that {@code KITTEN_TO_URL} names. */
+  /**
+   * This failure, with a message that names the variables of the second cluster, such as {@code
+   * KITTEN_TO_URL}.
+   */
   public CommandFailure ofTarget() {
     return new CommandFailure(
         getMessage().replaceAll("KITTEN_(?=URL|TOKEN|TLS_CA)", "KITTEN_TO_"), exitCode, status);

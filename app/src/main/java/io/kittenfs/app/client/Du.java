@@ -34,7 +34,10 @@ public final class Du extends ClientCommand {
   /** Accepted and ignored: sizes are human-readable by default. */
   @Mixin private HumanSizes unusedSizes;
 
-  /** The folder that the list is in; empty text for none. Its keys follow each other. */
+  /**
+   * The folder that the listing has reached; empty text for none. The keys of a folder are listed
+   * together.
+   */
   private String current = "";
 
   private LongSummaryStatistics ofCurrent = new LongSummaryStatistics();

@@ -27,7 +27,7 @@ public record ExcludePattern(String text, Pattern regex) {
   private static final String BRACKETS = "(?s)\\[[!^]?+.[^]/]*]";
   private static final String BRACES = "(?s)\\{[^{}]*,[^{}]*}";
 
-  /** What other programs would understand, each with its remedy. */
+  /** Regular expressions for the syntax of other programs, each with the advice for the user. */
   private static final List<Map.Entry<String, String>> FOREIGN =
       List.of(
           Map.entry(
@@ -157,12 +157,14 @@ public record ExcludePattern(String text, Pattern regex) {
                     isChoice(part.group()) ? change.apply(part.group()) : part.group()));
   }
 
-  /** Whether it begins at the top of the folder, instead of matching names at any depth. */
+  /**
+   * Whether this pattern begins at the top of the folder, instead of matching names at any depth.
+   */
   public boolean isPath() {
     return isAnchored(text);
   }
 
-  /** The names in a path; none for another pattern. */
+  /** The names between the slashes of this pattern; none unless it is a path. */
   List<String> segments() {
     return isPath() ? Splitter.on('/').splitToList(pathOf(text)) : List.of();
   }

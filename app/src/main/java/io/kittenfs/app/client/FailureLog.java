@@ -52,7 +52,7 @@ public final class FailureLog {
     return count;
   }
 
-  /** That of the first failure, unless the outcome of another is unknown. */
+  /** The exit code of the first failure, unless the outcome of another is unknown. */
   public synchronized int exitCode() {
     return exitCode;
   }

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 
 /**
- * The steps of a plan that a command has selected. It counts, prints and runs exactly these. Not
+ * The steps of a plan that a command has selected. The same steps are counted, printed and run. Not
  * thread-safe.
  */
 final class FolderWork implements Closeable {
@@ -29,7 +29,7 @@ final class FolderWork implements Closeable {
    * What the steps have done, or would do.
    *
    * @param overtaken the keys that stay, because others have changed them meanwhile
-   * @param staying the old versions that their owners have not removed
+   * @param staying the old versions that stay, because they are locked or held
    */
   record Result(long restored, long deleted, long overtaken, long staying) {}
 
@@ -42,14 +42,14 @@ final class FolderWork implements Closeable {
     this.place = place;
   }
 
-  /** Takes a step, unless its key is excluded. */
+  /** Adds a step, unless its key is excluded. */
   void add(FolderStep step) {
     if (!selection.excludes(step.key(), place)) {
       steps.add(step);
     }
   }
 
-  /** The same for all of a plan that reads {@link RemoteLists}. */
+  /** Adds all steps of a plan that reads {@link RemoteLists}, except those of excluded keys. */
   void addAll(Iterator<FolderStep> plan) throws IOException {
     try {
       plan.forEachRemaining(this::add);

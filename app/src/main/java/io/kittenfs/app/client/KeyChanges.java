@@ -24,17 +24,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs the steps of a plan with {@code POST /kv:batch}. What a batch refuses for the moment, or a
- * proxy does not pass, is sent by itself. Not thread-safe.
+ * Runs the steps of a plan with {@code POST /kv:batch}. A step is sent as a single request if the
+ * batch reports it as unavailable, or if a proxy does not pass the batch. Not thread-safe.
  */
 final class KeyChanges {
 
   private static final int MAX_LINES = 1_000;
 
-  /** Far below what proxies take by default. */
+  /** The size at which a batch is sent: far below what proxies accept by default. */
   private static final int MAX_BYTES = 256 << 10;
 
-  /** How a proxy, or a token, refuses a whole batch. */
+  /** The errors with which a proxy refuses a whole batch, or a node refuses it for this token. */
   private static final ImmutableSet<ErrorCode> NOT_OFFERED =
       Sets.immutableEnumSet(
           ErrorCode.INVALID_REQUEST,
@@ -87,7 +87,7 @@ final class KeyChanges {
     }
   }
 
-  /** Sends the rest. */
+  /** Sends the waiting steps, and returns the totals. */
   FolderWork.Result finish() throws IOException {
     flush();
     return new FolderWork.Result(restored, deleted, overtaken, staying);
@@ -120,7 +120,10 @@ final class KeyChanges {
     }
   }
 
-  /** Returns whether something has changed. Releases before 1.3 refuse some of the parameters. */
+  /**
+   * Sends one change as a single request, and returns whether something has changed. Releases
+   * before 1.3 refuse some of the parameters.
+   */
   private boolean sendAlone(Change change) throws IOException {
     Action action = change.step().action();
     try {
@@ -148,7 +151,7 @@ final class KeyChanges {
     }
   }
 
-  /** The request that does the same as a line. */
+  /** The single request that does the same as a line of a batch. */
   private Call request(Change change) {
     Call call =
         switch (change.step().action()) {
@@ -174,7 +177,10 @@ final class KeyChanges {
     return failure.is(ErrorCode.NOT_FOUND) || failure.is(ErrorCode.PRECONDITION_FAILED);
   }
 
-  /** Returns the changes that were not made, and may succeed alone. */
+  /**
+   * Sends the waiting changes as one batch. Returns those that were not made, and may succeed
+   * alone.
+   */
   private List<Change> sendTogether() throws IOException {
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     for (Change change : waiting) {

@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds keys in a list, if they are asked for in ascending order. It skips the parts of the list
- * between them, and its pages grow while each answers many questions. So the cost follows the keys
- * that are asked for, however long the list is. Not thread-safe.
+ * Looks up keys in a listing of the cluster. The keys must be looked up in ascending order. The
+ * parts of the listing between them are skipped, and the pages grow while each serves many lookups.
+ * So the cost depends on the number of lookups, however long the listing is. Not thread-safe.
  */
 public final class KeyLookup {
 
@@ -35,7 +35,7 @@ public final class KeyLookup {
   /** Where the next page begins; empty after the last one. */
   private Optional<String> next = Optional.of("");
 
-  /** How many questions the present page has answered. */
+  /** How many lookups the present page has served. */
   private int answers;
 
   /**
@@ -64,7 +64,7 @@ public final class KeyLookup {
     }
   }
 
-  /** The same, but a token that may not list finds nothing. */
+  /** As {@link #find}, but finds nothing if the token may not list. */
   public Optional<ListingEntry> findIfAllowed(String key) throws IOException {
     try {
       return find(key);

@@ -16,7 +16,7 @@ public record KeyVersions(RemoteKeys keys) {
 
   private static final String DELETED = "deleted";
 
-  /** A question about keys, which must be asked in ascending order. */
+  /** A predicate on keys, which must be tested in ascending order. */
   @FunctionalInterface
   public interface KeyPredicate {
     boolean holdsFor(String key) throws IOException;
@@ -49,12 +49,12 @@ public record KeyVersions(RemoteKeys keys) {
     };
   }
 
-  /** The entries of such a list. */
+  /** The entries of the histories of all keys with a prefix. */
   public Sequence<VersionEntry> history(String prefix, Map<String, String> parameters) {
     return entries(pages(prefix, parameters));
   }
 
-  /** Those of one key. */
+  /** The entries of the history of one key. */
   public Sequence<VersionEntry> historyOf(String key) {
     return entries(pages(firstCallOf(key)));
   }
@@ -101,7 +101,10 @@ public record KeyVersions(RemoteKeys keys) {
         .isEmpty();
   }
 
-  /** The first entry of one key in a list. A token may be for the folder of that name alone. */
+  /**
+   * The first entry of one key in a list of histories. Empty also if the token may list only the
+   * folder of that name.
+   */
   Optional<VersionEntry> first(String key, Map<String, String> parameters) throws IOException {
     return firstPage(key, parameters).flatMap(page -> entryOf(key, page));
   }
@@ -138,8 +141,8 @@ public record KeyVersions(RemoteKeys keys) {
   }
 
   /**
-   * Whether a key has a value that undo would not keep; in doubt, whether it has any. A token that
-   * may not list finds none.
+   * Tests whether a key has a value that undo would not keep. If it is unknown whether undo is on,
+   * it counts as off. For a token that may not list, the test is false.
    */
   public KeyPredicate isUnprotected(String prefix) throws IOException {
     KeyLookup present = lookUpPresent(prefix);
@@ -160,8 +163,8 @@ public record KeyVersions(RemoteKeys keys) {
   }
 
   /**
-   * Whether the cluster says that it keeps nothing. A node does not report that to every token.
-   * Empty if the node fails to answer now.
+   * Whether the cluster reports that undo keeps nothing. A node does not report that to every
+   * token. Empty if the node fails to answer now.
    */
   public Optional<Boolean> isUndoOff() throws IOException {
     try {

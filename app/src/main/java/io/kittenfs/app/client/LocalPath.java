@@ -10,10 +10,13 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Reads an argument that names a local file. Refuses empty ones, and those that look remote. */
 public record LocalPath(FileSystem files) implements ITypeConverter<Path> {
-  /** A URL, or the cluster in any letter case. A drive of Windows has only one letter. */
+  /**
+   * Matches a URL, or {@code kv:} in any letter case. A drive of Windows does not match, since it
+   * has only one letter.
+   */
   private static final Pattern REMOTE = Pattern.compile("(?i)[a-z][a-z0-9+.-]+://|kv:");
 
-  /** HOST:PATH, as for scp, tar and rclone. The colon of a time such as 10:30 is none. */
+  /** Matches HOST:PATH, as for scp, tar and rclone, but not the colon of a time such as 10:30. */
   private static final Pattern ON_HOST =
       Pattern.compile(
           "([\\w.-]+@)?(\\w[\\w.-]+|\\[[0-9a-fA-F:]+]):(?!(?<=[0-9]:)[0-5][0-9](?![0-9]))");

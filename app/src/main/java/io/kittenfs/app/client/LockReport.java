@@ -12,12 +12,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Says what the lock of a bucket leaves open, and which command changes that. */
+/** Describes what the object lock of a bucket does not cover, and which command changes that. */
 record LockReport(RemoteKeys keys, BucketInfo bucket, Instant now) {
-  /** So that {@code bucket info} stays quick for a bucket of any size. */
+  /**
+   * Limits the entries that are read, so that {@code bucket info} stays quick for a bucket of any
+   * size.
+   */
   private static final int MAX_ENTRIES = 50_000;
 
-  /** One sentence for each; none for a bucket without a default lock. */
+  /** One line for each finding; none for a bucket without a default lock. */
   List<String> lines() throws IOException {
     BucketSettings settings = bucket.settings();
     List<String> lines = new ArrayList<>();

@@ -105,7 +105,10 @@ public final class Ls extends ClientCommand {
   /** A part of the answer to {@code GET /whoami}. */
   record Self(List<String> rights, List<String> prefixes) {}
 
-  /** The top level of a token that is for some folders. Throws the refusal for any other. */
+  /**
+   * Prints the folders of a token that may read only those, in place of the top level. For any
+   * other token, throws the refusal.
+   */
   private void listOwnFolders(RemoteKeys keys, CommandFailure refusal) throws IOException {
     Self self;
     try {
@@ -199,7 +202,8 @@ public final class Ls extends ClientCommand {
   }
 
   private static String tokens(VersionEntry entry) {
-    // Only undo entries show who ended them; a version has the next entry for that.
+    // Only undo entries show who ended them. For a version, the next entry of the history shows
+    // that.
     boolean showsEnd = entry.endedBy() != null && entry.kind() == VersionEntry.Kind.UNDO;
     return (entry.storedBy() == null
             ? ""
@@ -209,7 +213,7 @@ public final class Ls extends ClientCommand {
             : "");
   }
 
-  /** Whether a folder without its slash is all that was found. */
+  /** Whether the prefix names a folder without its slash, and the page has only that folder. */
   private static boolean isFolder(KeyPage page, String wanted) {
     return page.keys().isEmpty()
         && page.prefixes().size() == 1

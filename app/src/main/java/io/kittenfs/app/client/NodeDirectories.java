@@ -52,7 +52,7 @@ public final class NodeDirectories {
     return Optional.empty();
   }
 
-  /** Whether this very file or directory is a node's. Those above it are not examined. */
+  /** Whether this file or directory itself belongs to a node. Its parents are not examined. */
   public static boolean isOfNode(Path path) throws IOException {
     Path parent = path.toAbsolutePath().getParent();
     return isDataOfNode(path)

@@ -16,7 +16,7 @@ import java.util.LongSummaryStatistics;
  */
 record OldVersions(ClientCommand command, RemoteKeys keys, Selection selection, boolean asks) {
 
-  /** Returns whether there were any. Fails if some stay. */
+  /** Removes the old versions, and returns whether there were any. Fails if some stay. */
   boolean remove(String place) throws IOException {
     return (asks || selection.isDryRun()) ? byName(place) : atOnce(place);
   }
@@ -68,7 +68,9 @@ record OldVersions(ClientCommand command, RemoteKeys keys, Selection selection, 
     command.messages().printf("Removed %,d old versions and delete markers.%n", deleted);
   }
 
-  /** Names a lock only if what is left has one. */
+  /**
+   * The failure for versions that stay. It mentions locks only if one of those versions is locked.
+   */
   private CommandFailure staying(String place, long count) throws IOException {
     long locked;
     try (FolderWork left = new FolderWork(command, selection, place)) {

@@ -27,13 +27,16 @@ public final class PartFile implements Closeable {
   private static final Pattern NAME =
       Pattern.compile("\\.kittenfs-([0-9a-f-]{36,64}|backup-[0-9]+)\\.part");
 
-  /** Beyond all content, because Windows lets nobody else read a locked range. */
+  /**
+   * The position of the lock: beyond all content, because Windows lets nobody else read a locked
+   * range.
+   */
   private static final long LOCKED_BYTE = Long.MAX_VALUE - 1;
 
   private final Path path;
   private final FileChannel channel;
 
-  /** Unlike deleteOnExit, a hook can be removed again. */
+  /** The shutdown hook that deletes the file. Unlike deleteOnExit, a hook can be removed again. */
   private final Thread atExit = new Thread(this::deleteQuietly);
 
   /**
@@ -61,7 +64,7 @@ public final class PartFile implements Closeable {
     }
   }
 
-  /** Whether a file is from a command that runs, or was killed. */
+  /** Whether a file has the name of a part file, whose command may be running or killed. */
   public static boolean isOne(Path file) {
     return NAME.matcher(file.getFileName().toString()).matches();
   }
@@ -75,7 +78,7 @@ public final class PartFile implements Closeable {
     }
   }
 
-  /** Deletes such a file, unless a command is writing it. */
+  /** Deletes a part file, unless a command is writing it. */
   public static void removeIfAbandoned(Path part) {
     try (FileChannel other =
         FileChannel.open(part, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
@@ -83,11 +86,11 @@ public final class PartFile implements Closeable {
         Files.delete(part);
       }
     } catch (IOException e) {
-      // It is gone, or another user's.
+      // The file is gone, or belongs to another user.
     }
   }
 
-  /** False also where the file system has no locks. */
+  /** Returns whether the lock was acquired; false also where the file system has no locks. */
   private static boolean tryLock(FileChannel file) {
     try {
       return file.tryLock(LOCKED_BYTE, 1, false) != null;
@@ -119,7 +122,7 @@ public final class PartFile implements Closeable {
     try {
       Files.deleteIfExists(path);
     } catch (IOException e) {
-      // The next command removes it.
+      // The next command removes the leftover.
     }
   }
 

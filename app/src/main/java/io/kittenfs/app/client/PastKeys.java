@@ -33,7 +33,10 @@ public final class PastKeys {
     this.parameters = Map.of("at", time.toString());
   }
 
-  /** The keys of a folder that had a value. An entry has none if that is no longer kept. */
+  /**
+   * The keys of a folder that had a value at that time. An entry lacks its value if that is no
+   * longer kept.
+   */
   Sequence<VersionEntry> below(String folder) {
     return visitor ->
         versions
@@ -47,7 +50,7 @@ public final class PastKeys {
                 });
   }
 
-  /** The entry of one key. A gap matters only if there is none. */
+  /** The entry of one key. Gaps are collected only if the key has no entry. */
   Optional<VersionEntry> find(String key) throws IOException {
     Optional<HistoryPage> page = versions.firstPage(key, parameters);
     Optional<VersionEntry> entry = page.flatMap(it -> KeyVersions.entryOf(key, it));
@@ -114,7 +117,7 @@ public final class PastKeys {
       if (found.sum() == 0 && !gaps.isEmpty()) {
         throw unknown(key);
       }
-      // A single key is no folder, whatever the history lacks beside it.
+      // If only the key itself was found, it is no folder, so gaps below its name do not matter.
       if (itself.isEmpty() || found.sum() > 1) {
         report(gaps.stream().filter(gap -> gap.prefix().startsWith(folder)).toList(), failures);
       }

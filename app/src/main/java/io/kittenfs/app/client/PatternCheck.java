@@ -31,7 +31,7 @@ public record PatternCheck(ClientCommand command, RemoteKeys keys, Selection sel
   }
 
   /**
-   * The same for a command whose patterns also protect what is in its target.
+   * Checks the patterns of a command whose patterns also protect what is in its target.
    *
    * @param places the sources and that target
    */
@@ -60,7 +60,7 @@ public record PatternCheck(ClientCommand command, RemoteKeys keys, Selection sel
     }
   }
 
-  /** Includes the keys that only the history has. */
+  /** Visits the names below a place, including the keys that only the history has. */
   private void visitNames(String place, Sequence.Visitor<? super String> visitor)
       throws IOException {
     if (ClientCommand.isRemote(place)) {
@@ -86,7 +86,7 @@ public record PatternCheck(ClientCommand command, RemoteKeys keys, Selection sel
             return FileVisitResult.CONTINUE;
           }
 
-          /** The command itself reports it. */
+          /** Skips the file: the command itself reports the failure later. */
           @Override
           public FileVisitResult visitFileFailed(Path file, IOException e) {
             return FileVisitResult.CONTINUE;
@@ -126,7 +126,10 @@ public record PatternCheck(ClientCommand command, RemoteKeys keys, Selection sel
             .toList();
   }
 
-  /** Finds paths with links or a drive, which names alone do not show. */
+  /**
+   * Whether a path is the folder of a local place. Unlike a comparison of names, this handles links
+   * and drive letters.
+   */
   private boolean isSameFolder(String place, String path) {
     try {
       return !ClientCommand.isRemote(place)
@@ -152,7 +155,7 @@ public record PatternCheck(ClientCommand command, RemoteKeys keys, Selection sel
     return false;
   }
 
-  /** Also if only undo has its keys. */
+  /** Whether a place has a folder of this name, also if only undo has its keys. */
   private boolean hasFolder(String place, String name) throws IOException {
     try {
       if (!ClientCommand.isRemote(place)) {

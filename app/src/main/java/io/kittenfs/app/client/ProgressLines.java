@@ -52,7 +52,7 @@ final class ProgressLines {
         CommandFailure.UNKNOWN);
   }
 
-  /** The failure of a change that an answer reports after its status. */
+  /** The failure that the body of an answer reports, after the HTTP status was sent. */
   static CommandFailure failure(int status, String detail) {
     return CommandFailure.of(
         RequestFailure.ofStatus(RequestFailure.Kind.REFUSED, detail, status, true));

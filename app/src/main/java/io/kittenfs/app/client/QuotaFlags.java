@@ -28,9 +28,9 @@ final class QuotaFlags {
       description = "The most objects that it may hold; or none.")
   private String objects;
 
-  /** Turns a size into a parameter. */
+  /** Converts a size into the value of a query parameter. */
   static final class Size implements ITypeConverter<String>, Readings.Explaining {
-    /** A small number has most likely lost its unit. */
+    /** Warns of a small number, whose unit was most likely forgotten. */
     @Override
     public Optional<String> remark(String text) {
       return text.matches("[1-9][0-9]{0,3}")
@@ -44,7 +44,7 @@ final class QuotaFlags {
     }
   }
 
-  /** Turns a number into a parameter. */
+  /** Converts a number into the value of a query parameter. */
   static final class Count implements ITypeConverter<String> {
     @Override
     public String convert(String text) {

@@ -49,7 +49,7 @@ public final class RemoteKeys {
     this(CommandContext.ofProcess(environment));
   }
 
-  /** The same for the variables of a command. */
+  /** Connects to the cluster that the variables of a command's context name. */
   RemoteKeys(CommandContext context) throws IOException {
     variables = ClusterVariables.read(context.environment());
     node = variables.connect(context);
@@ -125,7 +125,9 @@ public final class RemoteKeys {
     return node.url(target);
   }
 
-  /** The file of the authorities that the user has named. */
+  /**
+   * The file of {@code KITTEN_TLS_CA} with the certificate authorities, if the user has named one.
+   */
   Optional<Path> authorities() {
     return variables.authorities();
   }
@@ -159,7 +161,10 @@ public final class RemoteKeys {
     list(prefix, Map.of(), listed -> reader.read(entry(listed)));
   }
 
-  /** As {@link #list}, also keys beside a damaged record. Of these only the name is known. */
+  /**
+   * As {@link #list}, but also lists the keys beside a damaged record, of which only the name is
+   * known.
+   */
   public void salvage(String prefix, Sequence.Visitor<ListingEntry> reader) throws IOException {
     list(prefix, Map.of("salvage", "true"), reader);
   }
@@ -196,7 +201,7 @@ public final class RemoteKeys {
     put(Call.ofKey("PUT", key).withHeaders(headers), body, times);
   }
 
-  /** The same at any route. */
+  /** Stores a value with any request, such as one for another route. */
   public void put(Call head, Body body, GivenTimes times) throws IOException {
     checked(() -> node.put(head.withAll(times.parameters()), body, Void.class));
   }
@@ -220,7 +225,7 @@ public final class RemoteKeys {
 
   /**
    * Whether the token may store this key with a time of modification, which safe_write may not.
-   * Asks with a condition that never holds.
+   * Finds out by a write whose condition never holds.
    */
   public boolean maySetModified(String key) throws IOException {
     GivenTimes any = new GivenTimes(Optional.of(Instant.EPOCH), Optional.empty());
@@ -265,7 +270,7 @@ public final class RemoteKeys {
           reader.read(itself.get());
         }
       } catch (CommandFailure e) {
-        // A token may be for the folder alone.
+        // The token may have rights only for the folder, and none for the key of that name.
         if (!e.is(ErrorCode.FORBIDDEN)) {
           throw e;
         }
@@ -274,7 +279,7 @@ public final class RemoteKeys {
     list(folder, reader);
   }
 
-  /** The entry of a key. By a list, because a 404 may also come from a proxy. */
+  /** The entry of a key. Uses a listing, because a 404 may also come from a proxy. */
   public Optional<Entry> find(String key) throws IOException {
     return page(key, Optional.empty(), Map.of("limit", "1")).keys().stream()
         .map(RemoteKeys::entry)
@@ -315,12 +320,15 @@ public final class RemoteKeys {
     return key.isEmpty() || key.endsWith("/") ? key : key + "/";
   }
 
-  /** An entry of a list, or of the feed. What a damaged record lacks is empty text. */
+  /**
+   * Converts an entry of a listing or of the feed. Fields that a damaged record lacks become empty
+   * text.
+   */
   public static Entry entry(ListingEntry listed) {
     return entry(listed, null);
   }
 
-  /** The same for the version with an id. */
+  /** Converts the entry of the version with this id; null for the present value. */
   static Entry entry(ListingEntry listed, String version) {
     return new Entry(
         listed.key(),
@@ -337,7 +345,7 @@ public final class RemoteKeys {
     return checked(() -> node.open(Call.ofKey(method, key)));
   }
 
-  /** The same for any request. */
+  /** Sends any request. The caller closes the answer. */
   public Value send(Call call) throws IOException {
     return checked(() -> node.open(call));
   }
@@ -351,7 +359,10 @@ public final class RemoteKeys {
     }
   }
 
-  /** A failure of the node is a {@link CommandFailure}, unlike one of the receiver. */
+  /**
+   * Reads from a value. Throws a {@link CommandFailure}, so that callers can tell a failure of the
+   * node from one of the output.
+   */
   private static int fill(byte[] buffer, InputStream value) throws CommandFailure {
     try {
       return value.read(buffer);
@@ -375,7 +386,7 @@ public final class RemoteKeys {
     return checked(() -> node.ask(call, type));
   }
 
-  /** The same if only its success matters. */
+  /** Sends a request to each node at most once, and ignores the body of the answer. */
   public void ask(Call call) throws IOException {
     ask(call, Void.class);
   }
@@ -385,7 +396,7 @@ public final class RemoteKeys {
     return checked(() -> node.askWithRetries(call, type));
   }
 
-  /** What the node says of itself. */
+  /** The node's description of itself, from {@code GET /}. */
   public NodeInfo about() throws IOException {
     return ask("/", NodeInfo.class);
   }

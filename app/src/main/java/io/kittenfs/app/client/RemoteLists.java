@@ -112,7 +112,7 @@ final class RemoteLists implements FolderLists {
     return gaps.stream().anyMatch(gap -> gap.concerns(key));
   }
 
-  /** Those gaps, without the ones of excluded folders. */
+  /** The gaps of the pages that {@link #at} has read so far, except those of excluded folders. */
   List<Gap> gaps(Selection selection) {
     return gaps.stream()
         .filter(gap -> !selection.excludes(gap.prefix(), place) || gap.prefix().equals(place))

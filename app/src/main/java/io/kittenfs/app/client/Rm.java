@@ -137,7 +137,7 @@ public final class Rm extends ClientCommand {
       try {
         found |= removeKey(keys, key);
       } catch (CommandFailure e) {
-        // A token may be for the folder alone.
+        // The token may have rights only for the folder, and none for the key of that name.
         if (!found || !e.is(ErrorCode.FORBIDDEN)) {
           throw e;
         }
@@ -151,7 +151,10 @@ public final class Rm extends ClientCommand {
     }
   }
 
-  /** A 404 is no proof that a key is gone: it may come from a proxy. */
+  /**
+   * Checks with a listing that a node answers. A 404 is no proof that a key is gone: it may come
+   * from a proxy.
+   */
   private static void requireNode(RemoteKeys keys, String key) throws IOException {
     try {
       Optional<RemoteKeys.Entry> unused = keys.find(key);
@@ -264,7 +267,7 @@ public final class Rm extends ClientCommand {
     }
   }
 
-  /** Asks, and says if undo cannot bring the keys back. */
+  /** Asks for confirmation, with a warning if undo cannot bring the keys back. */
   private void confirm(RemoteKeys keys, String folder, long count, long bytes) throws IOException {
     boolean isFinal = isForever || isOnlyHeld || new KeyVersions(keys).isUndoOff().orElse(false);
     String question =

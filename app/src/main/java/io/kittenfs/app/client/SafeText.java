@@ -22,7 +22,7 @@ final class SafeText extends Writer {
     this.out = out;
   }
 
-  /** The replacement is an escape of JSON, so JSON keeps its meaning. */
+  /** Replaces each unsafe character with its JSON escape, so that JSON keeps its meaning. */
   @Override
   public void write(char[] text, int offset, int length) throws IOException {
     int start = offset;

@@ -42,7 +42,10 @@ public final class Selection {
     return excluded.stream().anyMatch(pattern -> pattern.matches(name));
   }
 
-  /** The same for a whole key. One that the user has named itself is matched by its last part. */
+  /**
+   * Whether a whole key is left out. A key that the user has named itself is matched by its last
+   * part.
+   */
   public boolean excludes(String key, String named) {
     String folder = RemoteKeys.folder(named);
     return excludes(

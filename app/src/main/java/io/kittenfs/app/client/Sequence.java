@@ -38,7 +38,7 @@ public interface Sequence<T> {
             });
   }
 
-  /** What a function makes of each element. */
+  /** The results of a function for each element. */
   default <R> Sequence<R> map(Function<T, R> function) {
     return visitor -> forEach(element -> visitor.visit(function.apply(element)));
   }

@@ -13,11 +13,11 @@ import picocli.CommandLine.TypeConversionException;
 /**
  * The value of {@code --since} or {@code --at}: a time span before now, or a timestamp.
  *
- * @param text as nodes take it, which count a span by their own clock
- * @param understood what the user is told about it
+ * @param text the form that is sent to nodes, which measure a span by their own clock
+ * @param understood the message that shows the user how the input was read
  */
 public record Since(String text, Optional<String> understood) implements Readings.Explaining {
-  /** One that no user has typed. */
+  /** A value that no user has typed, and so needs no message. */
   public Since(String text) {
     this(text, Optional.empty());
   }

@@ -39,7 +39,7 @@ public final class SortedSpool<T extends Record> implements Sequence<T>, Closeab
   /** Where each run begins in the file. */
   private final List<Long> starts = new ArrayList<>();
 
-  /** Both are null until the first run is written. */
+  /** This field and {@code lastWritten} are null until the first run is written. */
   private Path file;
 
   private T lastWritten;
@@ -55,7 +55,10 @@ public final class SortedSpool<T extends Record> implements Sequence<T>, Closeab
     this.maxInMemory = maxInMemory;
   }
 
-  /** Fails with an {@link UncheckedIOException}, which no caller takes for that of one file. */
+  /**
+   * Adds an element. A failure is an {@link UncheckedIOException}, so that no caller mistakes it
+   * for the failure of one file that it copies.
+   */
   public void add(T element) {
     if (newest.size() == maxInMemory) {
       spill();

@@ -19,14 +19,14 @@ public final class Spool {
     return file;
   }
 
-  /** Such a file with the rest of a stream. */
+  /** A temporary file, as from {@link #create}, with the rest of a stream. */
   public static Path of(InputStream data) throws IOException {
     Path file = create();
     MoreFiles.asByteSink(file).writeFrom(data);
     return file;
   }
 
-  /** The file itself, or such a copy if it is a pipe or a device. */
+  /** The file itself, or a temporary copy if it is a pipe or a device. */
   public static Path rereadable(Path file) throws IOException {
     if (Files.isRegularFile(file)) {
       return file;

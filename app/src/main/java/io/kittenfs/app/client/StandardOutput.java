@@ -5,7 +5,7 @@ import java.io.OutputStream;
 
 /** Standard output for bytes, which reports failures: {@code System.out} only remembers them. */
 public final class StandardOutput extends OutputStream {
-  /** The argument that stands for it, or for standard input. */
+  /** The argument that stands for standard output, or for standard input. */
   public static final String NAME = "-";
 
   /** Throws if anything could not be written so far. */

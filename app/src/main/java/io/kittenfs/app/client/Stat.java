@@ -71,7 +71,7 @@ public final class Stat extends ClientCommand {
     out().printf("%-20s %s%n", name + ":", printable(value));
   }
 
-  /** Nothing for a reader who may not list. */
+  /** The value that undo keeps for a key; empty also if the token may not list. */
   private static Optional<ListingEntry> kept(RemoteKeys keys, String key) throws IOException {
     try {
       return new KeyVersions(keys).keptFor(key);

@@ -185,7 +185,7 @@ public final class Status extends ClientCommand {
     }
   }
 
-  /** Also the copies that it does not lead. */
+  /** The size of a worker's data, including the copies that it does not lead. */
   private static String data(WorkerStatus worker) {
     return size(worker.space() == null ? worker.clusterBytes() : worker.space().values());
   }
@@ -253,7 +253,7 @@ public final class Status extends ClientCommand {
     return workers.stream().map(worker -> NodeUrl.parse(worker.url()).host()).distinct().count();
   }
 
-  /** Workers that have not reported yet are left out. */
+  /** Prints how each disk is used. Workers that have not reported yet are left out. */
   private void printSpace(List<WorkerStatus> workers) {
     String separator = System.lineSeparator();
     for (WorkerStatus worker : workers) {

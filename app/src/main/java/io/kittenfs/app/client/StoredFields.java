@@ -16,7 +16,7 @@ import java.util.function.UnaryOperator;
  * was.
  */
 public final class StoredFields {
-  /** Those of a response that show them. */
+  /** The names of the response headers that show the stored fields. */
   public static final ImmutableList<String> NAMES =
       ImmutableList.<String>builder()
           .addAll(RepresentationFields.NAMES)
@@ -25,7 +25,7 @@ public final class StoredFields {
 
   private StoredFields() {}
 
-  /** Those that a copy of a value in a cluster gets. */
+  /** The fields that a copy of this value gets: all but the lock. */
   public static Map<String, String> of(Value value) {
     Map<String, String> fields = read(name -> value.header(name).orElse(null));
     fields.remove(RepresentationFields.LOCK);
@@ -43,7 +43,7 @@ public final class StoredFields {
     }
   }
 
-  /** Reads them from a source that returns null for a missing one. */
+  /** Reads the stored fields from a source that returns null for a missing one. */
   public static Map<String, String> read(UnaryOperator<String> source) {
     Map<String, String> fields = new HashMap<>();
     NAMES.forEach(
@@ -61,7 +61,7 @@ public final class StoredFields {
     return isUtf8 ? value : RepresentationFields.inAscii(value);
   }
 
-  /** The header of a PUT that stores a value of this size with them. */
+  /** The headers of a PUT that stores a value of this size with these fields. */
   public static Map<String, String> ofPut(Map<String, String> fields, long size) {
     Map<String, String> headers = new HashMap<>(fields);
     // Nodes return this default for values without the field.

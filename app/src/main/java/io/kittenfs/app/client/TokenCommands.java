@@ -64,7 +64,7 @@ public final class TokenCommands {
   }
 
   /**
-   * The id of the one token that has a name.
+   * The id of the only token that meets a condition. Fails if there is none, or several.
    *
    * @param plural what the message calls several such tokens
    */
@@ -84,7 +84,7 @@ public final class TokenCommands {
     return ids.get(0);
   }
 
-  /** What the columns for rights and keys leave out. */
+  /** The grants, policies, parent and flags of a token, which have no column in the table. */
   static String details(TokenInfo info) {
     Account account = Objects.requireNonNullElse(info.account(), Account.NONE);
     return Stream.of(

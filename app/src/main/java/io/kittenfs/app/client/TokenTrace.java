@@ -10,27 +10,27 @@ import java.util.Objects;
 import java.util.function.Predicate;
 
 /**
- * Finds what one token has done to one key since a time. It gets the key's history entry by entry,
- * the newest first, and keeps only a few. Not thread-safe.
+ * Finds what one token has done to one key since a time. It receives the key's history entry by
+ * entry, the newest first, and keeps only a few entries. Not thread-safe.
  */
 final class TokenTrace {
-  /** What reverts the last changes of the token. */
+  /** What is needed to revert the token's last changes of the key. */
   enum Verdict {
-    /** The token has not changed it. */
+    /** The token has not changed the key. */
     UNTOUCHED,
-    /** It is as it was before them. */
+    /** The key is already as it was before those changes. */
     REVERTED,
     RESTORE,
     DELETE,
-    /** Somebody else has changed it since. */
+    /** Somebody else has changed the key since. */
     OVERTAKEN,
-    /** What it had before them is no longer kept. */
+    /** The value from before those changes is no longer kept. */
     LOST
   }
 
   final String key;
 
-  /** Null while the key has no value. */
+  /** The present value; null if the key has none. */
   ListingEntry present;
 
   /** The value before the token's last changes; null if the history shows none. */
@@ -68,7 +68,8 @@ final class TokenTrace {
       before = entry;
     }
     Origin.Added added = details.added();
-    // If a restore has given it its id, that id does not show when the saved token stored it.
+    // If a restore has added the entry with its saved id, that id does not show when the saved
+    // token stored it.
     boolean isAdded =
         added != null
             && (isToken.test(added.by()) || details.storedAt(entry).toEpochMilli() >= added.at());
@@ -80,7 +81,7 @@ final class TokenTrace {
     }
   }
 
-  /** Goes back over one change, and returns whether the token has made it. */
+  /** Records the next older change, and returns whether the token has made it. */
   private boolean note(String author, Instant time) {
     if (author != null && isToken.test(author) && !time.isBefore(since)) {
       begun = time;
@@ -104,7 +105,11 @@ final class TokenTrace {
     return isOvertaken ? Verdict.OVERTAKEN : before == null ? Verdict.DELETE : Verdict.RESTORE;
   }
 
-  /** Without versions, a restored value leaves its place in the history, and keeps its date. */
+  /**
+   * Whether the key already has its state from before the token's changes. Without versions, a
+   * restored value moves to the top of the history and keeps its date, so digests and dates are
+   * compared.
+   */
   private boolean isAsBefore() {
     if (before == null) {
       return present == null || (isOvertaken && present.modifiedAt().isBefore(begun));

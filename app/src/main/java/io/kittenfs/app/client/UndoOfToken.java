@@ -41,18 +41,18 @@ final class UndoOfToken {
   private final Set<Gap> gaps = new LinkedHashSet<>();
   private final Set<String> others = new TreeSet<>();
 
-  /** The authors that have the name, each with its id. */
+  /** The authors with the given name, each with its id. */
   private final Set<String> namesakes = new TreeSet<>();
 
   private final Map<String, List<Gap>> gapsOfBuckets = new HashMap<>();
 
-  /** When the oldest entry was stored that is no version with an id. */
+  /** When the oldest entry was stored that has no version id. */
   private Instant oldestPlain = Instant.MAX;
 
   private TokenTrace trace;
 
   /**
-   * @param name that of the token, or its id
+   * @param name the name or the id of the token
    */
   UndoOfToken(
       ClientCommand command, RemoteKeys keys, Selection selection, String name, Instant since) {
@@ -64,14 +64,14 @@ final class UndoOfToken {
   }
 
   /**
-   * Returns the exit code.
+   * Reverts the changes below a folder, and returns the exit code.
    *
    * @param folder empty text for the whole store
    */
   int run(String folder, boolean isSure) throws IOException {
     try (FolderWork steps = new FolderWork(command, selection, folder)) {
       plan(folder, steps);
-      // A gap from the beginning of time may be just the time before the store.
+      // A gap that begins in 1970 may only cover the time before the store existed.
       List<Gap> blind =
           gaps.stream()
               .filter(
@@ -111,7 +111,10 @@ final class UndoOfToken {
     }
   }
 
-  /** A rotated token keeps its name. But two people may have the same name at a provider. */
+  /**
+   * Reports that several tokens have the name. That is normal for a rotated token, which keeps its
+   * name. For a person it fails, because two people may have the same name at a provider.
+   */
   private void reportNamesakes() throws IOException {
     String several =
         "Several tokens have this name: "
@@ -153,7 +156,7 @@ final class UndoOfToken {
     if (isIt && namesakes.size() < MAX_NAMES) {
       namesakes.add(RequestNotes.Sender.readable(author));
     }
-    // A key that a user has made has a name such as ann/laptop.
+    // An access key that a user has created has a name such as ann/laptop.
     boolean isOwnKey = RequestNotes.Sender.nameIn(author).startsWith(name + "/");
     if (!isIt && !isOwnKey && others.size() < MAX_NAMES) {
       others.add(RequestNotes.Sender.nameIn(author));
@@ -190,8 +193,8 @@ final class UndoOfToken {
   }
 
   /**
-   * Whether the key may have had a value just before the token came. A bucket with versions has
-   * fewer gaps than the whole store.
+   * Whether the key may have had a value just before the token's changes. A bucket with versions
+   * has fewer gaps than the whole store.
    */
   private boolean isInGap() throws IOException {
     Predicate<Gap> covers =
@@ -212,7 +215,10 @@ final class UndoOfToken {
     return gapsOfBuckets.get(folder).stream().anyMatch(covers);
   }
 
-  /** Scripts are asked only if the deletions would be final. */
+  /**
+   * Asks before objects are deleted. Without a terminal, it asks only if the deletions would be
+   * final.
+   */
   private void confirm() throws IOException {
     boolean isFinal = new KeyVersions(keys).isUndoOff().orElse(false);
     if (verdicts.contains(Verdict.DELETE)
@@ -227,7 +233,7 @@ final class UndoOfToken {
     }
   }
 
-  /** Returns how many keys had changed meanwhile. */
+  /** Runs the steps, and returns how many keys had changed meanwhile. */
   private long apply(FolderWork steps) throws IOException {
     FolderWork.Result done = steps.run(keys, false);
     if (!selection.isDryRun()) {

@@ -26,10 +26,10 @@ record UndoToTime(ClientCommand command, RemoteKeys keys, Selection selection, S
    */
   private record Totals(long restored, long deleted, long lost, long overtaken, List<Gap> gaps) {}
 
-  /** Returns the exit code. */
+  /** Puts the key or folder back, and returns the exit code. */
   int run(String place, boolean isSure) throws IOException {
     KeyVersions versions = new KeyVersions(keys);
-    // Fixed now, since a question may take long.
+    // Compute the time now, since the user may take long to confirm.
     Instant time = at.time(command.context().clock());
     boolean mayAsk = !isSure && !selection.isDryRun();
     boolean isFinal = mayAsk && versions.isUndoOff().orElse(false);
@@ -130,7 +130,10 @@ record UndoToTime(ClientCommand command, RemoteKeys keys, Selection selection, S
         totals.gaps());
   }
 
-  /** Before the history begins, all keys are unknown, and the gap says so once. */
+  /**
+   * Reports the keys that stay as they are. Before the history begins, all keys are unknown; the
+   * gap is then reported once instead.
+   */
   private static void nameLeft(FolderWork work, List<Gap> gaps, FailureLog unknown)
       throws IOException {
     work.steps()

@@ -54,7 +54,10 @@ public final class UserCommands {
         "people");
   }
 
-  /** Never from an argument, which other users of the machine can see. */
+  /**
+   * Reads a password from the terminal or standard input; never from an argument, which other users
+   * of the machine can see.
+   */
   private static String readPassword(ClientCommand command) throws IOException {
     Optional<java.io.Console> terminal =
         Optional.ofNullable(System.console())

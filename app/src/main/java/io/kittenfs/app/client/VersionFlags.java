@@ -33,7 +33,7 @@ final class VersionFlags {
           "Lock each object that is stored from now on, until so many days after it is deleted or replaced. Nobody can end that early, not even an admin. With none, new objects get no lock.")
   private String lockDays;
 
-  /** Turns a number of days into a parameter. */
+  /** Converts a number of days into the value of a query parameter. */
   static class Days implements ITypeConverter<String>, Readings.Explaining {
     @Override
     public String convert(String text) {
@@ -63,7 +63,7 @@ final class VersionFlags {
     }
   }
 
-  /** The days after which old versions go, if a flag gives a number. */
+  /** The days after which old versions are removed, if a flag gives a number. */
   Optional<String> keptDays() {
     return Optional.ofNullable(days).filter(text -> !text.equals("forever"));
   }
@@ -76,7 +76,10 @@ final class VersionFlags {
     return isEnabled == null && days == null && lockDays == null;
   }
 
-  /** A time to keep versions asks for versions, unless a flag says otherwise. */
+  /**
+   * Adds the flags to a request. A time to keep or lock versions enables versioning, unless {@code
+   * --no-versions} is given.
+   */
   Call addedTo(Call call) {
     Call withState =
         isEmpty()

@@ -1,2 +1,2 @@
-/** The connection to a cluster that client commands share, and the small ones among them. */
+/** The connection to a cluster that all client commands share, and the smaller client commands. */
 package io.kittenfs.app.client;

@@ -111,7 +111,10 @@ public record Download(
     }
   }
 
-  /** Some releases of Java refuse a link to a folder. */
+  /**
+   * Creates a folder unless it exists. Some releases of Java fail in {@code createDirectories} for
+   * a link to a folder.
+   */
   private static void createFolder(Path folder) throws IOException {
     if (!Files.isDirectory(folder)) {
       Files.createDirectories(folder);

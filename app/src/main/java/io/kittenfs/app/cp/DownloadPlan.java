@@ -26,7 +26,7 @@ final class DownloadPlan implements Closeable {
   private final Path target;
   private final TargetFolder folder;
 
-  /** Keys that may mean the same file follow each other. */
+  /** Sorted so that keys which may mean the same file follow each other. */
   private final SortedSpool<Found> found =
       new SortedSpool<>(Found.class, Comparator.comparing(Found::folded));
 
@@ -34,7 +34,7 @@ final class DownloadPlan implements Closeable {
       new SortedSpool<>(
           RemoteKeys.Spooled.class, Comparator.comparing(RemoteKeys.Spooled::key, KeyLookup.ORDER));
 
-  /** How many keys there are, with those that are excluded. */
+  /** How many keys were listed, including the excluded ones. */
   private long listed;
 
   /** Whether the source is a single value. A key can have one and also be the folder of others. */
@@ -60,7 +60,7 @@ final class DownloadPlan implements Closeable {
    * The downloads. Call this once.
    *
    * @param to the target as the user wrote it, because a final slash means a folder
-   * @param isExcluded takes a key
+   * @param isExcluded tests a whole key
    */
   Sequence<Download> downloads(RemoteKeys.Walker values, String to, Predicate<String> isExcluded)
       throws IOException {
@@ -129,7 +129,7 @@ final class DownloadPlan implements Closeable {
         : name;
   }
 
-  /** Empty if the key cannot be a path. */
+  /** The file of a key; empty if the key cannot be a path. */
   private Optional<Path> file(RemoteKeys.Entry entry) {
     return Download.isFolder(entry) && entry.key().equals(RemoteKeys.folder(source))
         ? Optional.of(target)

@@ -8,12 +8,15 @@ import java.util.Set;
 
 /** Removes what killed downloads have left, once in each folder. Thread-safe. */
 final class Leftovers {
-  /** Downloads go from folder to folder, so the latest are enough. */
+  /**
+   * The folders that were cleared last. Downloads go from folder to folder, so older ones can be
+   * forgotten.
+   */
   private final Set<Path> cleared =
       Collections.newSetFromMap(
           CacheBuilder.newBuilder().maximumSize(1_000).<Path, Boolean>build().asMap());
 
-  /** Call it before each write. */
+  /** Clears the folder of a file. Call it before each write. */
   synchronized void removeBeside(Path file) {
     Path folder = file.toAbsolutePath().getParent();
     if (folder != null && cleared.add(folder)) {

@@ -30,7 +30,10 @@ final class PipeUpload implements Body {
   private static final int BLOCK_BYTES = 256 << 10;
   private static final Duration MAX_SILENCE = Duration.ofSeconds(5);
 
-  /** Ctrl-C also ends the producer, and that may be noticed first. */
+  /**
+   * The wait for a signal after the input ends. Ctrl-C also ends the producer, and the end of its
+   * output may be noticed first.
+   */
   private static final Duration SIGNAL_DELAY = Duration.ofMillis(500);
 
   private final InputStream input;
@@ -39,7 +42,7 @@ final class PipeUpload implements Body {
   private final byte[] first;
   private volatile boolean isSpent;
 
-  /** Waits for the first block, so that no request is open before. */
+  /** Waits for the first block, so that no request is open before the producer has written it. */
   PipeUpload(InputStream input, Duration maxSilence, CountDownLatch interrupted) {
     this.input = input;
     this.maxSilence = maxSilence;
@@ -55,7 +58,7 @@ final class PipeUpload implements Body {
     keys.put(key, new PipeUpload(input, MAX_SILENCE, interrupted), Map.of(), GivenTimes.NONE);
   }
 
-  /** Only the last block is short. */
+  /** Reads a block. Only the last block is short. */
   private byte[] nextBlock() {
     try {
       byte[] block = new byte[BLOCK_BYTES];
@@ -99,7 +102,7 @@ final class PipeUpload implements Body {
     }
   }
 
-  /** Sends a block once the next one is there, and returns that. */
+  /** Sends a block once the next one has arrived, and returns the next one. */
   private byte[] send(ByteBuffer held, Future<byte[]> next, OutputStream sink) throws IOException {
     while (true) {
       try {

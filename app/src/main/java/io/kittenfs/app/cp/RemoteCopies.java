@@ -92,20 +92,23 @@ record RemoteCopies(ClientCommand command, RemoteKeys keys, CopyFlags flags, boo
         if (sources.size() == 1) {
           throw CommandFailure.nothingUnder(from);
         }
-        // An interrupted run may have moved it.
+        // An interrupted run may have moved this source, so go on with the others.
         failures.add("kv:" + from, CommandFailure.nothingUnder(from));
       }
     }
     return folders;
   }
 
-  /** The copy of a mirror is no mirror. */
+  /**
+   * Whether a key is skipped. A copy also skips the state of a mirror, because the copy of a mirror
+   * is no mirror.
+   */
   private boolean isLeftOut(String key, String from) {
     return flags.selection().excludes(key, from)
         || (!isMove && !key.equals(from) && InternalKeys.isMirrorState(Key.of(key)));
   }
 
-  /** As for uploads, a single folder does not keep its name. */
+  /** The key to which a key is copied. As for uploads, a single folder does not keep its name. */
   private static String target(String key, String from, String to, boolean isOneOfSeveral) {
     boolean isFile = !key.startsWith(RemoteKeys.folder(from));
     if (isFile && !to.equals(RemoteKeys.folder(to))) {
@@ -139,7 +142,10 @@ record RemoteCopies(ClientCommand command, RemoteKeys keys, CopyFlags flags, boo
     }
   }
 
-  /** A second run would take what the first has put into one of its sources. */
+  /**
+   * Refuses a target inside a source folder, because a second run would copy the results of the
+   * first.
+   */
   private void requireOutside(RemoteCopy copy, Set<String> folders) {
     for (String folder : folders) {
       if (copy.target().startsWith(folder) && !isLeftOut(copy.target(), folder)) {
@@ -151,7 +157,10 @@ record RemoteCopies(ClientCommand command, RemoteKeys keys, CopyFlags flags, boo
     }
   }
 
-  /** Only an administrator can read the rules, so this is said wherever one might apply. */
+  /**
+   * Warns that a lifecycle rule may delete old values at their new place. Only an admin can read
+   * the rules, so it warns wherever one might apply.
+   */
   private void warnOfOldValues(Sequence<RemoteCopy> moves) throws IOException {
     Instant limit = command.context().clock().instant().minus(RULE_MINIMUM);
     AtomicReference<Instant> oldest = new AtomicReference<>(limit);

@@ -13,7 +13,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Optional;
 
-/** The copy or move of one value within the cluster, which does not pass this program. */
+/** The copy or move of one value within the cluster. The bytes do not pass through this program. */
 record RemoteCopy(RemoteKeys keys, RemoteKeys.Entry source, String target, boolean isMove)
     implements Transfers.Transfer {
   @Override
@@ -44,19 +44,22 @@ record RemoteCopy(RemoteKeys keys, RemoteKeys.Entry source, String target, boole
     return isCopied || isMove;
   }
 
-  /** The top needs no marker of a folder. */
+  /** False for the marker of a folder that is copied to the top level, which needs none. */
   private boolean hasTarget() {
     return !target.isEmpty() || !Download.isFolder(source);
   }
 
-  /** Storing the same value again would push the earlier one out of undo. */
+  /**
+   * Copies unless the target has the value. Storing the same value again would push the earlier one
+   * out of undo.
+   */
   private boolean copyUnlessThere() throws IOException {
     Optional<Present> present = present();
     if (isThere(present)) {
       return false;
     }
     GivenTimes times = isMove ? source.times() : GivenTimes.NONE;
-    // The undo of a folder only goes back in time, so the time of a key must not.
+    // The undo of a folder restores only older values, so the time of a key must not go back.
     boolean wouldGoBack =
         times.modified().isPresent() && present.isPresent() && !isOlder(present.get());
     copy(wouldGoBack ? times.withoutModified() : times);
@@ -80,7 +83,7 @@ record RemoteCopy(RemoteKeys keys, RemoteKeys.Entry source, String target, boole
       if (e.is(ErrorCode.NOT_FOUND) || e.is(ErrorCode.FORBIDDEN)) {
         return Optional.empty();
       }
-      // The refusal of a HEAD gives no reason, but that of a list does.
+      // A failed HEAD has no body with a reason, so let a listing throw the failure.
       Optional<RemoteKeys.Entry> unused = keys.find(target);
       throw e;
     }

@@ -23,7 +23,7 @@ public final class TargetFile {
 
   private TargetFile() {}
 
-  /** Whether a file is from a download that runs, or was killed. */
+  /** Whether a file is the part file of a download that runs, or was killed. */
   static boolean isUnfinished(Path file) {
     return PartFile.isOne(file);
   }

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 
 /**
  * A folder whose files have the names of keys, letter for letter. It refuses a name that its file
- * system would change, or take for that of another file. Thread-safe.
+ * system would change, or confuse with that of another file. Thread-safe.
  */
 public final class TargetFolder {
   private static final Pattern SPECIAL_ON_WINDOWS =
@@ -83,8 +83,8 @@ public final class TargetFolder {
   }
 
   /**
-   * Creates the folders between the root and a result of {@link #place}, and runs its write, but
-   * never together with that of a name which may mean the same file.
+   * Creates the folders between the root and a result of {@link #place}, and runs the write. Writes
+   * of names that may mean the same file never run at the same time.
    */
   public boolean write(Path file, Write write) throws IOException {
     Lock lock = locks.get(folded(file.toString()));
@@ -107,16 +107,16 @@ public final class TargetFolder {
     }
   }
 
-  /** Creates the root at the first call only: later it is missing because its disk is away. */
+  /** Creates the root at the first call only. If it is missing later, its disk was unmounted. */
   synchronized void createRootOnce() throws IOException {
-    // Some releases of Java refuse a link to a folder.
+    // Some releases of Java fail in createDirectories for a link to a folder.
     if (!hasCreatedRoot && !Files.isDirectory(root)) {
       Files.createDirectories(root);
     }
     hasCreatedRoot = true;
   }
 
-  /** Creates a folder and those above it, but never the root: its disk may be away. */
+  /** Creates a folder and those above it, but never the root, whose disk may be unmounted. */
   public void create(Path folder) throws IOException {
     if (isRoot(folder)) {
       return;
@@ -138,7 +138,7 @@ public final class TargetFolder {
     return path == null || path.equals(root);
   }
 
-  /** A text that is the same for all names that a file system may take for one. */
+  /** A text that is the same for all names that a file system may treat as equal. */
   static String folded(String name) {
     return CharMatcher.anyOf(". ")
         .removeFrom(Normalizer.normalize(name, Normalizer.Form.NFD))
@@ -162,7 +162,7 @@ public final class TargetFolder {
     if (!realName(file).equals(name)) {
       return false;
     }
-    // On Linux, the real path in exFAT or CIFS only repeats the question.
+    // On Linux, the real path in exFAT or CIFS repeats the given spelling, so try other spellings.
     for (String other :
         List.of(
             name.toUpperCase(Locale.ROOT),

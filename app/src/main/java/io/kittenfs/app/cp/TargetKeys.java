@@ -17,14 +17,14 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /**
- * The place in the cluster to which {@code cp} or {@code mv} writes. A token that may not list is
- * spared the checks that need a list.
+ * The place in the cluster to which {@code cp} or {@code mv} writes. The checks that need a listing
+ * are skipped for a token that may not list.
  *
  * @param to the key or folder that the user has named
  * @param isSure whether {@code --yes} was given
  */
 record TargetKeys(ClientCommand command, RemoteKeys keys, String to, boolean isSure) {
-  /** Reads an argument; {@code kv:} alone is the top. */
+  /** Reads an argument; {@code kv:} alone is the top level. */
   static TargetKeys of(ClientCommand command, RemoteKeys keys, String place, boolean isSure)
       throws IOException {
     String to = ClientCommand.key(place).isEmpty() ? "" : command.keyOrFolder(place);
@@ -86,7 +86,10 @@ record TargetKeys(ClientCommand command, RemoteKeys keys, String to, boolean isS
     return at(transfers, position -> !losses.positions.get(position));
   }
 
-  /** The transfers that would overwrite such values: a bit for each, and the key of the first. */
+  /**
+   * The transfers that would overwrite values that undo cannot bring back: a bit for each, and the
+   * key of the first.
+   */
   private static final class Losses {
     private final BitSet positions = new BitSet();
     private String first = "";
@@ -96,7 +99,7 @@ record TargetKeys(ClientCommand command, RemoteKeys keys, String to, boolean isS
       Sequence<T> transfers, Function<T, String> target) throws IOException {
     Losses losses = new Losses();
     AtomicReference<String> prefix = new AtomicReference<>();
-    // The user has named this one.
+    // A key that the user has named itself is overwritten without a question.
     Predicate<String> isBelow = key -> !key.equals(to);
     transfers
         .map(target)

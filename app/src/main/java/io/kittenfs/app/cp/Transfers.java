@@ -89,7 +89,10 @@ final class Transfers {
     return failures.exitCode();
   }
 
-  /** The bar is visible only on a terminal. A fixed width spares the search for one. */
+  /**
+   * The progress bar, which is visible only on a terminal. Elsewhere, a fixed width avoids the
+   * search for a terminal.
+   */
   private static ProgressBar progress(long bytes) {
     ProgressBarBuilder progress =
         new ProgressBarBuilder()

@@ -32,7 +32,7 @@ record Upload(RemoteKeys keys, Path file, String key, long size, RemoteKeys.Entr
     return file.toString();
   }
 
-  /** A pipe is not read for this. */
+  /** A pipe always counts as needed, because it can be read only once. */
   @Override
   public boolean isNeeded() throws IOException {
     return there == null
@@ -69,7 +69,7 @@ record Upload(RemoteKeys keys, Path file, String key, long size, RemoteKeys.Entr
     return true;
   }
 
-  /** Changes with the content of a file. */
+  /** The size and the time of a file, which change with its content. */
   private static List<Object> stamp(Path source) throws IOException {
     BasicFileAttributes now = Files.readAttributes(source, BasicFileAttributes.class);
     return List.of(now.size(), now.lastModifiedTime());

@@ -36,11 +36,13 @@ final class UploadPlan implements Closeable {
   private final SortedSpool<File> found = byKey();
   private final SortedSpool<File> planned = byKey();
 
-  /** What the keys of all named files begin with; null while there are none. */
+  /**
+   * The common prefix of the keys of all files that the user has named; null while there are none.
+   */
   private String prefixOfFiles;
 
   /**
-   * What the user has named.
+   * A file or folder that the user has named.
    *
    * @param top the prefix for the files of a folder; empty for a file
    */
@@ -62,7 +64,7 @@ final class UploadPlan implements Closeable {
     return new SortedSpool<>(File.class, Comparator.comparing(File::key, KeyLookup.ORDER));
   }
 
-  /** Adds what the user has named. That may be a link, a pipe or a device, too. */
+  /** Adds a file or folder that the user has named. It may also be a link, a pipe or a device. */
   void add(Path source, String target) throws IOException {
     if (!Files.exists(source)) {
       throw new CommandFailure(source + " does not exist.", CommandFailure.NOT_FOUND);

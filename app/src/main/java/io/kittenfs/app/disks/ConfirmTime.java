@@ -51,7 +51,7 @@ public final class ConfirmTime implements Callable<Integer> {
   public Integer call() throws IOException {
     List<Path> workers = WorkerFiles.find(directory, command.commandLine());
     Instant now = clock.instant();
-    // It is that day in some time zone.
+    // The clock must show the given day in some time zone.
     if (now.isBefore(today.atStartOfDay().toInstant(ZoneOffset.ofHours(14)))
         || now.isAfter(today.plusDays(1).atStartOfDay().toInstant(ZoneOffset.ofHours(-12)))) {
       command

@@ -14,12 +14,13 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Which directories a server uses, decided from what they have. It reads and writes nothing.
+ * Which directories a server uses, decided from their contents. This class reads and writes
+ * nothing.
  *
  * @param used by rising number
  * @param missing the disks that had data, and are not there
- * @param replaced those whose place a new disk takes from now on
- * @param home the one with the master's data, the secret and the certificates
+ * @param replaced the disks whose place a new disk takes from now on
+ * @param home the disk with the master's data, the secret and the certificates
  * @param isHomeNew whether the master's data were on another disk until now
  */
 record DiskChoice(
@@ -112,13 +113,16 @@ record DiskChoice(
     }
   }
 
-  /** An empty directory in the place of a missing disk is used only if it was declared new. */
+  /**
+   * Adds the directories that the list of disks lacks. An empty directory in the place of a missing
+   * disk is used only if it was declared new.
+   */
   private static void addNewDisks(
       List<FoundDisk> unknown,
       List<DiskList.Entry> used,
       List<DiskList.Entry> missing,
       Supplier<UUID> newId) {
-    // The directory that has served alone keeps its ports.
+    // A directory that has served alone comes first, so that it keeps its ports.
     unknown.sort(
         Comparator.comparing((FoundDisk disk) -> !disk.hasMaster())
             .thenComparing(FoundDisk::isEmpty)

@@ -45,7 +45,10 @@ record DiskList(UUID server, UUID self, long generation, UUID master, List<Entry
     disks = List.copyOf(disks);
   }
 
-  /** A damaged file counts as missing: the other disks have the list, too. */
+  /**
+   * Reads the list of a directory. A damaged file counts as missing: the other disks have the list,
+   * too.
+   */
   static Optional<DiskList> read(Path directory) throws IOException {
     Optional<byte[]> content = SyncedFile.read(directory.resolve(FILE));
     try {

@@ -35,17 +35,19 @@ public final class DiskSet implements FailoverDatabase.Places {
   private final Supplier<UUID> newId;
   private final SharedFiles shared;
 
-  /** Those in the command, whether or not they are mounted. */
+  /** The disks that the command names, whether or not they are mounted. */
   private final List<Disk> disks;
 
-  /** Those that have data, but are not in the command. */
+  /** The disks that have data, but that the command does not name. */
   private final List<DiskList.Entry> unnamed;
 
   private final List<DiskList.Entry> replaced;
 
   private volatile Disk home;
 
-  /** Rises under the lock of this, together with the change. */
+  /**
+   * The generation of the list. It rises together with each change, under the lock of this object.
+   */
   private final AtomicLong generation;
 
   DiskSet(DiskChoice choice, List<DiskList.Entry> named, SharedFiles shared, Supplier<UUID> newId) {
@@ -85,15 +87,15 @@ public final class DiskSet implements FailoverDatabase.Places {
         true);
   }
 
-  /** One of them. */
+  /** One disk of the server. */
   public final class Disk implements ServerDisk {
     private volatile DiskList.Entry entry;
     private volatile Optional<WorkerSupervisor> supervisor = Optional.empty();
 
-    /** Whether it was mounted when it was last looked at. */
+    /** Whether this disk was mounted at the last check. */
     private volatile boolean wasMounted;
 
-    /** The generation of the list on it; 0 before this process has written one. */
+    /** The generation of the list on this disk; 0 before this process has written one. */
     private volatile long written;
 
     private Disk(DiskList.Entry entry, boolean wasMounted) {
@@ -101,7 +103,7 @@ public final class DiskSet implements FailoverDatabase.Places {
       this.wasMounted = wasMounted;
     }
 
-    /** Sets what knows its faults. */
+    /** Sets the supervisor of this disk's worker, which knows the faults of the disk. */
     public void watchWith(WorkerSupervisor own) {
       supervisor = Optional.of(own);
     }
@@ -164,7 +166,9 @@ public final class DiskSet implements FailoverDatabase.Places {
       }
     }
 
-    /** Only the threads of this disk wait for each other here. */
+    /**
+     * Writes the list if it is newer. Locks only this disk, so that a slow disk delays no other.
+     */
     private synchronized void write(DiskList list) throws IOException {
       if (list.generation() > written) {
         if (written == 0) {
@@ -217,7 +221,7 @@ public final class DiskSet implements FailoverDatabase.Places {
     return Stream.concat(disks.stream().map(each -> each.entry), unnamed.stream());
   }
 
-  /** Records where the master's data are. Call it when the master has locked them. */
+  /** Records where the master's data are. Call it after the master has locked its data. */
   public void saveHome() throws IOException {
     Disk now = home;
     now.write(listFor(now));
@@ -263,7 +267,10 @@ public final class DiskSet implements FailoverDatabase.Places {
     generation.incrementAndGet();
   }
 
-  /** The master's data from an earlier time would bring deleted tokens back. */
+  /**
+   * Moves the master's directory on a disk out of use, because outdated data would bring deleted
+   * tokens back.
+   */
   static void setMasterAside(Path disk) throws IOException {
     if (Files.exists(disk.resolve("master"))) {
       Files.move(

@@ -54,7 +54,10 @@ record FoundDisk(
         path, list, worker, hasMaster, hasSecret, isRemoved, isReplacement, false, fileSystem);
   }
 
-  /** Whether it is this disk. One that has lost its list is known by its worker. */
+  /**
+   * Whether this directory is the disk of an entry. A disk that has lost its list is recognized by
+   * its worker.
+   */
   boolean is(DiskList.Entry entry) {
     return id().isPresent()
         ? id().get().equals(entry.id())
@@ -83,7 +86,7 @@ record FoundDisk(
     return worker.map(WorkerIdentity.Saved::index);
   }
 
-  /** Whether its worker has heard that another one was removed. */
+  /** Whether the worker of this directory knows that the worker with this index was removed. */
   boolean knowsOfRemoval(int index) {
     return worker.stream()
         .flatMap(saved -> saved.view().members().stream())

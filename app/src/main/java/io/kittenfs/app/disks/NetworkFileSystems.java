@@ -14,7 +14,7 @@ final class NetworkFileSystems {
 
   private NetworkFileSystems() {}
 
-  /** A warning if this absolute path, which may be missing, is on one. */
+  /** A warning if this absolute path, which may be missing, is on a network file system. */
   static Optional<String> warning(Path directory) {
     try {
       return warning(directory, Files.getFileStore(FoundDisk.existingPart(directory)).type());

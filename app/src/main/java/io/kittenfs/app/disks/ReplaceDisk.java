@@ -13,8 +13,8 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
- * Marks an empty directory as a new disk. The mark lies on that disk, so a mount that fails later
- * is noticed again.
+ * Marks an empty directory as a new disk. The marker file is on that disk, so a mount that fails
+ * later is still noticed.
  */
 @Command(
     name = "replace-disk",

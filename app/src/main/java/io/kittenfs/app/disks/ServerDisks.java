@@ -45,7 +45,7 @@ public final class ServerDisks {
   private final Path home;
   private final Supplier<UUID> newId;
 
-  /** The directories that have answered. */
+  /** The directories that could be examined in time. */
   private final List<FoundDisk> found;
 
   /** The disks in the command that had data, and have not answered or are not mounted. */
@@ -53,7 +53,7 @@ public final class ServerDisks {
 
   private Optional<DiskSet> set = Optional.empty();
 
-  /** Empty for a single directory that never had others beside it. */
+  /** Empty for a single directory that was never served together with others. */
   private final Optional<DiskChoice> choice;
 
   /** The directories that are used, by the number of their disk. */
@@ -288,14 +288,14 @@ public final class ServerDisks {
   }
 
   /**
-   * The disks for the running server, once they are prepared; empty unless they {@link
-   * #areSeveral}.
+   * The disks for the running server, after {@link #prepare}; empty unless {@link #areSeveral} is
+   * true.
    */
   public Optional<DiskSet> set() {
     return set;
   }
 
-  /** The directories of the server that has this one, as far as it knows. */
+  /** The other directories of the same server, according to the list in this directory. */
   static List<Path> around(Path directory) throws IOException {
     return DiskList.read(directory).stream()
         .flatMap(list -> list.disks().stream().filter(entry -> !entry.id().equals(list.self())))
@@ -303,7 +303,10 @@ public final class ServerDisks {
         .toList();
   }
 
-  /** Runs a task for all directories at once, and warns of those at which it fails or hangs. */
+  /**
+   * Runs a task for all directories at once, and warns of each directory for which it fails or
+   * hangs.
+   */
   private <T> Map<Path, T> atEach(List<Path> directories, String effect, Task<T> task) {
     Map<Path, CompletableFuture<T>> running =
         Maps.toMap(

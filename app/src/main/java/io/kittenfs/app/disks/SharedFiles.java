@@ -15,14 +15,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The secret and the certificates, which each disk of a server has. Otherwise one of them could
- * later start without protection. Immutable.
+ * The secret and the certificates, of which each disk of a server has a copy. Otherwise a disk
+ * could later start without protection. Immutable.
  */
 final class SharedFiles {
-  /** By their path below a disk. */
+  /** The content of each file, by its path below a disk. */
   private final Map<Path, byte[]> contents = new LinkedHashMap<>();
 
-  /** Reads those of a disk. */
+  /** Reads the shared files of a disk. */
   SharedFiles(Path disk) throws IOException {
     Home from = new Home(disk);
     List<Path> files = new ArrayList<>(List.of(from.secret(), from.tokensRequired()));
@@ -36,7 +36,7 @@ final class SharedFiles {
     }
   }
 
-  /** Writes those that differ. */
+  /** Writes the files that a disk lacks, or has with another content. */
   void copyTo(Path disk) throws IOException {
     Directories.create(disk);
     for (Map.Entry<Path, byte[]> file : contents.entrySet()) {
@@ -47,7 +47,7 @@ final class SharedFiles {
     }
   }
 
-  /** Gives a disk this secret if its own is missing, or only the beginning of it. */
+  /** Writes this secret to a disk whose own secret is missing or cut off. */
   void repairSecretOf(Path disk) throws IOException {
     Path file = new Home(disk).secret();
     byte[] whole = contents.getOrDefault(file.getFileName(), new byte[0]);

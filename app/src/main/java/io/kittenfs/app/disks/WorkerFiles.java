@@ -39,7 +39,7 @@ final class WorkerFiles {
     // Commands for several disks of one server may run at once.
     Path next = Files.createTempFile(file.getParent(), file.getFileName().toString(), ".next");
     SyncedFile.write(next, content);
-    // With sudo, the worker is another user, whom the umask may exclude.
+    // With sudo, the worker runs as another user, whom the umask may keep from reading the file.
     next.toFile().setReadable(true, /* ownerOnly= */ false);
     Directories.moveInto(next, file);
   }

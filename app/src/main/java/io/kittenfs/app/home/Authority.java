@@ -69,7 +69,7 @@ final class Authority {
   /** The longest validity that all clients accept. */
   private static final Duration NODE_VALIDITY = Duration.ofDays(825);
 
-  /** Tolerates clocks that are behind. */
+  /** How long before its issue a certificate becomes valid, for clocks that are behind. */
   private static final Duration EARLIER = Duration.ofDays(1);
 
   private static final Instant BEGIN = Instant.parse("2025-01-01T00:00:00Z");
@@ -171,7 +171,7 @@ final class Authority {
     issue(directory, names, Instant.now());
   }
 
-  /** The same at this time. */
+  /** Signs and writes a new certificate as of this time. */
   void issue(Path directory, Collection<String> names, Instant now)
       throws IOException, GeneralSecurityException {
     KeyPair node = newKeys(random);

@@ -16,20 +16,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replaces the certificate that a home has issued for itself when it is not valid now, because the
- * clock was wrong at the start, or ends soon. The nodes notice the new files by themselves.
+ * Replaces the certificate that a home has issued for itself when it expires soon, or is not valid
+ * now because the clock was wrong at the start. The nodes notice the new files by themselves.
  */
 public final class CertificateRenewal {
   private static final Logger LOGGER = LoggerFactory.getLogger(CertificateRenewal.class);
   private static final Duration INTERVAL = Duration.ofSeconds(2);
 
-  /** Earlier than the master warns of the end. */
+  /**
+   * How long before its expiry a certificate is renewed: earlier than the master warns of the
+   * expiry.
+   */
   private static final Duration BEFORE_END = Duration.ofDays(30);
 
   private final Home home;
   private final InstantSource clock;
 
-  /** That of the start, because the secret may be replaced for the next one. */
+  /** The authority as of the start, because the secret may be replaced for the next start. */
   private final Authority authority;
 
   private X509Certificate present;

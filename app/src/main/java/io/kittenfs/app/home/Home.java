@@ -32,7 +32,7 @@ public record Home(Path directory, Path secret) {
   }
 
   /**
-   * A node.
+   * The data directory and the port of a node.
    *
    * @param data its data directory
    * @param port on which it listens; 0 for any free port
@@ -117,7 +117,7 @@ public record Home(Path directory, Path secret) {
   /**
    * The masters that have data here, or a new one if there are none.
    *
-   * @param port of the new one
+   * @param port the port of a new master
    */
   public List<Node> masters(int port) throws IOException {
     return nodes("master", port);
@@ -126,7 +126,7 @@ public record Home(Path directory, Path secret) {
   /**
    * The workers that have data here, or a new one if there are none.
    *
-   * @param port of the new one
+   * @param port the port of a new worker
    */
   public List<Node> workers(int port) throws IOException {
     return nodes("worker", port);

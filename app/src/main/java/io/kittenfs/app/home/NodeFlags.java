@@ -55,7 +55,7 @@ public record NodeFlags(Home home, String host, String address, boolean hasOwnCe
     return hasOwnCertificate || home.hasCertificate();
   }
 
-  /** These flags and those of a single node. */
+  /** The arguments of one node: its own flags, and the shared ones. */
   public String[] with(Home.Node node, String... own) {
     List<String> flags = new ArrayList<>(List.of(own));
     flags.add("--host=" + host);

@@ -52,7 +52,10 @@ public final class ThisProgram {
         : (IS_ON_WINDOWS ? "& " : "") + quoted(Path.of(command));
   }
 
-  /** The command curl, which is another program in Windows PowerShell. */
+  /**
+   * The command that runs curl. In Windows PowerShell, the name without its extension runs another
+   * program.
+   */
   public static String curl() {
     return IS_ON_WINDOWS ? "curl.exe" : "curl";
   }
@@ -82,7 +85,7 @@ public final class ThisProgram {
     line.addAll(List.of("-jar", jar().toString()));
     line.addAll(Arrays.asList(arguments));
     ProcessBuilder builder = new ProcessBuilder(line);
-    // They are among the options of this Java already.
+    // The options in these variables are already among the options of this JVM.
     builder.environment().keySet().removeAll(JVM_VARIABLES);
     // A node gets the secret of its home as a file.
     builder.environment().remove(NodeProtection.SECRET);

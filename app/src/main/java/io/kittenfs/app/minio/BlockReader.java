@@ -31,7 +31,7 @@ final class BlockReader {
   private final ListMultimap<Integer, Shard> shards;
   private final int bufferBytes;
 
-  /** By the numbers of the shards. That with the number 0 takes a computed shard. */
+  /** The buffers by shard number. Buffer 0 receives a computed shard. */
   private final Map<Integer, byte[]> buffers = new HashMap<>();
 
   /** The shards from which the present block was read, by their numbers. */
@@ -67,7 +67,7 @@ final class BlockReader {
     return leftOfVersion > 0;
   }
 
-  /** Reads the next block. Returns false if there is none; the last one then stays. */
+  /** Reads the next block. Returns false if there is none; the last block then stays available. */
   boolean next() throws Loss.Found {
     if (!hasNext()) {
       return false;
@@ -149,7 +149,10 @@ final class BlockReader {
     return buffers.computeIfAbsent(number, any -> new byte[bufferBytes]);
   }
 
-  /** Returns whether the buffer of a shard has its bytes now, with the right hash. */
+  /**
+   * Reads a shard of the present block into its buffer, and returns whether a drive had it with the
+   * right hash.
+   */
   private boolean read(int number) {
     int length = shardBytes(blockBytes);
     byte[] hash = new byte[HighwayHash.BYTES];

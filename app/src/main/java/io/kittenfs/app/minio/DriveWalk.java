@@ -58,7 +58,10 @@ record DriveWalk(List<Drive> drives, Visitor visitor, Findings findings) {
         false);
   }
 
-  /** The name of a file; empty if it is no UTF-8. Without a locale, only its URI has the bytes. */
+  /**
+   * The name of a file; empty if it is not UTF-8. Without a locale, only the file's URI has the
+   * original bytes.
+   */
   private static Optional<String> nameOf(Path entry) {
     String name = entry.getFileName().toString();
     if (CharMatcher.inRange(' ', '~').matchesAllOf(name) && !name.contains("?")) {
@@ -198,7 +201,10 @@ record DriveWalk(List<Drive> drives, Visitor visitor, Findings findings) {
     }
   }
 
-  /** A drive that is still being healed proves nothing by lacking a key. */
+  /**
+   * The quorum for one key. A drive that is still being healed counts as unknown if it lacks the
+   * key.
+   */
   private Quorum quorum(List<String> set, Set<Drive> failed, List<Place> having) {
     long known =
         drives.stream()

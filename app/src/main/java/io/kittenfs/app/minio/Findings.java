@@ -1,9 +1,9 @@
 package io.kittenfs.app.minio;
 
-/** Receives what an import cannot bring along unchanged. By default it ignores the notes. */
+/** Receives what an import cannot transfer unchanged. By default it ignores the notes. */
 @FunctionalInterface
 interface Findings {
-  /** For a further walk over drives whose findings are known. */
+  /** Ignores everything, for a further walk over drives whose findings were already reported. */
   Findings IGNORED = (name, loss) -> {};
 
   /** Reports a loss that stops the import unless the operator has accepted its kind. */

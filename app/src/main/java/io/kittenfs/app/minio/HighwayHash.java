@@ -84,7 +84,7 @@ final class HighwayHash {
     }
   }
 
-  /** One byte of a lane, at another place. */
+  /** One byte of a lane, moved to another byte position. */
   private static long move(long lane, int from, int to) {
     return ((lane >>> (8 * from)) & 0xff) << (8 * to);
   }

@@ -14,12 +14,12 @@ import java.util.TreeMap;
 final class IamFiles {
   private static final String FOLDER = MinioDrives.SYSTEM + "/config/iam/";
 
-  /** By their paths below the folder; empty for one that cannot be read. */
+  /** The documents by their paths below the folder; empty for one that cannot be read. */
   private final NavigableMap<String, Optional<JsonNode>> documents = new TreeMap<>();
 
   private final Findings findings;
 
-  /** Reads all, and names those that cannot be read. */
+  /** Reads all documents, and reports those that cannot be read. */
   IamFiles(MinioDrives drives, Findings findings) throws IOException {
     this.findings = findings;
     for (String folder : List.of("users", "service-accounts", "groups", "policies", "policydb")) {
@@ -43,10 +43,13 @@ final class IamFiles {
     }
   }
 
-  /** A loss may name a directory, or a file within a document. */
+  /**
+   * Reports a loss, and marks its document as unreadable. The key may name a directory, or a file
+   * within a document.
+   */
   private void lose(String key, Loss.Found loss) {
     String path = key.substring(FOLDER.length()).replaceFirst("(\\.json)/.*|/$", "$1");
-    // As users, so that accepting it does not also accept damaged objects.
+    // Reported as a loss of users, so that accepting it does not also accept damaged objects.
     findings.lose(key, loss.kind == Loss.ENCRYPTED ? loss : Loss.USERS.because(loss.getMessage()));
     if (loss.kind != Loss.FILES) {
       documents.put(path, Optional.empty());
@@ -94,7 +97,7 @@ final class IamFiles {
     return "policydb/" + owner + ".json";
   }
 
-  /** Names the rights of people whom another identity provider knows. */
+  /** Reports the policies of users of LDAP and OpenID, which are not imported. */
   void reportForeignMappings() {
     for (String path : documents.subMap("policydb/sts-users/", "policydb/sts-users0").keySet()) {
       findings.count(path, "the policies of users of LDAP and OpenID stay behind.");

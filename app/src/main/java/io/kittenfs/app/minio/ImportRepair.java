@@ -30,7 +30,10 @@ import java.util.stream.LongStream;
  * drives no longer have. Each step can be repeated.
  */
 final class ImportRepair {
-  /** A smaller object may have the misread bytes of another one by chance. */
+  /**
+   * A smaller object may equal the misread bytes of another one by chance, so it does not count as
+   * a copy.
+   */
   private static final int MIN_BYTES_OF_COPY = 64;
 
   private final MinioDrives drives;
@@ -45,7 +48,9 @@ final class ImportRepair {
    */
   private final LongStream.Builder signatures = LongStream.builder();
 
-  /** The first bytes of the SHA-256 of all that 1.2.0 would misread. */
+  /**
+   * For each version that 1.2.0 would misread, the first bytes of the SHA-256 of the wrong content.
+   */
   private final Set<Long> misread = ConcurrentHashMap.newKeySet();
 
   /** The entries that are reported already, but not repaired. */
@@ -70,7 +75,7 @@ final class ImportRepair {
 
   void run() throws IOException {
     walk(this::compare);
-    // Otherwise the search would call each entry of a failed key unknown.
+    // Otherwise the search would report each entry of a failed key as unknown.
     report.requireNoFailure();
     ListMultimap<HashCode, StoredEntry> copies = searchStore();
     if (!copies.isEmpty()) {
@@ -84,7 +89,10 @@ final class ImportRepair {
     DisabledGroups.report(drives, keys, report);
   }
 
-  /** Runs a step for several keys at once. The search in the store finds what cannot be read. */
+  /**
+   * Runs a step for several keys at once. Keys that cannot be read are left to the search in the
+   * store.
+   */
   private void walk(DriveWalk.Visitor step) throws IOException {
     try (KeyTasks tasks = new KeyTasks()) {
       for (String bucket : drives.buckets()) {
@@ -180,7 +188,10 @@ final class ImportRepair {
     report.add(isDryRun ? Outcome.WRONG : Outcome.REPAIRED, entry.name(), why);
   }
 
-  /** Names what the drives do not have. Returns the entries that may be copies of wrong bytes. */
+  /**
+   * Reports the imported entries that the drives do not have. Returns the entries that may be
+   * copies of wrong bytes.
+   */
   private ListMultimap<HashCode, StoredEntry> searchStore() throws IOException {
     long[] known = signatures.build().sorted().toArray();
     ListMultimap<HashCode, StoredEntry> copies = ArrayListMultimap.create();
@@ -222,7 +233,7 @@ final class ImportRepair {
         version.requireReadable();
         wrong = version.misreadSha256();
       } catch (Loss.Found e) {
-        // Then it is not the source of any of the copies.
+        // An unreadable version is not the source of any of the copies.
         continue;
       }
       for (StoredEntry copy : wrong.map(it -> take(it, version, copies)).orElse(List.of())) {
@@ -231,7 +242,10 @@ final class ImportRepair {
     }
   }
 
-  /** Several versions may have the same bytes, and only one needs to repair their copies. */
+  /**
+   * Removes and returns the copies that a version repairs. Several versions may have the same
+   * bytes, and only one needs to repair their copies.
+   */
   private synchronized List<StoredEntry> take(
       HashCode wrong, MinioVersion version, ListMultimap<HashCode, StoredEntry> copies) {
     List<StoredEntry> taken =

@@ -16,8 +16,8 @@ import java.util.stream.LongStream;
 
 /**
  * Checks imported objects without MinIO's files, against what 1.2.0 has copied from them: their
- * checksum, and the ETag of an upload in parts. It computed any other ETag from the bytes that it
- * stored, so such an ETag proves nothing.
+ * checksum, and the ETag of an upload in parts. That release computed any other ETag from the bytes
+ * that it stored, so such an ETag proves nothing.
  */
 final class ImportSelfCheck {
   private static final int PARALLELISM = 8;

@@ -32,7 +32,7 @@ record ImportedVersion(
   private static final int SMALL_BYTES = 64 << 10;
   private static final int NANOS_PER_MILLI = 1_000_000;
 
-  /** Those versions of a key that can come along, the newest first. */
+  /** The versions of a key that can be imported, the newest first. */
   static List<ImportedVersion> allOf(
       String key, List<MinioVersion> versions, Instant now, Findings findings) {
     List<ImportedVersion> all = new ArrayList<>();
@@ -75,8 +75,8 @@ record ImportedVersion(
   }
 
   /**
-   * This version after all newer ones have stayed behind. With an end, it would get a delete marker
-   * that nobody made, and a lifecycle rule could then erase it.
+   * This version as the newest, because no newer one is imported. With an end time, it would get a
+   * delete marker that nobody made, and a lifecycle rule could then erase it.
    */
   ImportedVersion asNewest() {
     return new ImportedVersion(
@@ -87,7 +87,10 @@ record ImportedVersion(
             place.id(), place.kind(), place.isNull(), Optional.empty(), place.origin()));
   }
 
-  /** Says so if it was an old version in MinIO. Call it once this is known to be the newest. */
+  /**
+   * Adds a note if this was an old version in MinIO. Call it once this is known to be the newest
+   * imported version.
+   */
   void noteIfRaised(Findings findings) {
     if (place.ended().isPresent() && !source.isMarker()) {
       findings.note(name(), "becomes the present object if the newer versions stay behind.");
@@ -98,7 +101,7 @@ record ImportedVersion(
     return source.name(key);
   }
 
-  /** Stores it unless the store has its bytes already. It replaces nothing. */
+  /** Stores this version unless the store has its bytes already. Replaces nothing. */
   Proof store(RemoteKeys keys, BucketSettings bucket) throws IOException {
     boolean hasVersions = bucket.versioning() != Versioning.OFF;
     if (source.size() > SMALL_BYTES) {
@@ -140,7 +143,10 @@ record ImportedVersion(
     }
   }
 
-  /** An equal ETag is not enough, because the store takes that of an upload in parts on trust. */
+  /**
+   * Fails unless the store has the same bytes. An equal ETag is not enough, because the store does
+   * not verify the ETag of an upload in parts.
+   */
   private Proof requireSame(Optional<String> storedDigest) throws IOException {
     ProvedBody body = new ProvedBody(source);
     if (!storedDigest.equals(Optional.of(Metadata.reprDigestOf(body.readSha256())))) {
@@ -149,7 +155,7 @@ record ImportedVersion(
     return body.proof();
   }
 
-  /** The {@code Repr-Digest} of what the store has in its place. */
+  /** The {@code Repr-Digest} of what the store has in the place of this version. */
   private Optional<String> storedDigest(RemoteKeys keys, boolean hasVersions) throws IOException {
     try (Value there =
         keys.send(

@@ -11,7 +11,10 @@ import java.util.Optional;
  * @param hidden the version below it
  */
 record InventedMarker(StoredEntry marker, StoredEntry hidden) {
-  /** The one at the top of a key's history. It has the very next id, and no author. */
+  /**
+   * The invented marker at the top of a key's history, if any. Such a marker has no author, and its
+   * id is one above that of the hidden version.
+   */
   static Optional<InventedMarker> above(List<StoredEntry> history) {
     return history.size() > 1
             && history.get(0).entry().kind() == VersionEntry.Kind.MARKER
@@ -28,7 +31,7 @@ record InventedMarker(StoredEntry marker, StoredEntry hidden) {
   }
 
   /**
-   * The versions of MinIO that belong above it, the newest first.
+   * The versions of MinIO that belong above the hidden version, the newest first.
    *
    * @throws Loss.Found if the key would then differ from MinIO's present object
    */

@@ -5,10 +5,13 @@ import java.util.List;
 
 /** Works on several keys of MinIO at once, within a small heap. Closing waits for all of them. */
 final class KeyTasks implements AutoCloseable {
-  /** Small objects share their syncs. */
+  /** Many at once, so that small objects share their syncs. */
   private static final int PARALLELISM = 32;
 
-  /** A task holds a block and its parity, so one with so many bytes counts as a further task. */
+  /**
+   * A task holds a block and its parity in memory, so its weight rises by one for each so many
+   * bytes of its largest version.
+   */
   private static final int BYTES_PER_WEIGHT = 256 << 10;
 
   private static final int VERSIONS_PER_WEIGHT = 16;

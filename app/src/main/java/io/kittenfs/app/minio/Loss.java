@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** A kind of thing that cannot come along. The operator accepts each by its name. */
+/** A kind of thing that cannot be imported. The operator accepts each kind by its name. */
 public enum Loss implements WireName {
   ENCRYPTED,
   COMPRESSED,
@@ -20,7 +20,10 @@ public enum Loss implements WireName {
   DAMAGED,
   /** An object beyond a limit of KittenFS, or in a format that it does not know. */
   UNSUPPORTED,
-  /** One header of an object that comes along. Accepting {@link #UNSUPPORTED} includes it. */
+  /**
+   * One header of an object that is otherwise imported. Accepting {@link #UNSUPPORTED} includes
+   * this kind.
+   */
   HEADERS,
   /**
    * The proof by the ETag of an upload in parts, which {@code --no-compat} makes random. No refusal
@@ -35,10 +38,10 @@ public enum Loss implements WireName {
   NOTIFICATIONS,
   REPLICATION;
 
-  /** The flag that accepts some. */
+  /** The flag that accepts kinds of losses. */
   public static final String FLAG = "--leave-behind";
 
-  /** Says why something cannot come along. */
+  /** A loss of one kind, with the reason why something cannot be imported. */
   static final class Found extends IOException {
     private static final long serialVersionUID = 1;
     final Loss kind;
@@ -57,7 +60,9 @@ public enum Loss implements WireName {
     return new Found(this, why, cause);
   }
 
-  /** For something that the store would refuse in a request. */
+  /**
+   * A loss of something that the store would refuse in a request, with the message of that refusal.
+   */
   Found because(RuntimeException refusal) {
     return new Found(this, refusal.getMessage().replace(" Nothing was changed.", ""), refusal);
   }

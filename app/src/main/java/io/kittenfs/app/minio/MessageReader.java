@@ -12,7 +12,7 @@ import org.msgpack.core.MessagePackException;
 import org.msgpack.core.MessageUnpacker;
 
 /**
- * Reads MessagePack, and believes no length in it. Strings and binaries become text with one
+ * Reads MessagePack, and trusts no length in it. Strings and binaries become text with one
  * character for each byte.
  */
 final class MessageReader {
@@ -64,7 +64,7 @@ final class MessageReader {
     return input.readPayload(bytesLength(most));
   }
 
-  /** Returns the position at which they begin. */
+  /** Skips a string or binary, and returns the position at which its bytes begin. */
   long skipBytes() throws IOException {
     int size = bytesLength(Integer.MAX_VALUE);
     byte[] ignored = new byte[Math.min(size, 8192)];

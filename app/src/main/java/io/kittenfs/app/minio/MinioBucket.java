@@ -32,7 +32,7 @@ import java.util.regex.Pattern;
 
 /**
  * Translates the settings of a bucket. MinIO keeps them as the documents of S3. Each rule or
- * statement that KittenFS cannot obey is named, and the others stay.
+ * statement that KittenFS cannot enforce is reported, and the others are imported.
  */
 record MinioBucket(String name, JsonNode stored, Findings findings) {
   private static final Pattern RULE_ID = Pattern.compile("<I[Dd]>([^<]+)</I[Dd]>");
@@ -129,7 +129,10 @@ record MinioBucket(String name, JsonNode stored, Findings findings) {
     }
   }
 
-  /** An Allow stays only if it can be combined with each Deny, so nothing more becomes public. */
+  /**
+   * Translates a bucket policy. An Allow is kept only if it can be combined with each Deny, so
+   * nothing more becomes public.
+   */
   private PublicPrefixes publicPrefixes(byte[] document) {
     try {
       return BucketPolicy.parse(name, document, true);
@@ -139,7 +142,8 @@ record MinioBucket(String name, JsonNode stored, Findings findings) {
       PublicPrefixes open = PublicPrefixes.NONE;
       Map<JsonNode, S3Error> refused = new LinkedHashMap<>();
       List<JsonNode> allowing = policy.allowances();
-      // Twice, because a statement that opens nothing by itself is refused as the first.
+      // Two passes, because a statement that opens nothing by itself is refused when it comes
+      // first.
       for (JsonNode statement : Iterables.concat(allowing, allowing)) {
         if (!kept.contains(statement)) {
           kept.add(statement);

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Names what MinIO has stored about the server itself. None of it comes along. */
+/** Reports what MinIO has stored about the server itself. None of it is imported. */
 record MinioConfig(MinioDrives drives, Findings findings) {
   /** The settings of {@code api} that protect a store, with the values that turn them off. */
   private static final ImmutableMap<String, String> PROTECTIONS =
@@ -71,7 +71,7 @@ record MinioConfig(MinioDrives drives, Findings findings) {
     return lines;
   }
 
-  /** Prints no value, since it may be a password. */
+  /** Reports the changed settings by name. Prints no value, since a value may be a password. */
   private void reportSettings(JsonNode config, List<String> history) {
     for (Map.Entry<String, JsonNode> subsystem : config.properties()) {
       for (Map.Entry<String, JsonNode> target : subsystem.getValue().properties()) {

@@ -33,7 +33,7 @@ public final class MinioDrives {
 
   private static final String BUCKET_NAME = "[A-Za-z0-9][\\w.:-]{1,61}[A-Za-z0-9]";
 
-  /** In the order of their sets, in which MinIO asks them. */
+  /** Sorted by their positions in their erasure sets, the order in which MinIO asks them. */
   private final List<Drive> drives = new ArrayList<>();
 
   /** The named directories that cannot be used, with the reason. */
@@ -67,7 +67,7 @@ public final class MinioDrives {
     requireAllPools();
   }
 
-  /** Empty for a drive that has failed. */
+  /** The {@code format.json} of a drive; empty for a drive that has failed. */
   private Optional<JsonNode> format(Path drive) throws CommandFailure {
     Path file = drive.resolve(SYSTEM).resolve("format.json");
     JsonNode format;
@@ -130,7 +130,10 @@ public final class MinioDrives {
     }
   }
 
-  /** Otherwise an object could be on the missing drives alone, and nobody would know. */
+  /**
+   * Fails unless half of each erasure set can be read. Otherwise an object could be on the missing
+   * drives alone, and be lost unnoticed.
+   */
   private void requireHalfOfEachSet() throws CommandFailure {
     for (List<String> set : sets) {
       if (quorumOf(set).mayHide()) {
@@ -149,7 +152,10 @@ public final class MinioDrives {
         set.size(), set.size() - (int) drives.stream().filter(it -> it.set().equals(set)).count());
   }
 
-  /** The drives of one pool do not name those of the others. */
+  /**
+   * Compares with MinIO's list of pools, because the drives of one pool do not name those of the
+   * others.
+   */
   private void requireAllPools() throws IOException {
     try {
       if (readMessage("pool.bin").path("pls").size() > pools.size()) {
@@ -187,7 +193,7 @@ public final class MinioDrives {
     }
   }
 
-  /** Changes whenever MinIO starts or stores something. Far cheaper than a walk. */
+  /** A text that changes whenever MinIO starts or stores something. Far cheaper than a walk. */
   public static String stamp(List<Path> drives) {
     return drives.stream()
         .map(drive -> drive.resolve(SYSTEM).resolve("tmp").toFile().lastModified())
@@ -225,7 +231,10 @@ public final class MinioDrives {
         .allMatch(set -> quorumOf(set.getKey()).isRemnant(set.getValue().size()));
   }
 
-  /** How many directories the drive with the most has at a depth below a folder of MinIO's own. */
+  /**
+   * The number of directories at a depth below a folder of {@link #SYSTEM}, on the drive that has
+   * the most.
+   */
   long countDirectories(String folder, int depth) {
     long most = 0;
     for (Drive drive : drives) {
@@ -250,7 +259,10 @@ public final class MinioDrives {
     return sum;
   }
 
-  /** With that of each key in each bucket, it adds up to the {@link #fingerprint()}. */
+  /**
+   * The fingerprint of users and settings. With that of each key in each bucket, it adds up to the
+   * {@link #fingerprint()}.
+   */
   long fingerprintOfSystem() throws IOException {
     long sum = fingerprint(SYSTEM + "/config/iam");
     for (String bucket : buckets()) {
@@ -283,7 +295,7 @@ public final class MinioDrives {
     return newest.bytes();
   }
 
-  /** The content of such an object below {@link #SYSTEM}; empty if there is none. */
+  /** The content of an object below {@link #SYSTEM}; empty if there is none. */
   Optional<byte[]> read(String key) throws IOException {
     List<byte[]> found = new ArrayList<>();
     List<Loss.Found> losses = new ArrayList<>();
@@ -297,7 +309,10 @@ public final class MinioDrives {
     return found.stream().findFirst();
   }
 
-  /** Such an object with MessagePack after four bytes; a missing node if there is none. */
+  /**
+   * Parses an object below {@link #SYSTEM} that has MessagePack after four bytes; a missing node if
+   * there is none.
+   */
   JsonNode readMessage(String key) throws IOException {
     try {
       return read(key)

@@ -28,14 +28,14 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Translates the headers that MinIO has stored with a version. One that KittenFS cannot store is
- * named, and the others stay.
+ * Translates the headers that MinIO has stored with a version. A header that KittenFS cannot store
+ * is reported, and the others are imported.
  */
 final class MinioHeaders {
   private static final String LOCK = "x-amz-object-lock-";
   private static final String METADATA = "x-amz-meta-";
 
-  /** Those that have the same name here. */
+  /** The headers that have the same name in KittenFS. */
   private static final ImmutableList<String> PLAIN =
       ImmutableList.of(
           RepresentationFields.CONTENT_TYPE,
@@ -45,7 +45,7 @@ final class MinioHeaders {
 
   private static final int CRC64 = 256;
 
-  /** By their bits in the first number of a stored checksum. */
+  /** The algorithms, by their bits in the first number of a stored checksum. */
   private static final ImmutableMap<Integer, Checksum> CHECKSUMS =
       ImmutableMap.of(
           2,
@@ -91,7 +91,7 @@ final class MinioHeaders {
   private RepresentationFields translate(String checksum) {
     String etag = take("etag");
     boolean isMd5 = RecordedDigest.ofEtag(etag).isPresent();
-    // The store computes an MD5 itself. This one keeps the room for it.
+    // The store computes a missing MD5 itself. The zeros reserve the room for it.
     fields =
         fields.with(
             isMd5 ? RepresentationFields.nameOfMd5(etag) : RepresentationFields.MD5,
@@ -121,7 +121,7 @@ final class MinioHeaders {
     return Strings.nullToEmpty(left.remove(header));
   }
 
-  /** Returns whether the field has the value now. Empty text needs no field. */
+  /** Adds a field, or reports its loss and returns false. Empty text needs no field. */
   private boolean tryAdd(String what, String field, String stored, UnaryOperator<String> convert) {
     try {
       String value = stored.isEmpty() ? "" : convert.apply(stored);
@@ -167,7 +167,10 @@ final class MinioHeaders {
                 .text());
   }
 
-  /** Browsers read other bytes in a file name as Latin-1, so the name stays the same for them. */
+  /**
+   * Converts a header that is not UTF-8 from Latin-1. Browsers read such bytes as Latin-1, so they
+   * show the same file name.
+   */
   private String inUtf8(String bytes) {
     if (Utf8.isWellFormed(bytes.getBytes(StandardCharsets.ISO_8859_1))) {
       return bytes;
@@ -176,7 +179,7 @@ final class MinioHeaders {
     return new String(bytes.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
   }
 
-  /** The shortest first, so that as few as possible are lost. */
+  /** Adds the user's metadata, the shortest first, so that as few entries as possible are lost. */
   private void addMetadata() {
     List<String> kept = new ArrayList<>();
     List<String> names =
@@ -200,7 +203,10 @@ final class MinioHeaders {
     names.forEach(left::remove);
   }
 
-  /** Such as {@code crc32=NhCmhg==}; empty text if the version has none that can be read. */
+  /**
+   * The checksum of a version, such as {@code crc32=NhCmhg==}; empty text if it has none that can
+   * be read.
+   */
   static String checksum(XlMeta.Version version) {
     ByteBuffer bytes =
         ByteBuffer.wrap(
@@ -223,7 +229,7 @@ final class MinioHeaders {
         }
       }
     } catch (BufferUnderflowException e) {
-      // MinIO shows no checksum either.
+      // The stored checksum is cut off, so MinIO shows none either.
     }
     return "";
   }

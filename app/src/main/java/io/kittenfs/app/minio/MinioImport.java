@@ -39,8 +39,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * One import, from its checks to its last setting. Its methods return only if all has come along,
- * or was accepted as lost.
+ * One import, from its checks to its last setting. Its methods throw unless everything was
+ * imported, or accepted as lost.
  */
 public final class MinioImport {
   private static final Duration REPORT_INTERVAL = Duration.ofSeconds(10);
@@ -64,7 +64,7 @@ public final class MinioImport {
   }
 
   /**
-   * Looks at the drives, and names what cannot come along.
+   * Examines the drives, and reports what cannot be imported.
    *
    * @param root the name of MinIO's root user
    * @param random must be unpredictable
@@ -105,7 +105,7 @@ public final class MinioImport {
   }
 
   /**
-   * Refuses an import that could not end, and writes nothing.
+   * Refuses an import that could not be completed, and writes nothing.
    *
    * @param maxRetention the longest lock of the store, if it is known
    */
@@ -124,7 +124,7 @@ public final class MinioImport {
     }
   }
 
-  /** After {@link #prepare}, stores all in a cluster, which keeps what it has. */
+  /** Stores everything in a cluster, and replaces no object there. Call {@link #prepare} first. */
   public void run(RemoteKeys keys) throws IOException {
     for (String bucket : survey.buckets.keySet()) {
       createIfMissing(keys, bucket);
@@ -139,8 +139,8 @@ public final class MinioImport {
         false);
     forEach((version, bucket) -> version.store(keys, bucket));
     requireWhole("The import is not complete; repeat it to continue.");
-    // Last, since a quota may be exceeded, lifecycle rules count versions, and these objects are no
-    // events.
+    // The other settings come last: a quota may be exceeded, lifecycle rules count versions, and
+    // imported objects must cause no events.
     send(keys, UnaryOperator.identity(), users, false);
     messages.println("Imported: " + result());
   }
@@ -174,17 +174,17 @@ public final class MinioImport {
     }
   }
 
-  /** That of the drives when it began. */
+  /** The fingerprint of the drives when the import began. */
   public long fingerprint() {
     return survey.fingerprint;
   }
 
-  /** Such as "3 encrypted"; empty text for nothing. */
+  /** The losses, such as "3 encrypted"; empty text for none. */
   public String leftBehind() {
     return losses.summary();
   }
 
-  /** A sentence. Any thread may ask. */
+  /** The progress as a sentence. May be called on any thread. */
   public String progress() {
     return "%,d of %,d versions, %s of %s."
         .formatted(
@@ -195,7 +195,8 @@ public final class MinioImport {
   }
 
   /**
-   * What the store has in MinIO's buckets counts as imported: an earlier run may have brought it.
+   * Fails if the store is too small. What the store has in MinIO's buckets counts as imported,
+   * since an earlier run may have stored it.
    */
   private void requireRoom(RemoteKeys keys, Long usable, int copies) throws IOException {
     if (usable != null && survey.room() > usable && survey.room() > usable + imported(keys)) {
@@ -301,7 +302,10 @@ public final class MinioImport {
     }
   }
 
-  /** After a failure, older versions wait: none could be placed above them if they are locked. */
+  /**
+   * Applies a step to the versions of a key, the newest first. After a failure, the older ones are
+   * skipped: if they are locked, no version could be placed above them later.
+   */
   private void apply(Step step, List<ImportedVersion> versions, BucketSettings bucket) {
     boolean hasNewer = false;
     Step next = step;
@@ -320,7 +324,8 @@ public final class MinioImport {
       } catch (Loss.Found e) {
         losses.lose(version.name(), e);
         if (!losses.accepts(e.kind)) {
-          // The refusal names all that is lost.
+          // Store no older version, but still check each, so that the refusal names all that is
+          // lost.
           next = MinioImport::prove;
         }
       } catch (IOException | RuntimeException | Error e) {

@@ -22,7 +22,7 @@ import java.util.TreeMap;
 
 /** Translates named policies, and decides which of them a user keeps. */
 final class MinioPolicies {
-  /** Built into MinIO. It only reads metrics and traces. */
+  /** A policy that is built into MinIO. It only reads metrics and traces. */
   private static final String DIAGNOSTICS = "diagnostics";
 
   /** Actions that any policy can allow in MinIO, and that need an admin here. */
@@ -40,7 +40,7 @@ final class MinioPolicies {
   private final Instant now;
   private final Map<String, String> supported = new TreeMap<>();
 
-  /** Also those that are built in, or that KittenFS cannot obey. */
+  /** All policies, including those that are built in, or that KittenFS cannot enforce. */
   private final Map<String, PolicyDocument> all = new TreeMap<>();
 
   private final Set<String> unsupported = new HashSet<>();
@@ -74,14 +74,14 @@ final class MinioPolicies {
     }
   }
 
-  /** The documents that can come along, by name. */
+  /** The documents that can be imported, by name. */
   Map<String, String> supported() {
     return supported;
   }
 
   /**
-   * A user with those of its policies that KittenFS can obey. Each Deny of any of them holds, so a
-   * policy stays behind if it allows something that another one denies.
+   * A user with those of its policies that KittenFS can enforce. Each Deny of any of them holds, so
+   * a policy is left out if it allows something that another one denies.
    */
   AccessToken attach(AccessToken user, Collection<String> names) {
     String owner = user.accessKey();

@@ -56,7 +56,8 @@ final class MinioUsers {
   }
 
   /**
-   * Call it once. The drives do not have the name of the root user, who may have service accounts.
+   * Reads all users and service accounts; call it once. The name of the root user, who may have
+   * service accounts, must be given, because the drives do not have it.
    */
   SavedSettings.Users read(Optional<String> root) {
     files.reportForeignMappings();
@@ -83,7 +84,10 @@ final class MinioUsers {
             });
   }
 
-  /** Its id is the same in each run, so that a second one adds nothing. */
+  /**
+   * The token for some credentials. Its id is the same in each run, so that a second import adds
+   * nothing.
+   */
   private AccessToken token(JsonNode credentials) {
     AccessToken made =
         AccessToken.ofKeys(

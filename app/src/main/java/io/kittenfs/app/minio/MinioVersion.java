@@ -23,7 +23,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A version with its shards on all drives. It gives out its last bytes only after their proof.
+ * A version with its shards on all drives. Its last block is written only after all its bytes were
+ * verified.
  *
  * @param mayHaveRandomParts whether the operator has said that the ETags of parts may be random
  */
@@ -31,12 +32,12 @@ record MinioVersion(Version facts, List<Shard> shards, State state, boolean mayH
   /** What the {@link Quorum} of the drives says. */
   enum State {
     SERVED,
-    /** It may exist, but too few drives have it. */
+    /** The version may exist, but too few drives have it. */
     IN_DOUBT,
     REMNANT
   }
 
-  /** With {@code --no-compat}, MinIO gives out a random UUID as the ETag. */
+  /** With {@code --no-compat}, MinIO returns a random UUID as the ETag. */
   private static final String UUID_AS_ETAG = ".{12}4...[89ab].{15}";
 
   MinioVersion withRandomParts() {
@@ -55,12 +56,12 @@ record MinioVersion(Version facts, List<Shard> shards, State state, boolean mayH
     return facts.size();
   }
 
-  /** Its time, since 1970. */
+  /** The time of this version, in milliseconds since 1970. */
   long millis() {
     return TimeUnit.NANOSECONDS.toMillis(facts.nanos());
   }
 
-  /** What messages call it. */
+  /** The name of this version in messages. */
   String name(String key) {
     return key + (isNull() ? "" : " (version " + facts.id() + ")");
   }
@@ -160,8 +161,8 @@ record MinioVersion(Version facts, List<Shard> shards, State state, boolean mayH
   }
 
   /**
-   * The SHA-256 of the bytes that KittenFS 1.2.0 has read for it, if that took the shards in
-   * another order. It believed the number that each drive has recorded.
+   * The SHA-256 of the bytes that KittenFS 1.2.0 read for this version, if it took the shards in a
+   * wrong order. That release trusted the shard number that each drive has recorded.
    */
   Optional<HashCode> misreadSha256() throws IOException {
     if (size() == 0 || shards.stream().allMatch(it -> it.number() == it.recordedNumber())) {
@@ -177,7 +178,10 @@ record MinioVersion(Version facts, List<Shard> shards, State state, boolean mayH
     return Optional.of(hasher.hash());
   }
 
-  /** If that drive has failed since, it is taken to have recorded its position, as the others. */
+  /**
+   * The true number of the shard that a drive has recorded under this number. A drive that has
+   * failed since is assumed to have recorded its position, as the others have.
+   */
   private int shardRecordedAs(int number) {
     return shards.stream()
         .filter(shard -> shard.recordedNumber() == number)
@@ -198,7 +202,10 @@ record MinioVersion(Version facts, List<Shard> shards, State state, boolean mayH
         .toList();
   }
 
-  /** Older releases add "-1" to a random ETag. Only a real upload in parts has an actual size. */
+  /**
+   * Whether an ETag may be random instead of an MD5. Older releases of MinIO add "-1" to a random
+   * ETag. Only a real upload in parts has an actual size.
+   */
   private boolean mayBeRandom(RecordedDigest digest) {
     return digest.algorithm().equals("md5")
         && (facts.etag().matches(UUID_AS_ETAG)

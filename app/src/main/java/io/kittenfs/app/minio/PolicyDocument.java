@@ -7,7 +7,7 @@ import io.kittenfs.access.policy.PolicyStatement;
 import io.kittenfs.wire.WireJson;
 import java.util.List;
 
-/** The statements of a policy, including those that KittenFS cannot obey. */
+/** The statements of a policy, including those that KittenFS cannot enforce. */
 record PolicyDocument(List<JsonNode> statements) {
   static PolicyDocument of(byte[] document) {
     return of(PolicyStatement.read(document));

@@ -2,13 +2,13 @@ package io.kittenfs.app.minio;
 
 /** What shows that the bytes of a version are those that MinIO was given. */
 enum Proof {
-  /** They match its MD5, those of its parts, or its checksum. */
+  /** The bytes match the version's MD5, the MD5s of its parts, or its checksum. */
   DIGEST,
   /**
    * MinIO recorded no usable digest, but each block matches its parity. This is weaker: with 4, 8
    * or 16 drives, the parity also fits if the two halves of the shards change places.
    */
   PARITY,
-  /** Only the hash of each shard. */
+  /** Only the hash of each shard was checked. */
   NONE
 }

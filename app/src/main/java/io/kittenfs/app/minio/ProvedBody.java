@@ -23,7 +23,7 @@ final class ProvedBody implements Body {
     return proof;
   }
 
-  /** The same bytes, read now. */
+  /** A body with the same bytes, which are read into memory now. */
   Body inMemory() throws IOException {
     ByteArrayOutputStream all = new ByteArrayOutputStream(Math.toIntExact(length()));
     writeTo(all);

@@ -66,7 +66,7 @@ record Quorum(int drives, int unknown) {
     return Multimaps.index(shards, shard -> feature.apply(shard.version())).asMap().values();
   }
 
-  /** Among groups of one size, the newest. */
+  /** The largest group; among groups of equal size, the newest. */
   private static List<Shard> largest(Collection<Collection<Shard>> groups) {
     return List.copyOf(
         Collections.max(

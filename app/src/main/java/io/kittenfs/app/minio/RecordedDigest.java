@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
  * An ETag or a checksum that S3 defines for the whole of an object.
  *
  * @param algorithm as for {@link Checksum#of}
- * @param parts 0 for a digest of the bytes; else it is that of the digests of so many parts
+ * @param parts 0 for a digest of the bytes; otherwise the number of parts, over whose digests it
+ *     was computed
  */
 record RecordedDigest(String algorithm, HashCode value, int parts) {
   private static final Pattern ETAG = Pattern.compile("([0-9a-f]{32})(?:-([1-9][0-9]{0,4}))?");
@@ -46,7 +47,7 @@ record RecordedDigest(String algorithm, HashCode value, int parts) {
     return digits == null ? 0 : Integer.parseInt(digits);
   }
 
-  /** Starts to compare it with the bytes of an object whose parts have these sizes. */
+  /** Starts to compare this digest with the bytes of an object whose parts have these sizes. */
   Comparison compare(Collection<Long> partSizes) {
     return new Comparison(this, partSizes.iterator());
   }
@@ -92,7 +93,10 @@ record RecordedDigest(String algorithm, HashCode value, int parts) {
       }
     }
 
-    /** It loops because a part may be empty. */
+    /**
+     * Adds the digest of a finished part, and begins the next part. Loops because a part may be
+     * empty.
+     */
     private void endFullParts() {
       while (leftOfPart == 0) {
         part.map(sum -> sum.result().get())
@@ -106,7 +110,7 @@ record RecordedDigest(String algorithm, HashCode value, int parts) {
       }
     }
 
-    /** Call it once, after the last bytes. */
+    /** Whether the bytes have the expected digest. Call it once, after the last bytes. */
     boolean matches() {
       return HashCode.fromBytes(whole.result().get()).equals(expected.value);
     }

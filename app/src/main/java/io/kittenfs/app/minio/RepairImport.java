@@ -46,7 +46,8 @@ public final class RepairImport extends ClientCommand {
 
   @Override
   protected int run(RemoteKeys keys) throws IOException {
-    // Only an admin may read this. Lists hide entries from other tokens without saying so.
+    // Check for the admin right, which this route needs. Listings silently hide entries from other
+    // tokens.
     keys.ask(Call.of("GET", "/settings:backup"));
     RepairReport report = new RepairReport(messages());
     if (drives.isEmpty()) {

@@ -19,7 +19,7 @@ final class RepairReport {
     RIGHT,
     REPAIRED,
     WRONG,
-    /** It may be right or wrong. */
+    /** The version may be right or wrong. */
     UNKNOWN
   }
 
@@ -63,7 +63,7 @@ final class RepairReport {
     try {
       step.run();
     } catch (IOException | RuntimeException | Error e) {
-      // Errors, too: a version that was not compared must not count as right.
+      // Catch errors, too: a version that was not compared must not count as right.
       CommandFailure failure = CommandFailure.of(e);
       if (failure.concernsAllKeys() || failure.is(ErrorCode.FORBIDDEN)) {
         fatal.set(failure);

@@ -56,12 +56,12 @@ record StoredEntry(VersionEntry entry) {
     return "kv:" + entry.key() + (entry.latest() ? "" : " (version " + entry.version() + ")");
   }
 
-  /** Its time of modification, since 1970. */
+  /** The time of modification, in milliseconds since 1970. */
   long millis() {
     return value().modifiedAt().toEpochMilli();
   }
 
-  /** Empty if the store has not computed it yet. */
+  /** The SHA-256 of the value; empty if the store has not computed it yet. */
   Optional<HashCode> sha256() {
     return Optional.of(RemoteKeys.entry(value()).digest())
         .filter(hex -> hex.matches("[0-9a-f]{64}"))
@@ -77,8 +77,8 @@ record StoredEntry(VersionEntry entry) {
   }
 
   /**
-   * Whether an import may have stored it. Without versions, the only trace is that it has an ETag
-   * of S3 and a time from before its write, which no S3 client can give it.
+   * Whether an import may have stored this entry. Without versions, the only trace is that it has
+   * an ETag of S3 and a time from before its write, which no S3 client can give it.
    */
   boolean mayBeImported() {
     return hasIdOfMinio()
@@ -86,7 +86,7 @@ record StoredEntry(VersionEntry entry) {
             && value().modifiedAt().isBefore(Metadata.timeOf(id())));
   }
 
-  /** The one among the versions of its key that it was imported from, if that is certain. */
+  /** The version of MinIO from which this entry was imported, if that is certain. */
   Optional<MinioVersion> sourceAmong(List<MinioVersion> versions) {
     List<MinioVersion> sources = versions.stream().filter(this::mayComeFrom).limit(2).toList();
     return sources.stream().findAny().filter(any -> sources.size() == 1);
@@ -105,14 +105,14 @@ record StoredEntry(VersionEntry entry) {
     return keys.send(Call.ofVersion(method, entry.key(), entry.version()));
   }
 
-  /** The checksum of S3 that it was stored with. */
+  /** The checksum of S3 that this entry was stored with. */
   Optional<RecordedDigest> checksum(RemoteKeys keys) throws IOException {
     try (Value head = open(keys, "HEAD")) {
       return head.header(RepresentationFields.S3_CHECKSUM).flatMap(RecordedDigest::ofChecksum);
     }
   }
 
-  /** Replaces its bytes. The store computes its MD5 and its checksum anew. */
+  /** Replaces the bytes of this entry. The store computes its MD5 and its checksum anew. */
   void repair(RemoteKeys keys, MinioVersion right) throws IOException {
     Map<String, String> headers = new HashMap<>(Map.of(RepresentationFields.MD5, "wanted"));
     checksum(keys)

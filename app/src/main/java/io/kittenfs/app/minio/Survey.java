@@ -14,9 +14,9 @@ import java.time.Instant;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** What the drives have that can come along. Reads no large object. */
+/** Counts what can be imported from the drives. Reads no large object. */
 final class Survey {
-  /** About what the record of a version takes. */
+  /** The approximate size of the record of a version. */
   private static final int RECORD_BYTES = 500;
 
   final NavigableMap<String, BucketSettings> buckets = new TreeMap<>();
@@ -66,7 +66,8 @@ final class Survey {
     versions++;
     bytes += version.source().size();
     objects += version.place().ended().isEmpty() && !version.source().isMarker() ? 1 : 0;
-    // The settings may be damaged.
+    // A version with an id, or a marker, shows that the bucket has versions even if its settings
+    // are damaged.
     if (buckets.get(bucket).versioning() == Versioning.OFF
         && (!version.source().isNull() || version.source().isMarker())) {
       buckets.put(bucket, buckets.get(bucket).with(Setting.VERSIONING, Versioning.ENABLED));
@@ -77,7 +78,10 @@ final class Survey {
     }
   }
 
-  /** In MinIO, a copy has the lock of its source even in a bucket without object lock. */
+  /**
+   * Whether a version keeps its lock, for which its bucket may get object lock. In MinIO, a copy
+   * has the lock of its source even in a bucket without object lock.
+   */
   private boolean keepsLock(String bucket, ImportedVersion version, Findings findings) {
     BucketSettings settings = buckets.get(bucket);
     if (settings.versioning() != Versioning.ENABLED) {
@@ -94,7 +98,7 @@ final class Survey {
     return true;
   }
 
-  /** For one copy. */
+  /** The bytes that one copy of all versions needs. */
   long room() {
     return room(bytes, versions);
   }

@@ -29,7 +29,7 @@ import org.msgpack.core.MessagePackException;
 record XlMeta(Drive drive, Path file) {
   static final String NAME = "xl.meta";
 
-  /** For the list of versions: about 40,000 of them. */
+  /** The limit for the list of versions, which is enough for about 40,000 of them. */
   static final int MAX_BYTES = 16 << 20;
 
   static final String NULL = "null";
@@ -54,7 +54,7 @@ record XlMeta(Drive drive, Path file) {
   /**
    * What a drive has recorded about a version.
    *
-   * @param nanos its time, since 1970
+   * @param nanos its time, in nanoseconds since 1970
    * @param layout empty for a delete marker
    * @param headers by their names in lower case, as is {@code internal}
    */
@@ -68,7 +68,7 @@ record XlMeta(Drive drive, Path file) {
       return layout.map(it -> it.parts().values().stream().reduce(0L, Math::addExact)).orElse(0L);
     }
 
-    /** Empty text if it has none. */
+    /** The ETag; empty text if there is none. */
     String etag() {
       return headers.getOrDefault("etag", "");
     }
@@ -203,8 +203,8 @@ record XlMeta(Drive drive, Path file) {
   }
 
   /**
-   * MinIO's rule. The flag alone is not enough, because releases before April 2024 drop it when an
-   * object is copied onto itself.
+   * MinIO's rule for reading the bytes from {@code xl.meta}. The flag alone is not enough, because
+   * releases before April 2024 drop it when an object is copied onto itself.
    */
   private static boolean prefersInline(Version version, Path directory) {
     return version.internal().containsKey("x-minio-internal-inline-data")

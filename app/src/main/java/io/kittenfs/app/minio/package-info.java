@@ -1,9 +1,9 @@
 /**
  * Imports the drives of a MinIO that has stopped, and never writes to them.
  *
- * <p>{@link io.kittenfs.app.minio.MinioImport} walks them three times: to find what cannot come
- * along, to copy, and to see that nothing has changed. It keeps no list and no position. Each write
- * can be repeated, so an import continues by running again.
+ * <p>{@link io.kittenfs.app.minio.MinioImport} walks them three times: to find what cannot be
+ * imported, to copy, and to see that nothing has changed. It keeps no list and no position. Each
+ * write can be repeated, so an import continues by running again.
  *
  * <p>Each key is a directory with a file {@code xl.meta}, on all drives of one set. It lists the
  * versions, and has the bytes of small ones. Others are in {@code DATA_DIRECTORY/part.N}. Each

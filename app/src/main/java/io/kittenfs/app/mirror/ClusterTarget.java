@@ -18,16 +18,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A copy below a prefix of a cluster, with all stored fields and the times that it may set. */
+/**
+ * A copy below a prefix of a cluster, with all stored fields and the times that the token may set.
+ */
 final class ClusterTarget implements MirrorTarget {
   private final RemoteKeys source;
   private final RemoteKeys keys;
   private final String prefix;
 
-  /** Null until the cluster was asked. */
+  /** Whether the token may set times of modification; null until the cluster was asked. */
   private Boolean setsModified;
 
-  /** Holds while the state is the one that was last read. */
+  /**
+   * The header fields with which a write of the state fails if the state has changed since it was
+   * last read.
+   */
   private Map<String, String> stateCondition = Map.of();
 
   ClusterTarget(RemoteKeys source, RemoteKeys keys, String prefix) {
@@ -89,7 +94,7 @@ final class ClusterTarget implements MirrorTarget {
     }
     try (Value value = source.send("GET", entry.key())) {
       StoredFields.requireTags(field -> value.header(field).orElse(null));
-      // The feed has milliseconds, but the key may have changed since.
+      // Prefer the times of the feed, which have milliseconds, unless the key has changed since.
       GivenTimes times =
           entry.etag().equals(value.header("ETag").orElse(""))
               ? entry.times()

@@ -28,7 +28,10 @@ final class Copier implements AutoCloseable {
 
   private static final int PARALLELISM = 8;
 
-  /** Further names that the copy lacks are only counted: a list of the source finds them again. */
+  /**
+   * Beyond so many failed names, those that the copy lacks are only counted: a listing of the
+   * source finds them again.
+   */
   private static final int MAX_MISSING = 100;
 
   private static final int MAX_FAILED = 1_000;
@@ -46,7 +49,10 @@ final class Copier implements AutoCloseable {
   /** The names that have failed since {@link #makeAllDue}, and since the last deletion. */
   private final Set<String> justFailed = ConcurrentHashMap.newKeySet();
 
-  /** Whether the same holds for all that {@link #moreFailed} counts. */
+  /**
+   * Whether all failures that {@link #moreFailed} counts are as recent as those in {@link
+   * #justFailed}.
+   */
   private boolean isCountFresh;
 
   private volatile boolean hasUnknownOutcome;
@@ -61,7 +67,7 @@ final class Copier implements AutoCloseable {
   }
 
   /**
-   * Deletions come first: a file may have become a folder.
+   * Applies changes to the copy. Deletions come first: a file may have become a folder.
    *
    * @param changes empty for a deleted key
    */
@@ -88,7 +94,7 @@ final class Copier implements AutoCloseable {
     try {
       copied.add(target.copy(entry, name) ? 1 : 0);
     } catch (CommandFailure e) {
-      // A key that was deleted or has expired meanwhile comes again.
+      // The feed reports a key again that was deleted or has expired meanwhile.
       if (!(e.is(ErrorCode.NOT_FOUND) || e.is(ErrorCode.GONE))
           || feed.keys().find(entry.key()).equals(Optional.of(entry))) {
         throw e;
@@ -96,7 +102,7 @@ final class Copier implements AutoCloseable {
     }
   }
 
-  /** The next {@link #retry} includes all that has failed until now. */
+  /** Makes the next {@link #retry} include all that has failed until now. */
   void makeAllDue() {
     justFailed.clear();
     isCountFresh = moreFailed.get() == 0;
@@ -105,7 +111,7 @@ final class Copier implements AutoCloseable {
   /**
    * Tries again what has failed, unless it has just been tried.
    *
-   * @param trustsSource whether a key that it lacks was deleted, and not lost
+   * @param trustsSource whether a key that the source lacks was deleted, and not lost
    */
   void retry(boolean trustsSource) throws IOException {
     Map<String, Optional<RemoteKeys.Entry>> changes = new HashMap<>();
@@ -151,12 +157,18 @@ final class Copier implements AutoCloseable {
     moreFailed.addAndGet(-before);
   }
 
-  /** A folder of that name does not show that a key with a final slash was copied. */
+  /**
+   * Whether the copy may lack a name. A folder of that name does not show that a key with a slash
+   * was copied.
+   */
   private boolean mayBeMissing(String name) throws IOException {
     return name.endsWith("/") || !target.contains(name);
   }
 
-  /** A name that fails is noted, and holds up no other. A failure that all would have is thrown. */
+  /**
+   * Runs an action for all names in parallel. A name that fails is recorded, and stops no other. A
+   * failure that all names would have is thrown.
+   */
   private void forEach(Collection<String> names, MirrorTarget.Names action) throws IOException {
     AtomicReference<CommandFailure> common = new AtomicReference<>();
     CompletableFuture.allOf(

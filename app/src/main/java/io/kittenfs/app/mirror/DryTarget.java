@@ -13,7 +13,10 @@ final class DryTarget implements MirrorTarget {
   private final MirrorTarget real;
   private final PrintWriter out;
 
-  /** Both the feed and the list of the copy may have such a name. */
+  /**
+   * The names whose deletion was printed. Both the feed and the listing of the copy may have the
+   * same name.
+   */
   private final Set<String> deleted = ConcurrentHashMap.newKeySet();
 
   private Optional<byte[]> written = Optional.empty();

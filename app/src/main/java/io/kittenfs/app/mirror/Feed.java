@@ -20,7 +20,10 @@ record Feed(RemoteKeys keys, String prefix) {
   private static final Pattern UPLOAD =
       Pattern.compile(Pattern.quote(PartKey.PREFIX) + "((done/)?[0-9a-f]{32}|events)(/.*)?");
 
-  /** Whether a key belongs to an S3 upload, whose object comes when it is complete. */
+  /**
+   * Whether a key belongs to an S3 upload, whose object appears in the feed when the upload is
+   * complete.
+   */
   static boolean isOfUpload(String key) {
     return UPLOAD.matcher(key).matches();
   }
@@ -28,13 +31,13 @@ record Feed(RemoteKeys keys, String prefix) {
   /** See {@code GET /kv:changes}. */
   record Page(
       List<Change> changes, String cursor, String cluster, boolean more, Optional<String> delayed) {
-    /** Whether it has all changes that were acknowledged before it was asked for. */
+    /** Whether this page includes all changes that were acknowledged before it was requested. */
     boolean isComplete() {
       return !more && delayed.isEmpty();
     }
   }
 
-  /** The page after a cursor; if it waits, up to twenty seconds for a change. */
+  /** The page after a cursor. Optionally waits up to twenty seconds for a change. */
   Page next(String since, boolean waits) throws IOException {
     ChangePage page;
     try {

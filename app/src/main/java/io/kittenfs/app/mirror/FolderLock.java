@@ -9,7 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** Keeps a second mirror out of a folder. Where that fails, {@link SavedState} ends one of them. */
+/**
+ * Keeps a second mirror out of a folder. Where locking fails, {@link SavedState} stops one of the
+ * two mirrors.
+ */
 final class FolderLock implements Closeable {
   static final String NAME = MirrorState.NAME + ".lock";
 

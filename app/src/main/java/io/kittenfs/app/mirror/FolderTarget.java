@@ -40,7 +40,7 @@ final class FolderTarget implements MirrorTarget {
     this.messages = messages;
   }
 
-  /** The folder may be missing, but not the one above it. */
+  /** The target at a path. The folder may be missing, but not its parent. */
   static FolderTarget at(Path path, Feed source, PrintWriter messages) throws IOException {
     NodeDirectories.requireOutside(path);
     if (Files.isDirectory(path)) {
@@ -82,7 +82,7 @@ final class FolderTarget implements MirrorTarget {
         .walk(root);
   }
 
-  /** Empty for a name that no file can have. */
+  /** The file with a name; empty for a name that no file can have. */
   private Optional<Path> file(String name) {
     if (RESERVED.matcher(name).matches()) {
       return Optional.empty();
@@ -103,7 +103,10 @@ final class FolderTarget implements MirrorTarget {
     return file;
   }
 
-  /** A link would lead out of the copy, or give a file two names. */
+  /**
+   * Whether a folder above a file is a link, which would lead out of the copy, or give the file two
+   * names.
+   */
   private boolean isBehindLink(Path file) {
     for (Path above = file.getParent(); isBelowRoot(above); above = above.getParent()) {
       if (Files.isSymbolicLink(above)) {
@@ -175,7 +178,10 @@ final class FolderTarget implements MirrorTarget {
     return true;
   }
 
-  /** Without the state, this is no longer the copy, but perhaps the disk beneath it. */
+  /**
+   * Fails if the state file is gone. The folder is then no longer the copy, but perhaps the mount
+   * point of its disk.
+   */
   private void requireState() throws CommandFailure {
     if (!Files.exists(root.resolve(MirrorState.NAME))) {
       throw CommandFailure.unavailable("The copy in " + root + " is gone.");
@@ -196,7 +202,8 @@ final class FolderTarget implements MirrorTarget {
       removeEmptyFoldersAbove(file);
       return true;
     }
-    // An earlier run may have ended between the file and its folders.
+    // An earlier run may have stopped after it deleted the file, and before it deleted the empty
+    // folders.
     Path left = file;
     while (isBelowRoot(left) && !Files.exists(left.getParent())) {
       left = left.getParent();

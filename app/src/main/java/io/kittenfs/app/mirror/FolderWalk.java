@@ -27,7 +27,7 @@ record FolderWalk(Visitor visitor, Consumer<String> skipped) {
     boolean unused = walk(root, "");
   }
 
-  /** Returns whether the folder is empty. */
+  /** Visits all below a folder, and returns whether the folder is empty. */
   private boolean walk(Path folder, String prefix) throws IOException {
     boolean isEmpty = true;
     try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder)) {
@@ -56,7 +56,7 @@ record FolderWalk(Visitor visitor, Consumer<String> skipped) {
       }
       skipped.accept(entry + ": permission denied; skipped");
     } catch (NoSuchFileException e) {
-      // It was deleted meanwhile.
+      // The entry was deleted meanwhile.
     }
   }
 }

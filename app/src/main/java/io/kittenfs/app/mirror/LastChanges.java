@@ -15,13 +15,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The newest changes that a copy has got. A source that was set back has lost these first, and its
- * feed does not say so.
+ * The newest changes that a copy has received. They show whether the source was set back to an
+ * earlier state: such a source has lost the newest changes first, and its feed does not report
+ * that.
  */
 record LastChanges(List<KeyState> all) {
   static final LastChanges NONE = new LastChanges(List.of());
 
-  /** Of values, and of deletions. One would do, if it could not be changed again. */
+  /**
+   * How many values are remembered, and how many deletions. One would be enough if its key could
+   * not change again.
+   */
   private static final int KEPT = 16;
 
   /** A later value has a greater number in its ETag. */
@@ -48,13 +52,16 @@ record LastChanges(List<KeyState> all) {
     return changes.stream().map(it -> it.key()).collect(Collectors.toSet());
   }
 
-  /** Without the keys that have changed again. */
+  /** These changes without the keys that have changed again. */
   LastChanges without(List<Change> changes) {
     Set<String> keys = keys(changes);
     return new LastChanges(all.stream().filter(it -> !keys.contains(it.key())).toList());
   }
 
-  /** With the newest of these. A value that expires vanishes before the feed says so. */
+  /**
+   * These changes with the newest of further ones. Values with an expiry are left out, because they
+   * vanish before the feed reports it.
+   */
   LastChanges with(List<Change> changes) {
     List<KeyState> both =
         Stream.concat(

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * How far a mirror is. It is kept in the copy, so that it is lost with it.
+ * How far a mirror is. The state is kept in the copy, so that both are lost together.
  *
  * @param cluster the id of the source; empty text before the first page
  * @param failed the names that could not be copied or deleted, and are tried again
@@ -27,7 +27,7 @@ record MirrorState(
     List<String> excluded,
     List<LastChanges.KeyState> lastChanges,
     Instant completeAt) {
-  /** Its name in the copy. */
+  /** The name of the state's file or key in the copy. */
   static final String NAME = InternalKeys.MIRROR_STATE;
 
   /** Whether the copy has names that the source lacks, and that the feed will not report. */
@@ -35,11 +35,11 @@ record MirrorState(
     NONE,
     POSSIBLE,
 
-    /** If there are any, the source may have lost them. */
+    /** The copy may have such names, and the source may have lost them rather than deleted them. */
     MAYBE_LOST
   }
 
-  /** Earlier releases did not write all members. */
+  /** Fills in the members that earlier releases did not write. */
   MirrorState {
     Preconditions.checkArgument(
         cluster != null && prefix != null && cursor != null && extras != null && failed != null);

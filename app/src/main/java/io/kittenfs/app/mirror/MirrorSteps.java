@@ -40,7 +40,7 @@ final class MirrorSteps {
 
   private boolean isRetryDue;
 
-  /** How many names only the copy has that may not be deleted. */
+  /** How many names that only the copy has were kept, because the source may have lost them. */
   private long spared;
 
   MirrorSteps(
@@ -97,7 +97,10 @@ final class MirrorSteps {
     return page;
   }
 
-  /** Before any change: the copy must be the same, and its state must name what it gets. */
+  /**
+   * Saves the state before any change. That checks that the copy is still the same, and records
+   * what the copy is about to get.
+   */
   private void announce(Map<String, Optional<RemoteKeys.Entry>> changes) throws IOException {
     try {
       save(cursor, completeAt);
@@ -179,7 +182,7 @@ final class MirrorSteps {
     if (!cursor.equals(Feed.START)) {
       last.requireNoOlder(page.changes());
     }
-    // From the start, the feed reports no deletions.
+    // A feed that is read from the start reports no deletions.
     LastChanges older = cursor.equals(Feed.START) ? LastChanges.NONE : last.without(page.changes());
     try {
       if (page.delayed().isEmpty()) {
@@ -222,7 +225,7 @@ final class MirrorSteps {
     if (names.isEmpty()) {
       return;
     }
-    // Fails if it was another cluster that lacked them, or one that has lost data.
+    // Fail if the names were missing from another cluster, or from one that has lost data.
     if (feed.next(position, false).delayed().isPresent()) {
       throw CommandFailure.unavailable("A part of the source cannot be read.");
     }
@@ -232,7 +235,7 @@ final class MirrorSteps {
     names.clear();
   }
 
-  /** Whether nothing is left that it was asked to do. */
+  /** Whether no failed name is left, and no deletion was withheld. */
   boolean hasDoneAll() {
     return copier.failures() == 0 && spared == 0;
   }

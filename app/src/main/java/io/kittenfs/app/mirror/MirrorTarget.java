@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * The copy of a mirror. Its names are keys without the prefix. Changes are durable when they
- * return. Thread-safe, but for the state.
+ * The copy of a mirror. Its names are keys without the prefix. Changes are durable when their
+ * method returns. Thread-safe, except for reading and writing the state.
  */
 interface MirrorTarget extends Closeable {
   /** Receives names. */
@@ -23,13 +23,13 @@ interface MirrorTarget extends Closeable {
 
   boolean contains(String name) throws IOException;
 
-  /** Whether a name has the value of a key. Fails if it never can. */
+  /** Whether a name has the value of a key. Fails if the copy cannot have that name. */
   boolean isCurrent(RemoteKeys.Entry entry, String name) throws IOException;
 
   /** Gives a name the value of a key, unless it has it. Returns whether it was copied. */
   boolean copy(RemoteKeys.Entry entry, String name) throws IOException;
 
-  /** Returns whether there was something to delete. */
+  /** Deletes a name, and returns whether there was something to delete. */
   boolean delete(String name) throws IOException;
 
   /** Lists all names, also while they are deleted. */

@@ -5,7 +5,7 @@ import io.kittenfs.app.client.RemoteKeys;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Finds what a place would risk by becoming a copy. For a single use. */
+/** Finds the content of a target that a new mirror could overwrite or delete. For a single use. */
 final class OtherContent {
   private static final int MAX_NAMED = 20;
 
@@ -24,7 +24,7 @@ final class OtherContent {
     this.target = target;
   }
 
-  /** Lines for the user; empty if the source has all that is there. */
+  /** Lines for the user; empty if the source has everything that the target has. */
   Optional<String> describe() throws IOException {
     target.list(this::examine);
     return Optional.of(changed.text() + kept.text()).filter(text -> !text.isEmpty());

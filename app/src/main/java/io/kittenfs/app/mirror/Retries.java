@@ -7,7 +7,7 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** Pauses after failures, ever longer, and says why. Not thread-safe. */
+/** Prints each failure and pauses after it, with exponential backoff. Not thread-safe. */
 final class Retries {
   private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
 

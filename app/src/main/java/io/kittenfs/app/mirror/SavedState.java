@@ -7,12 +7,18 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** The state in a copy, which proves that it is still the same copy. Used by one thread. */
+/**
+ * The state that is saved in a copy. An unchanged state proves that the target is still the same
+ * copy. Used by one thread.
+ */
 final class SavedState {
   private final MirrorTarget target;
   private Optional<byte[]> known;
 
-  /** Is there instead, if a write has failed after it took effect. */
+  /**
+   * The state of the last write. The copy has it instead of the known state if that write has
+   * failed after it took effect.
+   */
   private Optional<byte[]> attempted;
 
   SavedState(MirrorTarget target) throws IOException {

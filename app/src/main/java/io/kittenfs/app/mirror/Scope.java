@@ -8,7 +8,7 @@ import io.kittenfs.app.client.Selection;
  * @param prefix of the source
  */
 record Scope(String prefix, Selection selection, boolean deletes) {
-  /** The state of a mirror, and S3 uploads. */
+  /** Whether a name is the state of a mirror, or belongs to an S3 upload. */
   boolean isInternal(String name) {
     return name.equals(MirrorState.NAME)
         || name.equals(MirrorState.NAME + ".next")

@@ -15,7 +15,7 @@ record Capacities(Map<Path, String> byDirectory) {
   /**
    * Reads entries such as {@code 1TB} and {@code /mnt/a=500GB}, of which the latter wins.
    *
-   * @throws KittenException if one names another directory
+   * @throws KittenException if an entry names another directory
    */
   static Capacities parse(List<String> entries, List<Path> directories) {
     List<Path> known = directories.stream().map(Capacities::absolute).toList();

@@ -21,7 +21,10 @@ import picocli.CommandLine.ParseResult;
  * only share types of the JDK with it. It supplies its URL.
  */
 public final class EmbeddedServer implements Supplier<URI>, Closeable {
-  /** Such a store is one machine on loopback, with the credentials that its test gets. */
+  /**
+   * The flags that are refused, because an embedded store is one machine on loopback, with the
+   * credentials that its test gets.
+   */
   private static final List<String> REFUSED_FLAGS =
       List.of(
           "--host",
@@ -100,7 +103,9 @@ public final class EmbeddedServer implements Supplier<URI>, Closeable {
     }
   }
 
-  /** With an IP address, for which S3 clients put the bucket in the path. */
+  /**
+   * The URL of the server. It has an IP address, for which S3 clients put the bucket in the path.
+   */
   @Override
   public URI get() {
     return URI.create("http://127.0.0.1:" + server.address().port());

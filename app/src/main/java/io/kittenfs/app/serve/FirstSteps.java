@@ -29,7 +29,7 @@ final class FirstSteps {
    * Prints commands for clients.
    *
    * @param url of the master on this machine
-   * @param local the same, as this machine reaches it
+   * @param local the URL at which this machine itself reaches that master
    * @param urls of all masters that clients should know, with commas between them
    * @param isFirst whether the cluster is new: then a token is created, and shown once
    */
@@ -89,7 +89,7 @@ final class FirstSteps {
     out.printf("See kittenfs cluster --help, or %s/ui#/workers%n%n", console);
   }
 
-  /** Prints how the root user gets in. */
+  /** Prints how the root user logs in. */
   void printRoot(String url, String user) {
     out.printf("S3 clients use the endpoint %s, the access key %s and its password.%n", url, user);
     out.printf("So does the console: %s/ui%n", url);

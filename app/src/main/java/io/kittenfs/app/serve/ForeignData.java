@@ -10,13 +10,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds data in a directory that {@code kittenfs serve} would not show. Methods return a message
- * about them.
+ * Finds data in a directory that {@code kittenfs serve} would not show, and describes them in a
+ * message.
  */
 final class ForeignData {
   private ForeignData() {}
 
-  /** Looks at the directory, and at those in it. */
+  /** A message if the directory, or one directly in it, has data of MinIO. */
   static Optional<String> ofMinio(Path directory) {
     return Stream.concat(Stream.of(directory), below(directory))
         .filter(it -> Files.exists(it.resolve(".minio.sys")))

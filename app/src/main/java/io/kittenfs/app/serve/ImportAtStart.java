@@ -44,7 +44,10 @@ final class ImportAtStart implements ImportState {
     this.record = record;
   }
 
-  /** Empty for a store that has nothing to do with MinIO's drives. */
+  /**
+   * The import from the named drives, or from those in the saved record. Empty if there are
+   * neither.
+   */
   static Optional<ImportAtStart> of(Collection<Path> disks, List<Path> named) throws IOException {
     Optional<ImportRecord> saved = ImportRecord.read(disks);
     List<Path> drives =
@@ -216,7 +219,10 @@ final class ImportAtStart implements ImportState {
                 : ""));
   }
 
-  /** After the import, warns of its problem, and of MinIO's writes since. That may take a walk. */
+  /**
+   * After the import, warns if it needs a repair, or if MinIO has written since. May walk all
+   * drives.
+   */
   void review(Consumer<String> warnings) {
     Consumer<FoundProblem> warn = it -> warnings.accept(it.text() + " " + it.remedy());
     problem().ifPresent(warn);

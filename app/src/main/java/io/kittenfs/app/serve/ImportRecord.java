@@ -15,7 +15,7 @@ import java.util.Optional;
  * What a store knows of the import at its first start. Each disk has this file, since any may be
  * lost.
  *
- * @param fingerprint of the drives when it began; not comparable if 1.2.0 wrote it
+ * @param fingerprint of the drives when the import began; not comparable if 1.2.0 wrote it
  * @param unproved how many versions had neither a digest nor parity; null if 1.2.0 wrote it, which
  *     proved none
  * @param compared true after {@code kittenfs repair-import}; otherwise null

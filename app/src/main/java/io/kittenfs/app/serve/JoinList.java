@@ -48,7 +48,7 @@ record JoinList(List<String> masters) {
         .toList();
   }
 
-  /** The same as the value of a flag. */
+  /** The URLs of the masters as the value of a flag. */
   String flag(boolean hasTls) {
     return Joiner.on(',').join(urls(hasTls));
   }
@@ -56,7 +56,7 @@ record JoinList(List<String> masters) {
   /**
    * The addresses that are of this machine.
    *
-   * @param host that of {@code --host}; null without it
+   * @param host the value of {@code --host}; null without it
    */
   List<NodeUrl> here(String host) throws IOException {
     Optional<InetAddress> only =
@@ -99,7 +99,10 @@ record JoinList(List<String> masters) {
     return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
   }
 
-  /** The name of a machine that has not started may be unknown. */
+  /**
+   * The address of a host; empty if its name is unknown, as that of a machine that has not started
+   * may be.
+   */
   static Optional<InetAddress> resolve(String host) {
     try {
       return Optional.of(InetAddress.getByName(host));

@@ -32,10 +32,10 @@ import java.util.function.Supplier;
 public final class KittenServer implements Closeable {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
-  /** For waits on other machines. */
+  /** The interval of polls that wait for other machines. */
   private static final Duration SLOW_POLL_INTERVAL = Duration.ofMillis(200);
 
-  /** What passes sooner is not worth a message. */
+  /** How long an obstacle must last before the listener is notified. */
   private static final Duration QUIET = Duration.ofSeconds(5);
 
   private final ServerSettings settings;
@@ -46,12 +46,12 @@ public final class KittenServer implements Closeable {
   private final Closer ofMaster = Closer.create();
   private Optional<MasterServer> master = Optional.empty();
 
-  /** Completes when it is closed, or when a worker must stop. */
+  /** Completes when the server is closed, or when a worker must stop. */
   private final CompletableFuture<Void> end = new CompletableFuture<>();
 
   /** Receives what an operator should know. */
   public interface Listener {
-    /** A master has refused its last worker for good. Called on any thread. */
+    /** A master has refused the server's last worker for good. Called on any thread. */
     void mustStop(String reason);
 
     /** The worker with this directory does not run, but others do. Called on any thread. */
@@ -107,7 +107,7 @@ public final class KittenServer implements Closeable {
   public void startNodes() throws IOException {
     requireSupportedPeers();
     if (joins()) {
-      // First, so that they keep their ports.
+      // The workers start first, so that they keep their ports.
       startWorkers(settings.workers());
       startStandby();
       return;
@@ -120,7 +120,10 @@ public final class KittenServer implements Closeable {
     startWorkers(settings.workers().stream().map(it -> it.withFirstMaster(address())).toList());
   }
 
-  /** Before the master starts, which could otherwise take over from one that is too old. */
+  /**
+   * Checks the versions of the other nodes. Runs before the master starts, which could otherwise
+   * take over from a master that is too old.
+   */
   private void requireSupportedPeers() {
     for (WorkerSettings worker : settings.workers()) {
       try {
@@ -186,18 +189,21 @@ public final class KittenServer implements Closeable {
 
   private boolean hasJoined(WorkerSettings worker) {
     if (settings.disks().isPresent()) {
-      // Its disk may be missing, or hang.
+      // Use the list of disks, because the worker's own disk may be missing, or hang.
       return workers.diskOf(worker).flatMap(DiskSet.Disk::worker).isPresent();
     }
     try {
       return WorkerIdentity.hasJoined(ServerWorkers.directory(worker));
     } catch (IOException e) {
-      // It has data, and its start reports the cause.
+      // The worker has data, and its start reports the cause.
       return true;
     }
   }
 
-  /** A master that has lost its data would found another cluster with the worker of a new disk. */
+  /**
+   * Why the workers of new disks must wait; empty if they may start. A master that has lost its
+   * data would found another cluster with such a worker.
+   */
   private Optional<String> whyClusterIsUnknown() {
     return master
         .filter(running -> running.view().cluster() == null)
@@ -205,9 +211,9 @@ public final class KittenServer implements Closeable {
   }
 
   /**
-   * Waits until it serves all keys or, if it joins another machine, until it is accepted.
+   * Waits until this server serves all keys or, if it joins another machine, until it is accepted.
    *
-   * @return false if it was closed, or a worker must stop
+   * @return false if the server was closed, or a worker must stop
    */
   public boolean awaitReady() {
     return await(joins() ? this::whyNotAccepted : master.orElseThrow()::whyNotReady);
@@ -239,7 +245,7 @@ public final class KittenServer implements Closeable {
     return !end.isDone();
   }
 
-  /** Where clients reach it: at its master, or else at its first worker. */
+  /** The address for clients: that of the master, or else that of the first worker. */
   public NodeUrl address() {
     if (master.isEmpty()) {
       return workerAddresses().get(0);
@@ -255,12 +261,12 @@ public final class KittenServer implements Closeable {
     return workers.running().stream().map(worker -> NodeUrl.parse(worker.url())).toList();
   }
 
-  /** What its master does; empty if it runs none. */
+  /** The role of this server's master; empty if it runs none. */
   Optional<Role> role() {
     return master.map(MasterServer::role);
   }
 
-  /** What it knows of its cluster. */
+  /** This server's view of its cluster. */
   ClusterView view() {
     return joins() ? workers.running().get(0).view() : master.orElseThrow().view();
   }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /** Translates the variables of MinIO into those of KittenFS, which win where both are set. */
 final class MinioVariables {
-  /** Where MinIO listens. */
+  /** MinIO's default port. */
   static final int PORT = 9000;
 
   private static final String BUCKETS = "KITTEN_BUCKETS";
@@ -37,7 +37,9 @@ final class MinioVariables {
           "MINIO_API_ROOT_ACCESS",
           "on|true|1");
 
-  /** Those of MinIO for each of ours, the preferred one first. */
+  /**
+   * For each variable of KittenFS, the variables of MinIO that can set it, the preferred one first.
+   */
   private static final Map<String, List<String>> NAMES =
       Map.of(
           S3Options.ROOT_USER,
@@ -51,7 +53,9 @@ final class MinioVariables {
 
   private static final String OPENID = "MINIO_IDENTITY_OPENID_";
 
-  /** The ends of those variables, with the ends of ours. */
+  /**
+   * The suffixes of MinIO's variables for OpenID, each with the suffix of the variable of KittenFS.
+   */
   private static final ImmutableMap<String, String> OF_OPENID =
       ImmutableMap.of(
           "CONFIG_URL",
@@ -67,7 +71,10 @@ final class MinioVariables {
 
   private static final String WEBHOOK = "MINIO_NOTIFY_WEBHOOK_";
 
-  /** The feed takes the place of a queue. */
+  /**
+   * The known variables for webhooks. Those for a queue are accepted, because the feed takes its
+   * place.
+   */
   private static final Pattern OF_WEBHOOK =
       Pattern.compile(WEBHOOK + "(ENABLE|ENDPOINT|AUTH_TOKEN|QUEUE_DIR|QUEUE_LIMIT|COMMENT)(_.+)?");
 
@@ -81,7 +88,7 @@ final class MinioVariables {
   /**
    * The variables that {@code --minio} adds to an environment.
    *
-   * @throws KittenException if it has no root user
+   * @throws KittenException if the environment has no root user
    */
   static Map<String, String> translate(
       Map<String, String> environment, Path directory, Consumer<String> warnings) {
@@ -136,7 +143,10 @@ final class MinioVariables {
     return added;
   }
 
-  /** A target without a name at the end of its variables is called {@code _}. */
+  /**
+   * The variables for MinIO's enabled webhooks. A target without a name at the end of its variables
+   * is called {@code _}.
+   */
   private static Map<String, String> webhooks(Map<String, String> environment) {
     Map<String, String> added = new HashMap<>();
     String enable = WEBHOOK + "ENABLE";
@@ -160,7 +170,10 @@ final class MinioVariables {
     return added;
   }
 
-  /** With a role or a prefix, MinIO takes the policies from elsewhere than that claim. */
+  /**
+   * Whether the variables name an OpenID provider that KittenFS can use. With a role or a claim
+   * prefix, MinIO takes the policies from elsewhere than the claim.
+   */
   private static boolean hasProvider(Map<String, String> environment) {
     return Stream.of("CONFIG_URL", "CLIENT_ID")
             .allMatch(name -> read(environment, OPENID + name).isPresent())

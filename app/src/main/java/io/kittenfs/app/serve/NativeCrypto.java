@@ -10,9 +10,9 @@ import java.util.List;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes AES-GCM, ECDSA and MD5 from a native library. Those of Java are slow until its second
- * compiler has reached them, which takes minutes under load. SHA-256 stays with Java, which is
- * faster for short inputs.
+ * Takes AES-GCM, ECDSA and MD5 from a native library. Java's own implementations are slow until its
+ * optimizing compiler has compiled them, which takes minutes under load. SHA-256 stays with Java,
+ * which is faster for short inputs.
  */
 final class NativeCrypto extends Provider {
   private static final long serialVersionUID = 1L;

@@ -46,7 +46,7 @@ record NodeSettings(
       List.of(
           "--port", "--data", "--master", "--advertise", "--new-cluster", "--join", "--capacity");
 
-  /** The help lists these first. */
+  /** The flags that the help lists first. */
   private static final List<String> COMMON =
       List.of(
           "--allowed-host",
@@ -72,7 +72,7 @@ record NodeSettings(
     serve.addArgGroup(group("Further settings", List.copyOf(missing.values())));
   }
 
-  /** The same flag, without the field that it sets in its node. */
+  /** A copy of a flag, without the field that it sets in its node. */
   private static OptionSpec copy(OptionSpec option) {
     return OptionSpec.builder(option.names())
         .type(option.type())
@@ -96,7 +96,7 @@ record NodeSettings(
     return group.build();
   }
 
-  /** Those of the added flags that were given. */
+  /** The flags from {@link #addFlagsTo} that the user has given, as their variables. */
   static Map<String, String> flagsAsVariables(CommandSpec serve) {
     Map<String, String> given = new HashMap<>();
     for (OptionSpec option : givenFlags(serve)) {
@@ -104,7 +104,7 @@ record NodeSettings(
           option.typeInfo().isBoolean()
               ? String.valueOf(option.<Object>getValue())
               : String.join(",", option.stringValues());
-      // As a variable it would mean the default, such as no secret.
+      // An empty variable would mean the default, such as no secret.
       if (value.isBlank()) {
         throw new ParameterException(serve.commandLine(), option.longestName() + " needs a value.");
       }
@@ -149,10 +149,11 @@ record NodeSettings(
         && EnvironmentDefaults.read(variables, "KITTEN_ENGINE")
             .orElse("auto")
             .equalsIgnoreCase("auto")) {
-      // With the native one, a bad disk could end the process, and take the others along.
+      // With the native engine, a bad disk could end the process, and with it the workers of the
+      // other disks.
       variables.put("KITTEN_ENGINE", "java");
     }
-    // A known port, for firewalls.
+    // A fixed Raft port, so that a firewall can open it.
     if (placement.hasList()
         && flags.home().workers(0).size() == 1
         && EnvironmentDefaults.read(variables, "KITTEN_RAFT_PORT").isEmpty()) {
@@ -181,7 +182,10 @@ record NodeSettings(
         disks.set());
   }
 
-  /** A new store waits for all its disks. */
+  /**
+   * The master's times for a server without a list of machines. A new store waits for the workers
+   * of all its disks.
+   */
   private MasterTimes timesOfOneMachine() {
     return disks.areSeveral()
         ? MasterTimes.DEFAULT
@@ -190,7 +194,10 @@ record NodeSettings(
         : MasterTimes.ONE_MACHINE;
   }
 
-  /** Each new machine in the list of {@code --join} brings at least one worker. */
+  /**
+   * Makes the master wait for one worker per machine of {@code --join}, since each new machine
+   * brings at least one.
+   */
   private static MasterSettings awaitingOnlyItsList(MasterSettings master) {
     return master.withTimes(master.times().withFounders(master.join().seeds().size()));
   }
@@ -226,7 +233,10 @@ record NodeSettings(
     return workers;
   }
 
-  /** Each disk takes the next two ports, unless any free ones will do. */
+  /**
+   * A port for the disk with this number. Each disk takes the next two ports; 0 stands for any free
+   * port.
+   */
   private static int portOfDisk(int first, int number) {
     return first == 0 ? 0 : first + 2 * number;
   }

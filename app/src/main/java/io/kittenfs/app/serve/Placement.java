@@ -111,7 +111,10 @@ record Placement(
     }
   }
 
-  /** Many machines resolve their own name to loopback, where no other machine reaches them. */
+  /**
+   * The address to listen on for a name: all addresses if the name resolves to loopback. Many
+   * machines resolve their own name to loopback, where no other machine reaches them.
+   */
   private static String listenAddress(String name) throws IOException {
     boolean isName = !InetAddresses.isUriInetAddress(name) && !name.equals("localhost");
     return isName && InetAddress.getByName(name).isLoopbackAddress() ? "0.0.0.0" : name;
@@ -122,7 +125,10 @@ record Placement(
     return join.filter(list -> list.masters().size() > 1).isPresent();
   }
 
-  /** Whether it joins loopback addresses without {@code --host}, and so opens no network port. */
+  /**
+   * Whether this machine joins loopback addresses without {@code --host}, and so opens no network
+   * port.
+   */
   boolean staysOnLoopback() {
     return host == null && join.filter(JoinList::isLoopback).isPresent();
   }
@@ -134,14 +140,14 @@ record Placement(
         : advertise.isPresent() || !Set.of("127.0.0.1", "::1", "[::1]", "localhost").contains(host);
   }
 
-  /** Whether it listens on one address that the user has chosen. */
+  /** Whether the nodes listen on one address that the user has chosen. */
   boolean hasSingleAddress() throws IOException {
     return host != null && !InetAddress.getByName(host).isAnyLocalAddress();
   }
 
   /**
-   * Leads calls between its nodes on these ports past NAT, since many routers do not send a machine
-   * its own packets back.
+   * Maps this machine's public address to its local one, for calls between its own nodes on these
+   * ports. Many NAT routers do not send a machine its own packets back.
    */
   UnaryOperator<InetSocketAddress> ownNodes(Set<Integer> ports) throws IOException {
     if (advertise.isEmpty()) {
@@ -149,7 +155,7 @@ record Placement(
     }
     String name = address();
     Optional<InetAddress> outside = JoinList.resolve(name);
-    // With the public name, which the certificate has.
+    // The local address keeps the public name, which the certificate has.
     InetAddress inside =
         InetAddress.getByAddress(name, InetAddress.getByName(inside()).getAddress());
     return to ->
@@ -160,7 +166,7 @@ record Placement(
             : to;
   }
 
-  /** The address at which it reaches itself behind NAT. */
+  /** The address at which this machine reaches itself behind NAT. */
   String inside() throws IOException {
     return hasSingleAddress() ? host : "127.0.0.1";
   }

@@ -155,7 +155,7 @@ public final class Serve implements Callable<Integer> {
 
   private final Map<String, String> environment;
 
-  /** Printed after the first line. */
+  /** The warnings that wait until the first line of the output is printed. */
   private final Queue<String> warnings = new ConcurrentLinkedQueue<>();
 
   /** Whether further warnings are printed at once. */
@@ -198,7 +198,8 @@ public final class Serve implements Callable<Integer> {
       warnings.forEach(command.commandLine().getErr()::println);
     }
     if (plan.protection().hasTls()) {
-      // A library on a bad disk could end the process.
+      // With several disks, unpack the library elsewhere: a library on a bad disk could end the
+      // process.
       Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
       ServerDisks disks = plan.nodes().disks();
       NativeCrypto.install(
@@ -236,7 +237,9 @@ public final class Serve implements Callable<Integer> {
     return report.awaitEnd();
   }
 
-  /** Returns whether it has succeeded. Otherwise it stops the server. */
+  /**
+   * Runs the import, and returns whether it has succeeded. After a failure, it stops the server.
+   */
   private boolean runImport(Plan plan, KittenServer server, S3Settings s3) throws IOException {
     int port = server.address().port();
     PrintWriter messages = command.commandLine().getErr();
@@ -250,19 +253,22 @@ public final class Serve implements Callable<Integer> {
               messages);
       return true;
     } catch (IOException | RuntimeException | Error e) {
-      // Errors, too: the nodes would stay alive and closed for ever.
+      // Catch errors, too: otherwise the nodes would keep running, closed to clients, for ever.
       try {
         server.close();
         removeIfUnused(plan);
       } finally {
-        // Last, so that the log of the stop does not hide it.
+        // Print the failure last, so that the log of the stop does not hide it.
         messages.println(ClientCommand.printable(CommandFailure.of(e).getMessage()));
       }
       return false;
     }
   }
 
-  /** Otherwise its disks and its number of copies would bind the next start. */
+  /**
+   * Deletes a store that a refused import has left empty. Otherwise its disks and its number of
+   * copies would bind the next start.
+   */
   private static void removeIfUnused(Plan plan) throws IOException {
     Collection<Path> disks = plan.nodes().disks().used().values();
     // On a drive of MinIO, a store has never served a client before its import.
@@ -341,7 +347,7 @@ public final class Serve implements Callable<Integer> {
   Plan plan() throws IOException, GeneralSecurityException {
     environment.putAll(NodeSettings.flagsAsVariables(command));
     if (AccessLogFile.STANDARD_OUTPUT.toString().equals(environment.get("KITTEN_ACCESS_LOG"))) {
-      // Programs read it, and expect only JSON.
+      // Standard output has the access log, whose readers expect only JSON.
       command.commandLine().setOut(command.commandLine().getErr());
     }
     List<Path> typed = directories.isEmpty() ? List.of(Path.of("kittenfs-data")) : directories;
@@ -358,7 +364,7 @@ public final class Serve implements Callable<Integer> {
         && given.size() >= 3
         && !disks.haveJoined()
         && EnvironmentDefaults.read(environment, "KITTEN_REPLICAS").isEmpty()) {
-      // Under MinIO, such a store survives the loss of a disk.
+      // Under MinIO, such a store survives the loss of a disk, so keep three copies.
       environment.put("KITTEN_REPLICAS", "3");
     }
     disks.restoreProtection();
@@ -405,7 +411,10 @@ public final class Serve implements Callable<Integer> {
         importing);
   }
 
-  /** A store that exists keeps starting, with a warning. */
+  /**
+   * Applies {@code --minio}. Only a new store is refused for variables that ask for protection
+   * which KittenFS lacks; an existing one starts with a warning.
+   */
   private void replaceMinio(ServerDisks disks) throws IOException {
     Path directory = disks.home();
     boolean isNew = disks.areNew();

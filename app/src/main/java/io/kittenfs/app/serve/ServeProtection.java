@@ -172,7 +172,10 @@ final class ServeProtection {
     Protection.addSecret(home);
   }
 
-  /** Empty if the file cannot be read. A node that needs the file reports the cause. */
+  /**
+   * The secret in a file; empty text if the file cannot be read. A node that needs the file reports
+   * the cause.
+   */
   private static String read(Path secret) {
     try {
       return TextFile.read(secret).strip();
@@ -185,7 +188,7 @@ final class ServeProtection {
     warnings.accept("Warning: " + sentence);
   }
 
-  /** The allowed hosts and those of buckets, as far as a certificate can name them. */
+  /** The allowed hosts and the S3 domains of buckets, as far as a certificate can name them. */
   private List<String> furtherNames() {
     return Stream.concat(
             AllowedHosts.parse(variable("KITTEN_ALLOWED_HOST").orElse("")).stream(),

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  *
  * @param master may be empty only with {@link Order#WORKERS_FIRST}
  * @param workers at least one
- * @param disks those of the workers, if the server has or had several
+ * @param disks the disks of the workers, if the server has or had several
  */
 public record ServerSettings(
     Order order,
@@ -30,7 +30,10 @@ public record ServerSettings(
   public enum Order {
     /** The workers ask this master before those in their settings. */
     MASTER_FIRST,
-    /** The same, but the workers start only when the masters have founded their cluster. */
+    /**
+     * As {@link #MASTER_FIRST}, but the workers start only when the masters have founded their
+     * cluster.
+     */
     AFTER_FOUNDING,
     /** The workers join another machine. The master is a standby, if it can start. */
     WORKERS_FIRST
@@ -71,7 +74,7 @@ public record ServerSettings(
   }
 
   /**
-   * The same on this port.
+   * A cluster of one machine, on this port.
    *
    * @param variables replace defaults, such as {@code KITTEN_KEEP_DELETED}
    */
@@ -85,7 +88,8 @@ public record ServerSettings(
             "--new-cluster=" + !worker.toFile().exists());
     return new ServerSettings(
         Order.MASTER_FIRST,
-        // Its clients are in the process that stops it, so no further request is on its way.
+        // The clients run in the process that stops the server, so the stop need not wait for
+        // further requests.
         Optional.of(
             master.withTimes(MasterTimes.ONE_MACHINE).withHttp(master.http().withoutStopSilence())),
         List.of(io.kittenfs.worker.Main.settings(variables, "--port=0", "--data=" + worker)));

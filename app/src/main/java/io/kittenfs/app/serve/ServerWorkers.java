@@ -31,7 +31,7 @@ final class ServerWorkers implements Closeable {
   private static final String REMOVED =
       "Its worker was removed from the cluster, so you can take the disk out of the command.";
 
-  /** How long the start of a worker delays the others. */
+  /** The longest time for which the start of a worker delays the others. */
   private static final Duration SLOW_DISK = Duration.ofSeconds(10);
 
   private final int count;
@@ -49,7 +49,7 @@ final class ServerWorkers implements Closeable {
   private boolean isClosed;
 
   /**
-   * @param whenNoneIsLeft runs when a master has refused the last one
+   * @param whenNoneIsLeft runs when a master has refused the last worker
    */
   ServerWorkers(
       ServerSettings settings,
@@ -66,7 +66,10 @@ final class ServerWorkers implements Closeable {
     disks.ifPresent(set -> machine.local().addDisks(set::absent));
   }
 
-  /** Starts these in turn. One of several fails it only by a mistake in the command. */
+  /**
+   * Starts workers one after another. With several disks, the failure of a worker is thrown only if
+   * its port or its directory is in use.
+   */
   void start(List<WorkerSettings> some) throws IOException {
     for (WorkerSettings settings : some) {
       Watched watched = new Watched(settings);
@@ -118,7 +121,7 @@ final class ServerWorkers implements Closeable {
     }
   }
 
-  /** Null unless its first start has failed. */
+  /** The failure of a worker's first start; null if it has not failed. */
   private static Throwable failureOf(WorkerSupervisor worker) {
     return worker.firstStart().handle((none, failure) -> failure).getNow(null);
   }
@@ -127,12 +130,12 @@ final class ServerWorkers implements Closeable {
     return ((DataDirectory.OneDirectory) worker.data()).path();
   }
 
-  /** Empty unless the server has several. */
+  /** The disk of a worker; empty unless the server has several. */
   Optional<DiskSet.Disk> diskOf(WorkerSettings worker) {
     return disks.map(set -> set.at(directory(worker).getParent()));
   }
 
-  /** Returns false if the server was closed meanwhile. */
+  /** Adds a worker. Returns false if the server was closed meanwhile. */
   private synchronized boolean add(WorkerSupervisor worker) {
     return !isClosed && workers.add(worker);
   }
@@ -141,14 +144,14 @@ final class ServerWorkers implements Closeable {
     return workers.stream().flatMap(worker -> worker.running().stream()).toList();
   }
 
-  /** Empty when one runs, or all have tried. */
+  /** Why the start must still wait; empty when a worker runs, or all have tried to start. */
   Optional<String> whyNoneRuns() {
     return running().isEmpty() && !workers.stream().allMatch(worker -> worker.firstStart().isDone())
         ? Optional.of("No disk has opened yet.")
         : Optional.empty();
   }
 
-  /** Throws the failure of the last one if all have failed, however long that has taken. */
+  /** Throws the failure of the last worker if all have failed, however long that has taken. */
   void requireOne() throws IOException {
     if (workers.size() == count
         && running().isEmpty()
@@ -159,7 +162,7 @@ final class ServerWorkers implements Closeable {
     }
   }
 
-  /** Reports their stop to the master. A worker that opens later is closed at once. */
+  /** Reports the stop of all workers to the master. A worker that opens later is closed at once. */
   void deregister() {
     synchronized (this) {
       isClosed = true;

@@ -52,7 +52,7 @@ final class StartReport implements KittenServer.Listener {
   record Before(boolean isNew, boolean hadSecret, boolean hadJoined, boolean generatesSecret) {}
 
   /**
-   * For a server that serves all keys.
+   * Prints the report of a server that serves all keys.
    *
    * @param list the masters of {@code --join}, with commas between them
    */
@@ -106,7 +106,7 @@ final class StartReport implements KittenServer.Listener {
     }
   }
 
-  /** For a server that this master of another machine has accepted. */
+  /** Prints the report of a server that the master of another machine has accepted. */
   void printJoined(KittenServer server, String master) {
     server
         .workerAddresses()

@@ -23,7 +23,10 @@ final class StoreDirectories {
 
   private StoreDirectories() {}
 
-  /** One directory for each volume, except for failed drives of MinIO that it never used. */
+  /**
+   * The store's directory on each volume. A failed drive of MinIO that the store never used is left
+   * out.
+   */
   static List<Path> on(List<Path> volumes, boolean isMinio, Consumer<String> warnings) {
     Set<Path> listed =
         volumes.stream()
@@ -43,7 +46,8 @@ final class StoreDirectories {
       } else if (!isBesideMinio) {
         all.add(on(volume, isMinio));
       } else if (Files.notExists(volume) || volume.toFile().list() != null) {
-        // Also on an empty drive: MinIO would take the files of the store for buckets.
+        // Use the folder also on an empty drive: MinIO would mistake the files of the store for
+        // buckets.
         all.add(folder);
       } else {
         warnings.accept(volume + " cannot be read, so the store does not use it.");
@@ -80,7 +84,7 @@ final class StoreDirectories {
       for (Path entry : own) {
         MoreFiles.deleteRecursively(entry, RecursiveDeleteOption.ALLOW_INSECURE);
       }
-      // It fails for a mount point, and for a directory with other files.
+      // The deletion fails for a mount point, and for a directory with other files.
       boolean unused = directory.toFile().delete();
     }
   }
