@@ -8,7 +8,10 @@ import java.util.function.LongSupplier;
  * limit, and shrinks it only after a full collection. Used by one thread.
  */
 final class HeapTrim {
-  /** {@code java.options} sets this property. Other options leave the heap to Java. */
+  /**
+   * The property that turns trimming on. {@code java.options} sets it; with other options, the heap
+   * is left to Java.
+   */
   static final String PROPERTY = "kittenfs.trimHeap";
 
   static final Duration INTERVAL = Duration.ofMillis(500);
@@ -32,7 +35,7 @@ final class HeapTrim {
     this.collect = collect;
   }
 
-  /** Collects when the heap has doubled, and once after each time of work. */
+  /** Collects garbage when the heap has doubled, and once after each busy period. */
   void poll() {
     long now = used.getAsLong();
     boolean isBusy = now - before > QUIET_BYTES;

@@ -199,7 +199,10 @@ public final class NodeOptions {
     line.getErr().println(line.getCommandName() + ": " + what);
   }
 
-  /** Whether only a change of the flags or of the machine helps, and not another start. */
+  /**
+   * Whether a failure needs a change of the flags or of the machine, so that another start would
+   * fail as well.
+   */
   private static boolean isSetup(Exception failure) {
     return failure instanceof FileSystemException refusal
         ? Directories.isNoDirectory(refusal)

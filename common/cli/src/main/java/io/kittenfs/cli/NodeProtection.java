@@ -22,7 +22,10 @@ import picocli.CommandLine.TypeConversionException;
  */
 public record NodeProtection(
     boolean hasTokens, boolean hasTls, boolean issuesCertificate, boolean trustsNetwork) {
-  /** The variable with the cluster's secret. It has no flag, which other users could see. */
+  /**
+   * The variable with the cluster's secret. It has no flag, because other users of the machine can
+   * see flags.
+   */
   public static final String SECRET = "KITTEN_CLUSTER_SECRET";
 
   public static final String SECRET_FILE = "KITTEN_CLUSTER_SECRET_FILE";
@@ -52,7 +55,7 @@ public record NodeProtection(
     SINGLE_NODE
   }
 
-  /** The facts that variables give. The caller may change the set. */
+  /** The facts that follow from these variables. The caller may change the set. */
   public static Set<Fact> factsOf(Map<String, String> variables) {
     Set<Fact> facts = EnumSet.noneOf(Fact.class);
     Map.of(
@@ -125,7 +128,7 @@ public record NodeProtection(
     return Stream.of(wanted).anyMatch(facts::contains);
   }
 
-  /** The first line of a start, for nodes that listen on this address. */
+  /** The first line that a start prints, for nodes that listen on this address. */
   public String describe(String host) throws UnknownHostException {
     boolean isLocal = InetAddress.getByName(host).isLoopbackAddress();
     return "Reachable from %s (%s), %s tokens, %s TLS%s."

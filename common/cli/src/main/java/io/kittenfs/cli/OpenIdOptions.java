@@ -13,7 +13,10 @@ import picocli.CommandLine.Option;
 
 /** The flags for single sign-on. A picocli mixin. */
 public final class OpenIdOptions {
-  /** It has no flag, which other users could see. */
+  /**
+   * The variable with the client's secret. It has no flag, because other users of the machine can
+   * see flags.
+   */
   static final String CLIENT_SECRET = "KITTEN_OIDC_CLIENT_SECRET";
 
   @Option(
@@ -68,7 +71,10 @@ public final class OpenIdOptions {
                 .splitToList(Strings.nullToEmpty(scopes))));
   }
 
-  /** The name of a group may have commas and equals signs, as in LDAP. */
+  /**
+   * The policies of each group in {@code --oidc-groups}. The name of a group may have commas and
+   * equals signs, as in LDAP.
+   */
   private ImmutableSetMultimap<String, String> groups() {
     ImmutableSetMultimap.Builder<String, String> all = ImmutableSetMultimap.builder();
     for (String pair :

@@ -6,11 +6,14 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.ParseResult;
 
-/** Repeats how times and sizes were understood, and then runs the command. */
+/** Prints how times and sizes in the arguments were understood, and then runs the command. */
 public final class Readings implements CommandLine.IExecutionStrategy {
   /** A converter or a converted value that can say what a text means. */
   public interface Explaining {
-    /** Empty if the text leaves no doubt, so that scripts stay silent. */
+    /**
+     * A message about how a text was understood; empty if the text leaves no doubt, so that scripts
+     * stay silent.
+     */
     Optional<String> remark(String text);
   }
 

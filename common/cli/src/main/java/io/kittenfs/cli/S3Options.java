@@ -17,7 +17,8 @@ import picocli.CommandLine.Option;
 /** The flags and variables for S3 that every node has. A picocli mixin. */
 public final class S3Options {
   /**
-   * The variable with the access key of the root user. It has no flag, which other users could see.
+   * The variable with the access key of the root user. It has no flag, because other users of the
+   * machine can see flags.
    */
   public static final String ROOT_USER = "KITTEN_ROOT_USER";
 
@@ -73,7 +74,7 @@ public final class S3Options {
     return names == null ? List.of() : names.stream().map(String::strip).toList();
   }
 
-  /** Throws a {@link KittenException} that names the wrong flag or variable. */
+  /** The settings for S3. Throws a {@link KittenException} that names a wrong flag or variable. */
   S3Settings settings(Map<String, String> environment) {
     for (String domain : stripped(domains)) {
       if (!InternetDomainName.isValid(domain)) {

@@ -31,7 +31,7 @@ final class SecretFile {
       requirePrivate(file);
       String text = TextFile.read(file).strip();
       if (text.matches("(['\"]).*\\1|KITTEN_[A-Z_]+=.*")) {
-        // Not refused or removed: a cluster whose nodes all have this file has this secret.
+        // Only warn: a cluster whose nodes all have this file uses the whole text as its secret.
         LoggerFactory.getLogger(SecretFile.class)
             .warn(
                 "All of {} is the secret, with its quotes or the name of the variable. Nodes and clients that lack those are refused",
@@ -46,8 +46,9 @@ final class SecretFile {
   }
 
   /**
-   * Container platforms give a group access to volumes, and mount secrets read-only with a mode
-   * that nobody can change. Without POSIX permissions, as on Windows, this is up to the operator.
+   * Refuses a file that other users may write, or may read unless it is read-only. Container
+   * platforms give a group access to volumes, and mount secrets read-only with a mode that nobody
+   * can change. Without POSIX permissions, as on Windows, this is up to the operator.
    */
   private static void requirePrivate(Path file) throws IOException {
     PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);

@@ -16,7 +16,10 @@ import picocli.CommandLine.Option;
 
 /** The flag that names the receivers of events. A picocli mixin. */
 public final class WebhookOptions {
-  /** A name follows. It has no flag, which other users could see. */
+  /**
+   * The prefix of the variables with tokens; the name of a webhook follows. A token has no flag,
+   * because other users of the machine can see flags.
+   */
   public static final String TOKEN = "KITTEN_WEBHOOK_TOKEN_";
 
   @Option(

@@ -20,13 +20,13 @@ import java.util.random.RandomGenerator;
 
 /** The machine of one process: the real one, or a simulated one. Thread-safe. */
 public interface Machine {
-  /** Its steady clock and its threads. */
+  /** The monotonic clock and the threads of this machine. */
   Scheduler scheduler();
 
-  /** Ends its timer and its idle threads, after all its nodes were closed. */
+  /** Ends the timer and the idle threads of this machine, after all its nodes were closed. */
   default void releaseThreads() {}
 
-  /** For ids, names and pauses; not for secrets. */
+  /** Randomness for ids, names and pauses; not for secrets. */
   RandomGenerator random();
 
   /** A random UUID, of version 4. */
@@ -53,7 +53,7 @@ public interface Machine {
     return FileSystems.OF_SYSTEM;
   }
 
-  /** The way to a receiver of events. */
+  /** The client that posts events to a receiver. */
   default Webhook webhook(WebhookTarget target, InstantSource clock) {
     return new HttpWebhook(target, clock);
   }
