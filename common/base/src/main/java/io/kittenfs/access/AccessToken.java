@@ -18,10 +18,10 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * The part of a token that the nodes store. The token, which identifies a client, cannot be derived
- * from this, but its hash is enough to sign URLs. Immutable.
+ * The part of a token that the nodes store. The token's text, which identifies a client, cannot be
+ * derived from this record, but the stored hash is enough to sign URLs. Immutable.
  *
- * @param id the first digits of its SHA-256, by which users refer to it
+ * @param id the first digits of the token's SHA-256, by which users refer to the token
  * @param name what it is for
  * @param sha256 the SHA-256 of the token, in hex; null, and not written, once it is deleted: the
  *     rest stays as a tombstone, so that nodes that missed the deletion cannot bring the token back
@@ -30,8 +30,10 @@ import java.util.stream.Stream;
  *     for all keys
  * @param createdAt when it was made
  * @param expiresAt when it expires; null, and not written, for never
- * @param keys for S3; null, and not written, if those are the id and the SHA-256
- * @param grants not stored. Those of its rights and prefixes, until a node has resolved its account
+ * @param keys the access key and the secret key for S3; null, and not written, if the id and the
+ *     SHA-256 serve as these keys
+ * @param grants not stored. Derived from the rights and prefixes alone, until a node has resolved
+ *     the account
  * @param session not stored; null unless a request has a session in place of this token
  */
 public record AccessToken(
@@ -64,7 +66,7 @@ public record AccessToken(
     }
   }
 
-  /** One without an account. */
+  /** A token without an account. */
   public AccessToken(
       String id,
       String name,
@@ -83,7 +85,7 @@ public record AccessToken(
     READ,
     /** Store and delete values. */
     WRITE,
-    /** The same, but only in ways that can be undone. */
+    /** Store and delete values, but only in ways that can be undone. */
     SAFE_WRITE,
     /** Everything. */
     ADMIN;
@@ -125,18 +127,18 @@ public record AccessToken(
         null);
   }
 
-  /** One without any rights, whose text nobody knows. */
+  /** A token without any rights, whose text nobody knows. */
   public static AccessToken blank(String name, Instant createdAt, RandomGenerator random) {
     return of(hashOf(newText(random)), name, List.of(), List.of(), createdAt, Optional.empty());
   }
 
-  /** One without any rights, of which only these keys are ever shown. */
+  /** A token without any rights, of which only the given S3 keys are ever shown. */
   public static AccessToken ofKeys(ChosenKeys keys, Instant createdAt, RandomGenerator random) {
     return blank(asName(keys.accessKey()), createdAt, random).with(keys);
   }
 
   /**
-   * The tombstone that stays when it is deleted.
+   * The tombstone that stays when this token is deleted.
    *
    * @param until when the tombstone may be forgotten
    */
@@ -146,7 +148,6 @@ public record AccessToken(
         .with(account.person().map(Account.NONE::withPerson).orElse(Account.NONE));
   }
 
-  /** Whether it was deleted. */
   public boolean wasDeleted() {
     return sha256 == null;
   }
@@ -166,42 +167,48 @@ public record AccessToken(
     };
   }
 
-  /** Whether its writes, if it may write, need not hold what they delete or replace. */
+  /**
+   * Whether writes with this token may destroy values. If not, the values that they delete or
+   * replace are held. Does not imply that the token may write.
+   */
   public boolean mayDestroy() {
     return !grants.holds();
   }
 
-  /** The same with keys that its owner has chosen. */
+  /** A copy of this token with S3 keys that its owner has chosen. */
   public AccessToken with(ChosenKeys chosen) {
     return new AccessToken(
         id, name, sha256, rights, prefixes, createdAt, expiresAt, chosen, account, null, session);
   }
 
-  /** The same with another name. */
+  /** A copy of this token with another name. */
   public AccessToken named(String other) {
     return new AccessToken(
         id, other, sha256, rights, prefixes, createdAt, expiresAt, keys, account, null, session);
   }
 
-  /** The same with another account. */
+  /** A copy of this token with another account. */
   public AccessToken with(Account other) {
     return new AccessToken(
         id, name, sha256, rights, prefixes, createdAt, expiresAt, keys, other, null, session);
   }
 
-  /** The same with another end; null for none. */
+  /** A copy of this token with another expiry time; null for never. */
   public AccessToken until(Instant end) {
     return new AccessToken(
         id, name, sha256, rights, prefixes, createdAt, end, keys, account, null, session);
   }
 
-  /** The same as a node sees it, with all that its account adds and its parent takes away. */
+  /**
+   * A copy of this token with its effective grants and expiry time, which include what its account
+   * adds and what its parent takes away.
+   */
   public AccessToken resolved(Grants effective, Instant end) {
     return new AccessToken(
         id, name, sha256, rights, prefixes, createdAt, end, keys, account, effective, session);
   }
 
-  /** The same for the holder of a session, who signs with its secret key. */
+  /** A copy of this token for the holder of a session, who signs with the session's secret key. */
   public AccessToken as(Session.Keys held) {
     return new AccessToken(
         id,
@@ -217,7 +224,10 @@ public record AccessToken(
         held);
   }
 
-  /** Refuses a session what could give credentials that outlast it. */
+  /**
+   * Throws FORBIDDEN if the request uses a session. Guards operations that could return credentials
+   * which outlast the session.
+   */
   public void requireNoSession() {
     if (session != null) {
       throw new KittenException(
@@ -227,8 +237,9 @@ public record AccessToken(
   }
 
   /**
-   * Refuses to let a session create or delete keys, since those would outlast it. A person from a
-   * provider has no other way to log in, so their session may, unless a policy narrows it.
+   * Refuses to let a session create or delete keys, since the keys would outlast the session. A
+   * person from a provider has no other way to log in, so their session may, unless a policy
+   * narrows it.
    */
   public void requireMayChangeKeys() {
     if (session != null && (session.hasPolicy() || account.person().isEmpty())) {
@@ -245,7 +256,7 @@ public record AccessToken(
     }
   }
 
-  /** An access key as the name of a token. */
+  /** Converts an access key to a valid token name. */
   private static String asName(String text) {
     return shortened(text.replaceAll("[^\\w.@-]", "_"));
   }
@@ -256,21 +267,26 @@ public record AccessToken(
         0, name.offsetByCodePoints(0, Math.min(64, name.codePointCount(0, name.length()))));
   }
 
-  /** The name of a key that its owner makes, which shows in the history whose it is. */
+  /**
+   * The name of a key that this token's owner creates. The owner's name comes first, so that the
+   * history shows whose key it is.
+   */
   public String nameOfKey(String keyName) {
     return name + "/" + keyName;
   }
 
   /**
-   * Sets a password that is also the secret key. If it is another one, the token itself, its
-   * sessions and its signed URLs stop working, too.
+   * Sets a password that is also the secret key. If the password changes, the token's text, its
+   * sessions and its signed URLs stop working.
    */
   public AccessToken withPassword(String password, RandomGenerator random) {
     ChosenKeys next = new ChosenKeys(accessKey(), password);
     return next.equals(keys) ? this : renewed(random).with(next);
   }
 
-  /** The same with a new text that nobody knows, so that its signed URLs stop working. */
+  /**
+   * A copy of this token with a new text that nobody knows, so that its signed URLs stop working.
+   */
   public AccessToken renewed(RandomGenerator random) {
     return new AccessToken(
         id,
@@ -293,17 +309,17 @@ public record AccessToken(
     return "kfs_" + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
   }
 
-  /** Whether it is a user: it has a name and a password, and no parent. */
+  /** Whether this token is a user, which has a name and a password, and no parent. */
   public boolean belongsToUser() {
     return keys != null && account.parent() == null && !id.equals(ROOT);
   }
 
-  /** Whether it is a user or a person who has signed on. Those make their own keys. */
+  /** Whether this token is a user or a person who has signed on. Both can create their own keys. */
   public boolean ownsKeys() {
     return belongsToUser() || account.person().isPresent();
   }
 
-  /** Its grants as the rights that earlier clients know. */
+  /** The grants of this token, expressed as the rights that clients of earlier releases know. */
   public List<Right> shownRights() {
     return grants.equals(Grants.of(rights, prefixes))
         ? rights
@@ -315,7 +331,10 @@ public record AccessToken(
                 .toList();
   }
 
-  /** The prefixes for which it has such an action; empty if that is all keys, or none. */
+  /**
+   * The prefixes for which this token is granted a matching action; empty if it has the action for
+   * all keys, or for none.
+   */
   public List<String> prefixesFor(Predicate<Action> wanted) {
     List<String> all = grants.prefixes(wanted);
     return all.contains("") ? List.of() : all;
@@ -344,7 +363,7 @@ public record AccessToken(
     return hasPassword() ? keys.secretKey() : sha256;
   }
 
-  /** Whether somebody has chosen that secret. */
+  /** Whether the secret key is a chosen password. Always false in a session. */
   public boolean hasPassword() {
     return keys != null && session == null;
   }
@@ -360,7 +379,10 @@ public record AccessToken(
         .anyMatch(it -> it.covers(start, false) || it.prefix().startsWith(start));
   }
 
-  /** Whether policies say what it may do. They also say whether it may look at a bucket. */
+  /**
+   * Whether policies decide what this token may do. If so, they also decide whether it may look at
+   * a bucket.
+   */
   public boolean followsPolicies() {
     return (rights.isEmpty() && account.grants().isEmpty())
         || (session != null && session.hasPolicy());

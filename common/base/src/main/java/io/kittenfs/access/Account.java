@@ -12,14 +12,17 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What format 6 adds to a token. Immutable.
+ * The parts of an {@link AccessToken} that format 6 added: its parent, grants, policies, flags and
+ * notes. Immutable.
  *
- * @param revision rises with each change; also its time in milliseconds. 0 if there was none
- * @param parent the id of the token that it never exceeds, and with which it ends; null for none
- * @param policies by name
- * @param policy a document of its own; null for none
- * @param notes what {@code mc} calls its name and its description, and the fields of a {@link
- *     Person}
+ * @param revision rises with each change; also the time of that change in milliseconds. 0 if there
+ *     was no change
+ * @param parent the id of the parent token, which limits the rights and the lifetime of this token;
+ *     null for none
+ * @param policies the names of the attached policies
+ * @param policy the document of an inline policy; null for none
+ * @param notes what {@code mc} calls the name and the description of the token, and the fields of a
+ *     {@link Person}
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Account(
@@ -33,18 +36,18 @@ public record Account(
   /** The note on a key that its owner has disabled, and so may enable again. */
   private static final String OWNER_DISABLED = "disabledByOwner";
 
-  /** That of a token with only rights and prefixes. */
+  /** The account of a token that has only rights and prefixes. */
   public static final Account NONE = new Account(0, null, null, null, null, null, null);
 
-  /** What a token may be. */
+  /** A property of a token. */
   public enum Flag implements WireName {
-    /** It may do all that its parent may. */
+    /** The token may do all that its parent may. */
     INHERITS,
-    /** Its grants have the limits of the right safe_write. */
+    /** The token's grants have the limits of the right safe_write. */
     HOLDS,
-    /** It and its children are refused for now. */
+    /** The token and its children are refused for now. */
     DISABLED,
-    /** Its parent has replaced it, and it expires. */
+    /** The token was replaced by its parent in a rotation, and will expire. */
     ROTATED
   }
 
@@ -56,7 +59,6 @@ public record Account(
     notes = notes == null ? Map.of() : ImmutableSortedMap.copyOf(notes);
   }
 
-  /** Whether it has this flag. */
   public boolean is(Flag flag) {
     return flags.contains(flag);
   }
@@ -88,30 +90,30 @@ public record Account(
     return new Account(revision, parent, grants, List.copyOf(names), policy, flags, notes);
   }
 
-  /** Replaces its own document. Without one, it inherits. */
+  /** Replaces the inline policy. With null, the token inherits the rights of its parent. */
   public Account withPolicy(String document) {
     return new Account(revision, parent, grants, policies, document, flags, notes)
         .with(Flag.INHERITS, document == null);
   }
 
-  /** Disables or enables it, and remembers whether an admin has disabled it. */
+  /** Disables or enables the token, and records whether an admin has disabled it. */
   public Account withStatus(boolean isDisabled, boolean byAdmin) {
     Map<String, String> all = new TreeMap<>(notes);
     all.compute(OWNER_DISABLED, (name, old) -> isDisabled && !byAdmin ? "true" : null);
     return with(Flag.DISABLED, isDisabled).withNotes(all);
   }
 
-  /** Whether only an admin may enable, change or delete it. */
+  /** Whether only an admin may enable, change or delete the token. */
   public boolean wasDisabledByAdmin() {
     return is(Flag.DISABLED) && !notes.containsKey(OWNER_DISABLED);
   }
 
-  /** The person for whom it stands; empty for any other token. */
+  /** The person for whom the token stands; empty for any other token. */
   public Optional<Person> person() {
     return Person.in(notes);
   }
 
-  /** Makes it stand for a person. */
+  /** Makes the token stand for a person. */
   public Account withPerson(Person person) {
     return withNotes(person.notes());
   }

@@ -5,11 +5,11 @@ import java.util.List;
 /**
  * Stores tokens and a policy in one step.
  *
- * @param tokens each with the revision that was read. It fails with PRECONDITION_FAILED if one has
- *     changed since
- * @param policy the name of one to store or remove; null for none
- * @param document null to remove it
- * @param byUser whether its sender lacks the admin right
+ * @param tokens each with the revision that was read. The change fails with PRECONDITION_FAILED if
+ *     a token has changed since
+ * @param policy the name of a policy to store or remove; null for none
+ * @param document the document of that policy; null to remove the policy
+ * @param byUser whether the sender of the change lacks the admin right
  */
 public record AccountChange(
     List<AccessToken> tokens,
@@ -32,7 +32,7 @@ public record AccountChange(
     return new AccountChange(List.of(), List.of(), name, document, false);
   }
 
-  /** Notes who asks for it. */
+  /** A copy of this change that records whether its sender is an admin. */
   public AccountChange by(AccessToken sender) {
     return new AccountChange(
         tokens, deleted, policy, document, !sender.has(AccessToken.Right.ADMIN));

@@ -51,23 +51,26 @@ public enum Action {
   GET_BUCKET_OBJECT_LOCK_CONFIGURATION,
   /** Also for ACLs and the settings that never change, as in MinIO. */
   GET_BUCKET_POLICY,
-  /** Only for those: a policy itself needs the admin right. */
+  /**
+   * Only for ACLs and the settings that never change: putting a bucket policy itself needs the
+   * admin right.
+   */
   PUT_BUCKET_POLICY;
 
-  /** The four words in which people give grants. */
+  /** The four groups of actions with which people write grants. */
   public enum Verb implements WireName {
     LIST,
     GET,
     PUT,
     DELETE;
 
-    /** Whether it changes nothing. */
+    /** Whether the actions of this verb only read. */
     public boolean reads() {
       return this == LIST || this == GET;
     }
   }
 
-  /** The word that includes it. */
+  /** The verb that includes this action. */
   public Verb verb() {
     return switch (this) {
       case DELETE_OBJECT, DELETE_OBJECT_VERSION, DELETE_BUCKET -> Verb.DELETE;
@@ -91,7 +94,7 @@ public enum Action {
     return "s3:" + CaseFormat.UPPER_UNDERSCORE.to(CaseFormat.UPPER_CAMEL, name());
   }
 
-  /** All that meet a condition. */
+  /** All actions that meet a condition. */
   public static ImmutableSet<Action> all(Predicate<Action> condition) {
     return Stream.of(values()).filter(condition).collect(Sets.toImmutableEnumSet());
   }

@@ -20,7 +20,7 @@ public record ChosenKeys(
     this(accessKey, secretKey, null);
   }
 
-  /** A name with a password that only logs in. Takes as long as {@link PasswordHash} says. */
+  /** A name with a password that only logs in. Slow: see {@link PasswordHash}. */
   public static ChosenKeys forLogin(String name, String password, RandomGenerator random) {
     return new ChosenKeys(name, AccessToken.newText(random), PasswordHash.of(password, random));
   }
@@ -36,7 +36,10 @@ public record ChosenKeys(
     }
   }
 
-  /** The hash of both as a user name and a password. */
+  /**
+   * The SHA-256 of the access key and the secret key, joined by a colon like a user name and a
+   * password.
+   */
   public HashCode hash() {
     return AccessToken.hashOf(accessKey + ":" + secretKey);
   }

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The lines for a POSIX shell that let a program use a new token. The command and the console show
- * the same.
+ * The lines for a POSIX shell that let a program use a new token. The command line and the console
+ * show the same lines.
  *
  * @param endpoint the URL of a node, without a final slash
  * @param caFile where the client has the certificate of the authority; may begin with {@code ~/}
@@ -24,7 +24,10 @@ public record ClientSetup(
   public static final ImmutableList<String> PROGRAMS =
       ImmutableList.of("restic", "rclone", "aws", "mc", "kittenfs");
 
-  /** The configuration of one of them. Its last line is a comment with a first command. */
+  /**
+   * The configuration of one of the {@link #PROGRAMS}. Its last line is a comment with a first
+   * command.
+   */
   public String of(String program) {
     String place = prefixes.isEmpty() ? "backups/" : prefixes.get(0);
     String keys =
@@ -86,7 +89,10 @@ public record ClientSetup(
     return "export " + name + "=" + quote(value) + "\n";
   }
 
-  /** A line end in a prefix would end the comment. */
+  /**
+   * A shell comment with an example command. Control characters are replaced, because a line end in
+   * a prefix would end the comment.
+   */
   private static String example(String command) {
     return "# Then: " + CharMatcher.javaIsoControl().replaceFrom(command, '?') + "\n";
   }

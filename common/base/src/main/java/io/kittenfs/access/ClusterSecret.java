@@ -23,7 +23,7 @@ import javax.crypto.spec.SecretKeySpec;
  * text, and never shows any of it. Immutable.
  */
 public final class ClusterSecret {
-  /** How many characters it has at least. */
+  /** The minimum length of a secret, in characters. */
   public static final int MIN_LENGTH = 32;
 
   private static final int NONCE_BYTES = 12;
@@ -74,25 +74,25 @@ public final class ClusterSecret {
 
   /** Whether a node of this cluster sent this value of {@code Authorization}. */
   public boolean isOfNode(String authorization) {
-    // Takes the same time however much of it is right.
+    // A constant-time comparison, so that the timing reveals nothing.
     return MessageDigest.isEqual(
         nodeCredentials.getBytes(StandardCharsets.US_ASCII),
         authorization.getBytes(StandardCharsets.ISO_8859_1));
   }
 
-  /** Another secret, which tells nothing of this one. */
+  /** Derives a secret for one purpose. The derived secret reveals nothing about this one. */
   public ClusterSecret forPurpose(String name) {
     return new ClusterSecret(sign(name));
   }
 
-  /** An HMAC in hex. */
+  /** The HMAC of a text, in hex. */
   public String sign(String text) {
     return signer.hashString(text, StandardCharsets.UTF_8).toString();
   }
 
   /** Whether this is the SHA-256 of the secret itself. */
   public boolean hasHash(HashCode other) {
-    // Takes the same time however much of it is right.
+    // A constant-time comparison, so that the timing reveals nothing.
     return sha256.equals(other);
   }
 

@@ -14,11 +14,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The tokens that had rights in a bucket when it was deleted. A token is among them only while its
- * rights there are the same, so it does not matter in which way it might gain others. Immutable.
+ * The tokens that had rights in a bucket when it was deleted. A token counts as a former owner only
+ * while its rights in the bucket are unchanged, so it cannot profit from rights that it gains
+ * later, by whatever means. Immutable.
  *
- * @param digests each of the id of a token and its rights. They are short, since every node gets
- *     all of them
+ * @param digests one for each token: a hash of its id and its rights. They are short, since every
+ *     node gets all of them
  */
 public record FormerOwners(@JsonValue Set<String> digests) {
   /** Nobody. */
@@ -33,9 +34,9 @@ public record FormerOwners(@JsonValue Set<String> digests) {
   }
 
   /**
-   * Those of a bucket that is deleted now.
+   * The owners of a bucket that is being deleted.
    *
-   * @param tokens all valid ones, with what their policies and parents allow
+   * @param tokens all valid tokens, with what their policies and parents allow
    */
   public static FormerOwners of(String bucket, Stream<AccessToken> tokens) {
     return new FormerOwners(
@@ -50,12 +51,12 @@ public record FormerOwners(@JsonValue Set<String> digests) {
     return digest(token, bucket).filter(digests::contains).isPresent();
   }
 
-  /** Those that are also among the others. */
+  /** The owners that are in both sets. */
   public FormerOwners within(FormerOwners others) {
     return new FormerOwners(Sets.intersection(digests, others.digests));
   }
 
-  /** Empty for a token without rights in the bucket. */
+  /** A hash of a token's id and its rights in a bucket; empty if it has no rights there. */
   private static Optional<String> digest(AccessToken token, String bucket) {
     Grant whole = new Grant(bucket + "/", false, ON_KEYS);
     List<String> rights =

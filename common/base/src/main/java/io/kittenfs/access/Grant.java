@@ -9,25 +9,26 @@ import java.util.Set;
 /**
  * Some actions on the keys with a prefix. Immutable.
  *
- * @param isExact whether it is for the one key, or the one list, that equals the prefix
- * @param needsPrefix whether it is only for lists that state a prefix, as a condition on {@code
- *     s3:prefix} is
+ * @param isExact whether the grant covers only the key that equals the prefix, or only a list with
+ *     exactly this prefix
+ * @param needsPrefix whether the grant is only for lists that state a prefix, as a condition on
+ *     {@code s3:prefix} is
  */
 public record Grant(String prefix, boolean isExact, Set<Action> actions, boolean needsPrefix) {
-  /** One without a condition. */
+  /** A grant without a condition on {@code s3:prefix}. */
   public Grant(String prefix, boolean isExact, Set<Action> actions) {
     this(prefix, isExact, actions, false);
   }
 
-  /** A grant as people give it. */
+  /** A grant as people write it: a prefix and some verbs. */
   public record Given(String prefix, List<Action.Verb> actions) {
-    /** Checks what arrives from others. */
+    /** Validates a grant that was received. */
     public Given {
       Objects.requireNonNull(prefix, "prefix");
       actions = List.copyOf(actions);
     }
 
-    /** All that its words include. */
+    /** Expands the verbs to a grant with all their actions. */
     public Grant grant() {
       return new Grant(prefix, false, Action.all(action -> actions.contains(action.verb())));
     }
@@ -37,7 +38,7 @@ public record Grant(String prefix, boolean isExact, Set<Action> actions, boolean
     return isExact ? isOne && start.equals(prefix) : start.startsWith(prefix);
   }
 
-  /** What both allow. */
+  /** The intersection of two grants; empty if they have nothing in common. */
   public Optional<Grant> within(Grant other) {
     Grant inner =
         covers(other.prefix, other.isExact) ? other : other.covers(prefix, isExact) ? this : null;

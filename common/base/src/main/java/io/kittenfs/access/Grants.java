@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /**
  * All that a token may do. Immutable.
  *
- * @param holds whether its writes must hold what they delete or replace
+ * @param holds whether the token's writes must hold the values that they delete or replace
  * @param denied what a Deny forbids. No grant allows any of it, but a public folder could
  */
 public record Grants(List<Grant> all, boolean isAdmin, boolean holds, List<Grant> denied) {
@@ -20,12 +20,14 @@ public record Grants(List<Grant> all, boolean isAdmin, boolean holds, List<Grant
   public static final Grants ADMIN =
       new Grants(List.of(new Grant("", false, Action.all(any -> true))), true, false);
 
-  /** Without a Deny. */
+  /** Grants without a Deny. */
   public Grants(List<Grant> all, boolean isAdmin, boolean holds) {
     this(all, isAdmin, holds, List.of());
   }
 
-  /** What rights allow for some prefixes, or for all keys without any. */
+  /**
+   * The grants that some rights give for some prefixes, or for all keys if there are no prefixes.
+   */
   static Grants of(List<Right> rights, List<String> prefixes) {
     boolean holds = rights.contains(Right.SAFE_WRITE);
     boolean isAdmin = rights.contains(Right.ADMIN);
@@ -46,10 +48,10 @@ public record Grants(List<Grant> all, boolean isAdmin, boolean holds, List<Grant
   }
 
   /**
-   * Decides about a request. Every route comes here.
+   * Whether these grants allow an action. The access checks of all routes end here.
    *
    * @param start a key, or the prefix of all keys that the request is about
-   * @param isKey which of the two it is
+   * @param isKey true if {@code start} is a key, false if it is a prefix
    */
   public boolean allow(Action action, String start, boolean isKey) {
     boolean isOne = isKey || action.isList();
@@ -75,13 +77,15 @@ public record Grants(List<Grant> all, boolean isAdmin, boolean holds, List<Grant
     return false;
   }
 
-  /** What they allow a request that states no prefix. */
+  /** The grants that apply to a request which states no prefix. */
   public Grants withoutPrefix() {
     return new Grants(
         all.stream().filter(it -> !it.needsPrefix()).toList(), isAdmin, holds, denied);
   }
 
-  /** The prefixes of the grants that have such an action; the empty one stands for all keys. */
+  /**
+   * The prefixes of the grants that have a matching action; the empty prefix stands for all keys.
+   */
   public List<String> prefixes(Predicate<Action> wanted) {
     return all.stream()
         .filter(grant -> grant.actions().stream().anyMatch(wanted))
@@ -90,7 +94,7 @@ public record Grants(List<Grant> all, boolean isAdmin, boolean holds, List<Grant
         .toList();
   }
 
-  /** What either allows. */
+  /** The union of these grants and others. */
   public Grants plus(Grants other) {
     return new Grants(
         Stream.concat(all.stream(), other.all.stream()).distinct().toList(),
@@ -99,7 +103,7 @@ public record Grants(List<Grant> all, boolean isAdmin, boolean holds, List<Grant
         deniedByEither(other));
   }
 
-  /** What both allow. */
+  /** The intersection of these grants and others. */
   public Grants within(Grants other) {
     return new Grants(
         all.stream()

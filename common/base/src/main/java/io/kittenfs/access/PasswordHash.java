@@ -15,7 +15,7 @@ import javax.crypto.spec.PBEKeySpec;
  * @param salt in hex, as is the hash
  */
 public record PasswordHash(int rounds, String salt, String hash) {
-  /** What OWASP recommends. */
+  /** The number of iterations that OWASP recommends. */
   private static final int ROUNDS = 600_000;
 
   /** Hashes a new password, with a salt from an unpredictable source. */
@@ -31,7 +31,7 @@ public record PasswordHash(int rounds, String salt, String hash) {
 
   /** Whether it is the hash of this password. */
   public boolean matches(String password) {
-    // The comparison takes the same time however much of it is right.
+    // A constant-time comparison, so that the timing reveals nothing.
     return ChosenKeys.canBeSecretKey(password)
         && derive(password, rounds, salt).equals(HashCode.fromString(hash));
   }

@@ -16,14 +16,14 @@ import java.util.Optional;
  *
  * @param provider a hash of the issuer and of the store's id there
  * @param subject a hash of the provider's id for this person
- * @param claim the one in which the provider named the groups
- * @param groups those that gave a policy
- * @param since when the provider said this, or when an admin removed the person, in seconds since
- *     1970. The provider's earlier tokens are outdated
+ * @param claim the name of the claim in which the provider listed the groups
+ * @param groups the person's groups that gave a policy
+ * @param since when the provider issued this information, or when an admin removed the person, in
+ *     seconds since 1970. The provider's earlier tokens are outdated
  */
 public record Person(
     String provider, String subject, String claim, List<String> groups, long since) {
-  /** How the name of each begins. Other names cannot have a colon. */
+  /** The prefix of the token name of every person. Other names cannot have a colon. */
   public static final String PREFIX = "sso:";
 
   static Optional<Person> in(Map<String, String> notes) {
@@ -55,7 +55,7 @@ public record Person(
         Long.toString(since));
   }
 
-  /** The name of the token, for a name in any script. */
+  /** The token name for a person, whose name may be in any script. */
   public static String tokenName(String name) {
     return PREFIX
         + AccessToken.shortened(

@@ -7,25 +7,28 @@ import java.time.Duration;
 /**
  * A token that nobody stores: its holder sends it, sealed with the cluster's secret. Immutable.
  *
- * @param policy a document that narrows it; null for none
+ * @param policy a policy document that narrows the session's rights; null for none
  * @param start in seconds since 1970, as is its end
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Session(Owner owner, String policy, long start, long end) {
-  /** The longest that one of a token lasts. */
+  /** The maximum length of a token's session. */
   public static final Duration MAX_LENGTH = Duration.ofHours(12);
 
-  /** The longest that one of a person lasts. */
+  /** The maximum length of a person's session. */
   public static final Duration MAX_LENGTH_FOR_PERSON = Duration.ofDays(7);
 
-  /** What stands behind a session. */
+  /** The kind of credentials on which a session is based. */
   public enum Kind implements WireName {
     TOKEN,
     SECRET,
-    /** Only 1.2.0 sealed these. They are refused, because no admin could end them. */
+    /**
+     * Only 1.2.0 created sessions of this kind. They are refused, because no admin could end them.
+     */
     PERSON,
     /**
-     * The proof that its holder has just typed the password of a token. It counts as that token.
+     * Proves that the holder has just typed the password of a token. Such a session counts as the
+     * token itself.
      */
     PASSWORD
   }
@@ -35,7 +38,10 @@ public record Session(Owner owner, String policy, long start, long end) {
     /** Somebody who has sent the cluster's secret. */
     public static final Owner SECRET = new Owner(Kind.SECRET, "secret");
 
-    /** Refuses a session, which could otherwise prolong itself. */
+    /**
+     * The owner for a new session of a token. Refuses a sender who is in a session already, which
+     * could otherwise prolong itself.
+     */
     public static Owner of(AccessToken parent) {
       parent.requireNoSession();
       return new Owner(Kind.TOKEN, parent.id());
@@ -46,7 +52,7 @@ public record Session(Owner owner, String policy, long start, long end) {
    * The credentials of a session.
    *
    * @param token the sealed session. URLs show it, so it opens nothing without the secret key
-   * @param hasPolicy whether a policy narrows it
+   * @param hasPolicy whether a policy narrows the session
    */
   public record Keys(
       Kind kind, String accessKey, String secretKey, String token, boolean hasPolicy) {

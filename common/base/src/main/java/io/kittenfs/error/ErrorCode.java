@@ -57,7 +57,7 @@ public enum ErrorCode {
   INTERNAL(500),
   /** Another node that this request needs failed or cannot be reached. */
   BAD_GATEWAY(502),
-  /** Not now: nothing was stored, the same request may succeed later. */
+  /** A temporary failure: nothing was stored, and the same request may succeed later. */
   UNAVAILABLE(503),
   /** The outcome is unknown: the write may or may not have been stored. */
   OUTCOME_UNKNOWN(504),

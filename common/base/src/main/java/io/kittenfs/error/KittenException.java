@@ -9,7 +9,7 @@ import java.util.Objects;
 public class KittenException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** The detail of all defects; more is in the log. */
+  /** The detail that users see for any internal error; the log has the cause. */
   public static final String DEFECT = "Internal error of this node. See its log.";
 
   private final ErrorCode code;

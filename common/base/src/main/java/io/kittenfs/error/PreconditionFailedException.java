@@ -18,7 +18,7 @@ public final class PreconditionFailedException extends Refusal {
             .orElse("The key does not exist."));
   }
 
-  /** The same with the explanation of another node. */
+  /** A failure with the detail that another node has sent. */
   public PreconditionFailedException(Optional<String> etag, String detail) {
     super(ErrorCode.PRECONDITION_FAILED, detail);
     this.currentEtag = etag.orElse(null);

@@ -50,8 +50,8 @@ public final class Directories {
    * The failure of a node whose directory, given by a flag, cannot be created or used: FORBIDDEN
    * when only another value of the flag helps, UNAVAILABLE when its disk may not be mounted yet.
    *
-   * @param what it is, such as "The data directory"
-   * @param flag that names it
+   * @param what the subject of the message, such as "The data directory"
+   * @param flag the flag that names the directory
    */
   public static KittenException unusable(
       String what, Path directory, String flag, FileSystemException cause) {

@@ -67,7 +67,7 @@ public final class DirectoryLock implements Closeable {
         return Optional.of(new DirectoryLock(directory, channel));
       }
     } catch (OverlappingFileLockException e) {
-      // As busy as one that another process holds.
+      // Another node in this process holds the lock, so the directory is in use.
     } catch (IOException e) {
       channel.close();
       throw e;

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Tells reads that reach a disk from those that the page cache answers. */
+/** Distinguishes reads that reach a disk from those that the page cache answers. */
 public final class DiskReads {
   private static final String FIELD = "read_bytes: ";
 

@@ -9,13 +9,13 @@ import java.util.Optional;
 /** What a node asks about the file system of a directory that exists. */
 @FunctionalInterface
 public interface FileSystems {
-  /** The real ones. */
+  /** Asks the operating system. */
   FileSystems OF_SYSTEM = directory -> directory.toFile().getUsableSpace();
 
-  /** Its free bytes. */
+  /** The free bytes of the directory's file system. */
   long free(Path directory);
 
-  /** Its size in bytes. */
+  /** The size of the directory's file system, in bytes. */
   default long size(Path directory) {
     return directory.toFile().getTotalSpace();
   }

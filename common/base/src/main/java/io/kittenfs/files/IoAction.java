@@ -6,7 +6,7 @@ import java.io.IOException;
 @FunctionalInterface
 public interface IoAction {
   /**
-   * Does it.
+   * Runs the action.
    *
    * @throws IOException when the disk refuses
    */

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /**
  * Shares out the files and connections that a process may have open. A quarter is reserved for the
- * stores: one that cannot open its log refuses all writes.
+ * stores, because a store that cannot open its log refuses all writes.
  *
  * @param limit empty where it is unknown, or there is none
  */

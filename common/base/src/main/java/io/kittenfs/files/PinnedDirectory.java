@@ -8,7 +8,8 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Objects;
 
 /**
- * A directory as it is now. After its disk is unmounted, the same path leads elsewhere. Immutable.
+ * Remembers the identity of a directory, to detect that its disk was unmounted: the same path then
+ * leads elsewhere. Immutable.
  */
 public final class PinnedDirectory {
   private final Path path;
@@ -25,7 +26,10 @@ public final class PinnedDirectory {
     return Files.readAttributes(path, BasicFileAttributes.class).fileKey();
   }
 
-  /** Whether its path still leads to it. A disk that only fails is still in place. */
+  /**
+   * Whether the path still leads to the same directory. A disk that only returns errors counts as
+   * in place.
+   */
   public boolean isInPlace() {
     try {
       return Objects.equals(key, keyOf(path));
@@ -34,7 +38,7 @@ public final class PinnedDirectory {
     }
   }
 
-  /** Throws unless it is in place. Call it before a write by its path. */
+  /** Throws unless the directory is in place. Call this before a write that uses the path. */
   public void require() throws IOException {
     if (!isInPlace()) {
       throw new NoSuchFileException(path.toString(), null, "its disk is no longer mounted there");

@@ -33,7 +33,7 @@ public final class RunningFile {
     this.bootId = bootId;
   }
 
-  /** Whether the power may have been lost while this was last open. */
+  /** Whether the power may have been lost while the database or log was last open. */
   public boolean indicatesPowerLoss() throws IOException {
     try {
       String content = Files.readString(file, StandardCharsets.ISO_8859_1);
@@ -44,7 +44,7 @@ public final class RunningFile {
     }
   }
 
-  /** Whether this was closed cleanly, or never open. */
+  /** Whether the database or log was closed cleanly, or never open. */
   public boolean wasClosed() {
     return Files.notExists(file);
   }

@@ -27,7 +27,7 @@ public final class SpaceGuard {
   private static final long MEBIBYTE = 1 << 20;
   private static final long ASKED_AFTER_MILLIS = 10;
 
-  /** Less than other nodes wait for the answer to a write. */
+  /** Shorter than the time for which other nodes wait for the answer to a write. */
   private static final Duration MAKE_ROOM_TIMEOUT = Duration.ofSeconds(5);
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(25);
@@ -50,9 +50,9 @@ public final class SpaceGuard {
     WORKS,
     /** A trial write has found no space. */
     FULL,
-    /** It takes no further file. The databases can still write. */
+    /** The disk can create no more files. The databases can still write. */
     NO_INODES,
-    /** It has a fault that no deletion ends. */
+    /** The disk has a fault that deleting data does not cure. */
     FAILED
   }
 
@@ -68,35 +68,38 @@ public final class SpaceGuard {
       return Optional.empty();
     }
 
-    /** Lets the disk be checked soon. */
+    /** Reports a failed write, so that the disk is checked soon. */
     default void writeFailed() {}
   }
 
-  /** The space of one store that can give way to new values. Safe for many threads. */
+  /** The space of one store that can be freed for new values. Safe for many threads. */
   public interface Reserve {
     /** The size of the values that are only kept for undo. */
     long keptBytes();
 
-    /** Whether it has values for undo that do not give way. */
+    /** Whether the store has held values, which are never erased to make room. */
     default boolean holdsValues() {
       return false;
     }
 
-    /** Whether it may have old versions, which do not give way either. */
+    /** Whether the store may have old versions, which are never erased to make room. */
     default boolean hasVersions() {
       return false;
     }
 
-    /** Whether kept values or files are about to be removed; hastens that. */
+    /** Whether kept values or files are about to be removed. Also speeds up the removal. */
     boolean isRemoving();
 
     /** The size of the dead rows that a compaction would free. */
     long deadBytes();
 
-    /** Begins to free those; returns false if there are none, or if it cannot. */
+    /**
+     * Begins to free the dead rows; returns false if there are none, or if the store cannot free
+     * them.
+     */
     boolean reclaimNow();
 
-    /** The space that a compaction takes for the moment; lists files. */
+    /** The space that a running compaction takes temporarily. Lists files to find out. */
     long temporaryBytes();
 
     /** The extra space that an overdue compaction will take. Asked at each write. */
@@ -162,7 +165,10 @@ public final class SpaceGuard {
     return isFull() || health.state() == State.NO_INODES;
   }
 
-  /** Whether less than twice the space is free that has to stay so. */
+  /**
+   * Whether the space that writes can use, as in {@link #room}, is less than the minimum that must
+   * stay free.
+   */
   public boolean isShort() {
     return room() < minFree;
   }
@@ -199,8 +205,8 @@ public final class SpaceGuard {
   }
 
   /**
-   * As {@link #check}, for a write that leaves as much to free as it takes: half the free space
-   * will do.
+   * As {@link #check}, for a write that makes as much space reclaimable as it takes: half of the
+   * minimum free space is enough.
    */
   public void checkUrgent() {
     requireRoom(-minFree / 2);
@@ -236,20 +242,22 @@ public final class SpaceGuard {
   }
 
   /**
-   * How many more bytes a cache may take. It leaves three times what has to stay free, and so
-   * causes no warning.
+   * How many more bytes a cache may take. A cache leaves three times the minimum free space, so
+   * that it never causes a warning.
    */
   public long spare() {
     long room = lacksRoom() ? Math.min(0, room()) : room();
     return LongMath.saturatedSubtract(room, LongMath.saturatedMultiply(2, minFree));
   }
 
-  /** Sets the cache on this disk, which frees the given number of bytes at once. */
+  /**
+   * Registers the cache on this disk, with a function that frees the given number of bytes at once.
+   */
   public void onShortage(LongConsumer free) {
     cache = free;
   }
 
-  /** Lets the cache give way to what was written, and to this many more bytes. */
+  /** Shrinks the cache to make up for what was written, and for this many more bytes. */
   public void shrinkCache(long more) {
     long missing = LongMath.saturatedSubtract(more, spare());
     if (missing > 0) {
@@ -267,7 +275,7 @@ public final class SpaceGuard {
     givenUp.accept(size);
   }
 
-  /** Sets what else may refuse writes. */
+  /** Sets the health check of the disk, which can also refuse writes. */
   public void obey(Health ofDisk) {
     health = ofDisk;
   }
@@ -298,14 +306,15 @@ public final class SpaceGuard {
     reserves.add(reserve);
   }
 
-  /** Removes that of a store that closes. */
+  /** Removes the reserve of a store that closes. */
   public void remove(Reserve reserve) {
     reserves.remove(reserve);
   }
 
   /**
-   * As {@link #check}, but the cache gives way first, then dead rows, and then kept values,
-   * beginning with the oldest. Those stay if that would not be enough. May wait for some seconds.
+   * As {@link #check}, but first frees space: from the cache, then from dead rows, and then from
+   * kept values, beginning with the oldest. Kept values stay if erasing them would not be enough.
+   * May wait for some seconds.
    */
   public void makeRoom(long more, Scheduler scheduler) {
     requireHealth();
@@ -325,8 +334,9 @@ public final class SpaceGuard {
 
   /**
    * Gives up the oldest kept values, as far as space would be {@linkplain #isShort short} even
-   * without the dead rows. So writes seldom have to wait for that. They stay if the disk would
-   * still take no write without them, as when another program has filled it.
+   * without the dead rows. Doing this in advance means that writes seldom wait for room. Kept
+   * values stay if the disk would still take no write without them, as when another program has
+   * filled it.
    *
    * @return whether to call this again soon
    */
@@ -357,7 +367,10 @@ public final class SpaceGuard {
     return Math.max(LongMath.saturatedAdd(minFree, minFree - free - dead), minFree / 4 - free);
   }
 
-  /** Makes a choice; returns true instead while another thread does. */
+  /**
+   * Runs the choice of kept values to give up, and returns its result. Returns true without running
+   * it while another thread is choosing.
+   */
   private boolean alone(BooleanSupplier choice) {
     if (!isChoosing.compareAndSet(false, true)) {
       return true;
@@ -375,7 +388,8 @@ public final class SpaceGuard {
 
   /** Returns whether space is about to become free. */
   private boolean giveWay(long more) {
-    // In the order in which a value leaves, so that one that is leaving is counted at least once.
+    // The figures are read in the order of the stages through which a removed value passes, so that
+    // it is counted at least once.
     long kept = keptBytes();
     if (isRemoving()) {
       return true;

@@ -26,8 +26,8 @@ public final class TrialWrite {
   }
 
   /**
-   * Writes, syncs and removes a file. It gets all the bytes only if they seem not to fit: root may
-   * have more room than others.
+   * Writes, syncs and removes a file. The file has one block, or the given size if that seems not
+   * to fit: root may have more room than other users, so only a write can tell.
    */
   public static void run(Path directory, int bytes) throws IOException {
     boolean seemsFull = seemsFull(directory, bytes);
@@ -44,14 +44,14 @@ public final class TrialWrite {
     }
   }
 
-  /** Whether fewer bytes are free. */
+  /** Whether the disk reports fewer free bytes than the given number. */
   public static boolean seemsFull(Path directory, int bytes) {
     return directory.toFile().getUsableSpace() < bytes;
   }
 
   /**
-   * Only prepares to change a file that exists, so an idle disk stays idle. That fails on a
-   * read-only file system, and waits on a frozen one.
+   * Opens an existing file for writing but writes nothing, so an idle disk stays idle. Opening
+   * fails on a read-only file system, and waits on a frozen one.
    */
   public static void dryRun(Path file) throws IOException {
     removeFile(file.getParent());

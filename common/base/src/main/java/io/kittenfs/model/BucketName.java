@@ -17,7 +17,10 @@ public final class BucketName {
       CharMatcher.inRange('a', 'z').or(CharMatcher.inRange('0', '9')).precomputed();
   private static final CharMatcher INNER = END.or(CharMatcher.anyOf(".-")).precomputed();
 
-  /** Two dots, a dot beside a hyphen, or an IP address. */
+  /**
+   * Names that a new bucket cannot have: two dots in a row, a dot beside a hyphen, or an IP
+   * address.
+   */
   private static final Pattern NOT_NEW = Pattern.compile(".*(\\.[.-]|-\\.).*|\\d+(\\.\\d+){3}");
 
   private BucketName() {}
@@ -31,7 +34,10 @@ public final class BucketName {
         && END.matches(name.charAt(name.length() - 1));
   }
 
-  /** Whether other S3 servers would create it, too. Objects can be stored in any valid one. */
+  /**
+   * Whether a bucket with this name can be created, by the stricter rules of other S3 servers.
+   * Objects can be stored under any valid name.
+   */
   public static boolean canBeCreated(String name) {
     return isValid(name) && !NOT_NEW.matcher(name).matches();
   }

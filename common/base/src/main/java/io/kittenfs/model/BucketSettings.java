@@ -16,13 +16,13 @@ import java.util.TreeMap;
 
 /** The value of each {@link Setting} in one bucket. Immutable. */
 public final class BucketSettings {
-  /** Those of a new bucket. */
+  /** The settings of a new bucket. */
   public static final BucketSettings NONE = new BucketSettings(Map.of());
 
   private static final int DEFAULT_UPLOAD_DAYS = 7;
   private static final String VERSIONS_RULE = "kittenfs-keep-versions";
 
-  /** Only those that are set, in the order of the table. */
+  /** Only the settings that differ from their defaults, in the order of {@link Setting#ALL}. */
   private final Map<Setting<?>, Object> values = new LinkedHashMap<>();
 
   private BucketSettings(Map<Setting<?>, ?> given) {
@@ -70,7 +70,7 @@ public final class BucketSettings {
     return values.containsKey(setting);
   }
 
-  /** These with another value for one setting. */
+  /** A copy of these settings with another value for one setting. */
   public <T> BucketSettings with(Setting<T> setting, T value) {
     return withAll(Map.of(setting, value));
   }
@@ -81,7 +81,7 @@ public final class BucketSettings {
     return new BucketSettings(all);
   }
 
-  /** These with other public folders and lifecycle rules. */
+  /** A copy of these settings with other public folders and lifecycle rules. */
   public BucketSettings with(PublicPrefixes folders, List<PrefixRules.Expiry> rules) {
     return withAll(Map.of(Setting.PUBLIC_FOLDERS, folders, Setting.LIFECYCLE, rules));
   }
@@ -110,7 +110,10 @@ public final class BucketSettings {
     return get(Setting.EVENTS);
   }
 
-  /** The days after which an unfinished upload ends: the fewest of the rules for its key. */
+  /**
+   * The days after which an unfinished upload ends: the minimum of the lifecycle rules that match
+   * its key, or else the default.
+   */
   public int uploadDays(String key) {
     return expiries().stream()
         .filter(rule -> rule.enabled() && key.startsWith(rule.prefix()))
@@ -120,12 +123,12 @@ public final class BucketSettings {
         .orElse(DEFAULT_UPLOAD_DAYS);
   }
 
-  /** Whether any of them is one that only an admin may change. */
+  /** Whether the bucket has a setting that only an admin may change. */
   public boolean needAdmin() {
     return values.keySet().stream().anyMatch(setting -> !setting.is(Setting.Trait.FOR_WRITERS));
   }
 
-  /** Whether any of them is one that each write must obey. */
+  /** Whether the bucket has a setting that each write must obey. */
   public boolean concernWrites() {
     return values.keySet().stream().anyMatch(setting -> setting.is(Setting.Trait.OBEYED_BY_WRITES));
   }
@@ -135,7 +138,7 @@ public final class BucketSettings {
     return events().stream().map(EventRule::target).collect(ImmutableSet.toImmutableSet());
   }
 
-  /** The names, as in JSON, of the settings in which others differ. */
+  /** The names, as in JSON, of the settings whose values differ in {@code other}. */
   List<String> differences(BucketSettings other) {
     return Setting.CHANGEABLE.stream()
         .filter(setting -> !get(setting).equals(other.get(setting)))
@@ -144,7 +147,8 @@ public final class BucketSettings {
   }
 
   /**
-   * These with the lifecycle rule of {@code kittenfs bucket set --keep-versions}.
+   * A copy of these settings with the lifecycle rule of {@code kittenfs bucket set
+   * --keep-versions}.
    *
    * @param days 0 for no such rule
    */

@@ -17,7 +17,7 @@ public record Checksum(Sink sink, Supplier<byte[]> result) {
   public interface Sink {
     void update(byte[] bytes, int offset, int length);
 
-    /** Passes bytes on, after this has taken them. */
+    /** Wraps a stream, so that this sink receives all bytes before the stream does. */
     default OutputStream watching(OutputStream destination) {
       return new FilterOutputStream(destination) {
         @Override

@@ -8,11 +8,12 @@ import java.util.Locale;
  * @param millis above zero when it is ahead
  */
 public record ClockSkew(long millis) {
-  /** A clock that is further off is apart from the others. */
+  /** The skew in milliseconds above which a clock is apart from the others. */
   private static final long APART = 2_000;
 
   /**
-   * It stays apart until it is this near again, so that a clock at the limit does not alternate.
+   * A clock stays apart until its skew has fallen to this limit, so that a clock near {@link
+   * #APART} does not flap.
    */
   private static final long TOGETHER = 1_500;
 
@@ -28,12 +29,12 @@ public record ClockSkew(long millis) {
     return Math.abs(millis) > (already ? TOGETHER : APART);
   }
 
-  /** Whether the others contradict it: see {@link CheckedTime}. */
+  /** Whether the other clocks contradict this clock: see {@link CheckedTime}. */
   public boolean isFar() {
     return Math.abs(millis) > FAR;
   }
 
-  /** Whether it is so far ahead that its time must not be stored. */
+  /** Whether the clock is so far ahead that its time must not be stored. */
   public boolean isFarAhead() {
     return millis > FAR;
   }

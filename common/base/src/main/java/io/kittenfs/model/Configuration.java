@@ -32,8 +32,8 @@ public record Configuration(
   }
 
   /**
-   * Whether this may be a valid vote in a group, by a newer entry than the one that is known of the
-   * group.
+   * Whether a peer may be a voter according to this configuration, which must be newer than the one
+   * in {@code known}.
    *
    * @param agreed the term of an entry about the voters, up to the known one, that the group agreed
    *     on; 0 when unknown. The group never agrees on a later entry of an earlier term, such as the

@@ -14,9 +14,10 @@ import java.util.Set;
  *
  * @param id null without one
  * @param origins each may have one star, which stands for any text
- * @param headers those that requests may have; each may have one star
+ * @param headers the header fields that requests may have; each may have one star
  * @param exposed the header fields of responses that pages may read
- * @param maxAgeSeconds how long a browser may remember the permission; null to leave that to it
+ * @param maxAgeSeconds how long a browser may remember the permission; null for the browser's
+ *     default
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record CorsRule(
@@ -67,7 +68,10 @@ public record CorsRule(
     return KittenException.invalid(detail + " Nothing was changed.");
   }
 
-  /** Browsers send no final slash, but people copy one from the address bar. */
+  /**
+   * Also matches an origin that the rule names with a final slash: browsers send none, but people
+   * copy one from the address bar.
+   */
   private boolean allows(String origin) {
     return matches(origins, origin) || matches(origins, origin + "/");
   }

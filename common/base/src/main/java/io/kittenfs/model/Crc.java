@@ -29,7 +29,10 @@ public record Crc(int bits, long polynomial) {
     return new byte[bits / Byte.SIZE];
   }
 
-  /** Each appended byte multiplies the first CRC by the eighth power of x. */
+  /**
+   * The CRC of two concatenated sequences. Each appended byte multiplies the first CRC by the
+   * eighth power of x.
+   */
   public byte[] concat(byte[] first, byte[] second, long secondLength) {
     long shifted = new BigInteger(1, first).longValue();
     long power = 1L << (bits - 1 - Byte.SIZE);

@@ -7,8 +7,8 @@ import java.util.Map;
 /** Starts digests with algorithms that every Java has. */
 public final class Digests {
   /**
-   * Never updated, only copied. A small write needs six of them, and a search of the providers
-   * takes longer than the hashing.
+   * Prototypes that are only cloned, never updated. A small write needs six digests, and a search
+   * of the providers takes longer than the hashing.
    */
   private static final Map<String, MessageDigest> BLANK =
       Map.of("SHA-256", find("SHA-256"), "SHA-512/256", find("SHA-512/256"));

@@ -6,12 +6,15 @@ package io.kittenfs.model;
  */
 public final class EpochSteps {
   /**
-   * For the group that has the slot and continues with what is left. Overrides any move that it
-   * does not know of.
+   * The step for the group that has the slot and continues with the remaining data. Overrides any
+   * move that this group does not know of.
    */
   public static final int GOING_ON = 16;
 
-  /** For a group that gets the slot empty. Overrides also any group that continued with it. */
+  /**
+   * The step for a group that gets the slot empty. Also overrides any group that has continued with
+   * the slot.
+   */
   public static final int FROM_NOTHING = 2 * GOING_ON;
 
   private EpochSteps() {}

@@ -16,13 +16,13 @@ import java.util.stream.Stream;
  * @param prefix of the objects in the bucket; empty text for all, as is the suffix
  */
 public record EventRule(String id, String arn, List<String> events, String prefix, String suffix) {
-  /** How the names of events begin. */
+  /** The prefix of the names of events that store an object. */
   public static final String CREATED = "s3:ObjectCreated:";
 
-  /** Likewise. */
+  /** The prefix of the names of events that remove an object. */
   public static final String REMOVED = "s3:ObjectRemoved:";
 
-  /** Is never sent. */
+  /** The name of the events for reads, which are never sent. */
   public static final String READS = "s3:ObjectAccessed:*";
 
   /** What the name of a webhook looks like. */
@@ -31,7 +31,7 @@ public record EventRule(String id, String arn, List<String> events, String prefi
   private static final Pattern ARN =
       Pattern.compile("arn:minio:sqs:[\\w-]*:(" + TARGET_NAME + "):webhook");
 
-  /** Refuses with INVALID_REQUEST what names no webhook. */
+  /** Throws INVALID_REQUEST if the ARN names no webhook. */
   public EventRule {
     id = Strings.nullToEmpty(id);
     prefix = Strings.nullToEmpty(prefix);
@@ -52,7 +52,7 @@ public record EventRule(String id, String arn, List<String> events, String prefi
     return ARN.matcher(arn).replaceFirst("$1");
   }
 
-  /** The events that it asks for. */
+  /** The filter for the events that this rule selects. */
   public EventFilter filter() {
     return new EventFilter(
         target(),

@@ -28,17 +28,17 @@ public record FoundProblem(
     this(type, subject, text, remedy, false, Optional.empty());
   }
 
-  /** The same, visible only to the readers of this bucket. */
+  /** A copy of this problem that is visible only to the readers of this bucket. */
   public FoundProblem ofBucket(String bucket) {
     return forReadersOf(bucket + "/");
   }
 
-  /** The same, visible only to the readers of all keys with this prefix. */
+  /** A copy of this problem that is visible only to the readers of all keys with this prefix. */
   public FoundProblem forReadersOf(String keys) {
     return new FoundProblem(type, subject, text, remedy, planned, Optional.of(keys));
   }
 
-  /** As the routes return it. */
+  /** This problem as the routes return it. */
   public ClusterProblem toApi() {
     return new ClusterProblem(type.wireName(), text, remedy, planned);
   }

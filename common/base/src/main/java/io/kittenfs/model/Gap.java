@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  * A time during which keys with a prefix may have had values that the history no longer has. A key
  * without an entry for such a time is unknown, not absent. Immutable.
  *
- * @param to the first moment after it
+ * @param to the end of the gap, exclusive
  */
 public record Gap(String prefix, Instant from, Instant to) {
   /** The most gaps that are kept for one bucket. */
@@ -64,8 +64,8 @@ public record Gap(String prefix, Instant from, Instant to) {
   }
 
   /**
-   * Adds a gap to those of a bucket. If they become too many, the two that are nearest in time are
-   * joined. So many removals in a short time cannot hide a long stretch before them.
+   * Adds a gap to the gaps of a bucket. If they become too many, the two that are nearest in time
+   * are joined. So many removals in a short time cannot hide a long stretch before them.
    */
   public static List<Gap> add(List<Gap> gaps, Gap added) {
     if (added.span().isEmpty() || gaps.stream().anyMatch(gap -> gap.encloses(added))) {

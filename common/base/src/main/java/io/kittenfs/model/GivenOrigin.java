@@ -19,11 +19,12 @@ import java.util.stream.Collectors;
 /**
  * What a backup knows of the {@link Origin} of a version. Immutable; a null stands for nothing.
  *
- * @param spans when it was the present value; empty if its id and its end show that
+ * @param spans when the version was the present value; empty if its id and its end imply these
+ *     times
  * @param sameAs the id of a newer version whose bytes it shares
  * @param undone as {@link Origin.Trait#UNDONE}
  * @param held whether an old version has {@link Origin.Trait#HELD}
- * @param storedAt when it got its id; null if the id shows that
+ * @param storedAt when the version got its id; null if the id implies this time
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record GivenOrigin(
@@ -43,7 +44,7 @@ public record GivenOrigin(
   private static final Pattern NAME = Pattern.compile("[ -~]{0,128}");
   private static final Pattern SPAN = Pattern.compile("([0-9]{1,15})-([0-9]{1,15})");
 
-  /** For a backup that has none of this. */
+  /** For a backup that has recorded no origin. */
   public static final GivenOrigin NONE = new GivenOrigin("", "", List.of(), "", false);
 
   /** Refuses with INVALID_REQUEST what a record cannot hold. */
@@ -85,7 +86,7 @@ public record GivenOrigin(
     return new Span(Long.parseLong(ends.group(1)), Long.parseLong(ends.group(2)));
   }
 
-  /** The parameters of a PUT that give it. */
+  /** The parameters of a PUT that sends this origin. */
   public Map<String, String> parameters() {
     return Maps.filterValues(
         Map.of(
@@ -113,7 +114,7 @@ public record GivenOrigin(
     return new GivenOrigin(storing, ending, spans, sameAs, undone, held, storedAt);
   }
 
-  /** Sets whether it is held. */
+  /** Sets whether the version is held. */
   public GivenOrigin withHeld(boolean isHeld) {
     return new GivenOrigin(storedBy, endedBy, spans, sameAs, undone, isHeld, storedAt);
   }
@@ -122,7 +123,9 @@ public record GivenOrigin(
     return new GivenOrigin(storedBy, endedBy, spans, sameAs, undone);
   }
 
-  /** Who has stored a version that had this id in MinIO. No token is named so. */
+  /**
+   * The author to record for a version that had this id in MinIO. No token can have such a name.
+   */
   public static String ofMinio(String id) {
     return "minio:" + id;
   }

@@ -10,14 +10,14 @@ import java.util.TreeMap;
  *
  * @param modified empty for the time of the write
  * @param expires empty to leave that to the time to live
- * @param version empty for a new one
+ * @param version the value's place in its history; empty for a new version
  */
 public record GivenTimes(
     Optional<Instant> modified, Optional<Instant> expires, Optional<GivenVersion> version) {
-  /** Those of an ordinary write. */
+  /** For an ordinary write, which gives no times. */
   public static final GivenTimes NONE = new GivenTimes(Optional.empty(), Optional.empty());
 
-  /** Those of a new version. */
+  /** The times of a new version. */
   public GivenTimes(Optional<Instant> modified, Optional<Instant> expires) {
     this(modified, expires, Optional.empty());
   }
@@ -32,7 +32,7 @@ public record GivenTimes(
     return new GivenTimes(modified, expires, version.map(place -> place.with(GivenOrigin.NONE)));
   }
 
-  /** The parameters of a PUT that give all this. */
+  /** The parameters of a PUT that sends these times and the version. */
   public Map<String, String> parameters() {
     Map<String, String> parameters =
         new TreeMap<>(version.map(GivenVersion::parameters).orElse(Map.of()));
@@ -51,12 +51,12 @@ public record GivenTimes(
     return version.filter(place -> place.kind() == GivenVersion.Kind.REPAIR).isPresent();
   }
 
-  /** Whether they come with {@link GivenVersion.Kind#OBJECT}. */
+  /** Whether the given version is of the kind {@link GivenVersion.Kind#OBJECT}. */
   public boolean isObject() {
     return version.filter(place -> place.kind() == GivenVersion.Kind.OBJECT).isPresent();
   }
 
-  /** Whether they are those of an old version that is held. */
+  /** Whether the given version is an old version that is held. */
   public boolean isHeldVersion() {
     return version
         .filter(place -> place.kind() == GivenVersion.Kind.VERSION && place.ended().isPresent())
@@ -75,7 +75,7 @@ public record GivenTimes(
     return version.map(place -> place.origin().storedAt());
   }
 
-  /** Whether only format 7 can store them. */
+  /** Whether only format 7 can store these times and this version. */
   public boolean needFormat7() {
     return isRepair() || isObject() || isHeldVersion() || storedAt().isPresent();
   }

@@ -7,8 +7,8 @@ import java.time.Instant;
  * Immutable.
  *
  * @param bytes the sum of their sizes
- * @param first when it erased the first one; it differs after a restart
- * @param last when it erased the last one
+ * @param first when the worker erased the first value; changes after a restart
+ * @param last when the worker erased the last value
  */
 public record GivenUp(long objects, long bytes, Instant first, Instant last) {
   /** One value of this size. */
@@ -16,7 +16,7 @@ public record GivenUp(long objects, long bytes, Instant first, Instant last) {
     return new GivenUp(1, size, time, time);
   }
 
-  /** These and later ones. */
+  /** Adds values that were erased later. */
   public GivenUp plus(GivenUp later) {
     return new GivenUp(objects + later.objects, bytes + later.bytes, first, later.last);
   }

@@ -28,7 +28,10 @@ public record GivenVersion(
     this(id, kind, isNull, ended, GivenOrigin.NONE);
   }
 
-  /** That of a value of which only the name of its token is saved; that may be empty. */
+  /**
+   * The version for a value of which the backup has only the name of the token that stored it. The
+   * name may be empty.
+   */
   public static GivenVersion ofObject(String storedBy) {
     return new GivenVersion(
         VersionId.NULL, Kind.OBJECT, false, Optional.empty(), GivenOrigin.NONE.by(storedBy, ""));
@@ -52,7 +55,7 @@ public record GivenVersion(
     OBJECT
   }
 
-  /** The parameters of a PUT that give it. */
+  /** The parameters of a PUT that sends this version. */
   public Map<String, String> parameters() {
     Map<String, String> parameters =
         new TreeMap<>(Map.of("version", id.text(), "kind", kind.wireName()));

@@ -53,7 +53,10 @@ public record Group(
         long configuration,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
         int recoveries) {
-  /** Above the index of any entry: nothing about the members of a group is newer than its end. */
+  /**
+   * The configuration index of a dissolved group. It is above the index of any entry, so that no
+   * report about members can override the dissolution.
+   */
   private static final long DISSOLVED = Long.MAX_VALUE;
 
   /** The largest id that a group may have. */
@@ -273,7 +276,7 @@ public record Group(
     return configuration == DISSOLVED;
   }
 
-  /** The voters, as far as is known. */
+  /** The voters, as far as this record knows them. */
   public Configuration configured() {
     return new Configuration(configuration, peers);
   }
@@ -312,8 +315,8 @@ public record Group(
   }
 
   /**
-   * The index of the worker that leads it: of a solo group its only member. Empty when that is not
-   * known: the members of a replicated group elect their leader.
+   * The index of the worker that leads the group, which in a solo group is the only member. Empty
+   * when the leader is not known: the members of a replicated group elect their leader.
    */
   public Optional<Integer> leader() {
     return kind == Kind.SOLO
@@ -327,12 +330,12 @@ public record Group(
     return kind == Kind.REPLICATED;
   }
 
-  /** The vote of this worker in it; empty when it has none. */
+  /** The peer id with which a worker votes in this group; empty if the worker is no member. */
   public Optional<PeerId> peerOf(int worker) {
     return peers.stream().filter(peer -> peer.worker() == worker).findAny();
   }
 
-  /** Whether this worker is known to lead it. */
+  /** Whether this worker is known to lead the group. */
   public boolean isLedBy(int worker) {
     return leader().filter(leader -> leader == worker).isPresent();
   }

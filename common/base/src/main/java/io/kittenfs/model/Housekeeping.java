@@ -7,15 +7,17 @@ import java.time.Instant;
 /**
  * What the background work of some stores has done. Immutable.
  *
- * @param verifiedAt by when each has finished a verification of all its data; null if one never has
- * @param undoGivenUp of the whole worker; null if it has given up nothing, and for a single store
- * @param clockJump the last one; null if there is none to report
+ * @param verifiedAt by when each store has finished a verification of all its data; null if one
+ *     never has
+ * @param undoGivenUp the kept values that the whole worker has erased early; null if it has given
+ *     up nothing, and for a single store
+ * @param clockJump the last jump of the clock; null if there is none to report
  */
 public record Housekeeping(Instant verifiedAt, GivenUp undoGivenUp, ClockJump clockJump) {
-  /** That of a store that is closed. */
+  /** For a store that is closed. */
   public static final Housekeeping UNKNOWN = new Housekeeping(null, null, null);
 
-  /** That of these stores and of further ones. */
+  /** Combines this report with the report of further stores. */
   public Housekeeping plus(Housekeeping other) {
     return new Housekeeping(
         verifiedAt == null || other.verifiedAt == null
@@ -27,12 +29,14 @@ public record Housekeeping(Instant verifiedAt, GivenUp undoGivenUp, ClockJump cl
             : other.clockJump == null ? clockJump : clockJump.orWorse(other.clockJump));
   }
 
-  /** This with what its worker has given up, which may be null. */
+  /** A copy of this report with the values that its worker has given up, which may be null. */
   public Housekeeping with(GivenUp ofWorker) {
     return new Housekeeping(verifiedAt, ofWorker, clockJump);
   }
 
-  /** This with a jump ahead that waits for the operator. */
+  /**
+   * A copy of this report with a forward jump of the clock that the operator has yet to confirm.
+   */
   public Housekeeping withJumpAhead(Duration jump, Instant now) {
     ClockJump ahead = new ClockJump(now.minus(jump), now, null);
     return new Housekeeping(

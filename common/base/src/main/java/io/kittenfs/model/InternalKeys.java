@@ -1,6 +1,6 @@
 package io.kittenfs.model;
 
-/** The keys in which KittenFS keeps state of its own, beside those of users. */
+/** The keys in which KittenFS keeps its internal state, beside the keys of users. */
 public final class InternalKeys {
   /** The prefix of the keys that mark buckets. */
   public static final String BUCKETS = PartKey.PREFIX + "buckets/";

@@ -11,9 +11,9 @@ import java.util.Arrays;
 /** A key: a UTF-8 string of 1 to 1,088 bytes, ordered by those bytes. Immutable. */
 public final class Key implements Comparable<Key> {
   /**
-   * The longest key, in bytes of UTF-8: S3 has objects with 1,024, in buckets with 63. Rows and
-   * streams are read with the same limit, so a lower one would make longer keys that are stored
-   * already unreadable.
+   * The longest key, in bytes of UTF-8: S3 allows 1,024 bytes for the name of an object and 63 for
+   * a bucket, and a slash joins them. Rows and streams are read with the same limit, so a lower one
+   * would make longer keys that are stored already unreadable.
    */
   public static final int MAX_BYTES = 1088;
 

@@ -19,42 +19,42 @@ import java.util.Optional;
 public record ListScope(String prefix, String delimiter, Kind kind, boolean salvage, long before) {
   /** Which value of a key is listed. */
   public enum Kind {
-    /** The present one. */
+    /** The present value. */
     PRESENT,
-    /** The one that is kept for undo, unless the key exists. */
+    /** The value that is kept for undo, unless the key exists. */
     DELETED,
-    /** The one that is kept for undo, also if it was replaced. */
+    /** The value that is kept for undo, also if it was replaced. */
     KEPT,
     /** The description of an unfinished upload, under its {@link UploadName}. */
     UPLOADS,
     /** The versions that S3 knows: the present one, old ones, and delete markers. */
     VERSIONS,
-    /** Those, and the values that are kept or held for undo. */
+    /** The entries of {@link #VERSIONS}, and the values that are kept or held for undo. */
     HISTORY,
-    /** The same, but only for keys that have more than a present value. */
+    /** As {@link #HISTORY}, but only for keys that have more than a present value. */
     FORMER,
-    /** The one that it had just {@link ListScope#before} an id. */
+    /** The value that the key had just {@link ListScope#before} an id. */
     AT,
-    /** The same for only the key that equals the prefix. */
+    /** As {@link #AT}, but only for the key that equals the prefix. */
     KEY_AT
   }
 
-  /** One of all entries. */
+  /** A scope without an upper limit on the ids of entries. */
   public ListScope(String prefix, String delimiter, Kind kind, boolean salvage) {
     this(prefix, delimiter, kind, salvage, Long.MAX_VALUE);
   }
 
-  /** Whether it lists each key as a {@code VersionsOfKey}. */
+  /** Whether this scope lists each key as a {@code VersionsOfKey}. */
   public boolean isOfHistory() {
     return kind.compareTo(Kind.VERSIONS) >= 0;
   }
 
-  /** Whether it lists keys as they were at a time. */
+  /** Whether this scope lists keys as they were at a time. */
   public boolean isOfOneTime() {
     return kind == Kind.AT || kind == Kind.KEY_AT;
   }
 
-  /** Whether it lists only the key that equals its prefix. */
+  /** Whether this scope lists only the key that equals its prefix. */
   public boolean isOfOneKey() {
     return kind != Kind.AT && before < Long.MAX_VALUE;
   }
@@ -80,12 +80,12 @@ public record ListScope(String prefix, String delimiter, Kind kind, boolean salv
     return new ListScope(key.text(), "", kind, false, Math.min(id, Long.MAX_VALUE - 1));
   }
 
-  /** Whether it lists values that are kept for undo. */
+  /** Whether this scope lists values that are kept for undo. */
   public boolean deleted() {
     return kind == Kind.DELETED || kind == Kind.KEPT;
   }
 
-  /** Keys that exist. */
+  /** A scope for the present values of existing keys. */
   public ListScope(String prefix, String delimiter) {
     this(prefix, delimiter, Kind.PRESENT, false);
   }
@@ -95,17 +95,17 @@ public record ListScope(String prefix, String delimiter, Kind kind, boolean salv
     return new ListScope(prefix, "");
   }
 
-  /** The same for the deleted keys whose values are kept. */
+  /** This scope for the deleted keys whose values are kept. */
   public ListScope ofDeleted() {
     return new ListScope(prefix, delimiter, Kind.DELETED, salvage);
   }
 
-  /** The same for deleted and replaced values. */
+  /** This scope for deleted and replaced values. */
   public ListScope ofKept() {
     return new ListScope(prefix, delimiter, Kind.KEPT, salvage);
   }
 
-  /** The same for the uploads whose targets have this prefix. */
+  /** This scope for the uploads whose targets have its prefix. */
   public ListScope ofUploads() {
     return new ListScope(prefix, delimiter, Kind.UPLOADS, false);
   }

@@ -23,16 +23,19 @@ public record LockRule(
     @JsonSetter(nulls = Nulls.AS_EMPTY) int days,
     @JsonSetter(nulls = Nulls.AS_EMPTY) int years,
     @JsonSetter(nulls = Nulls.AS_EMPTY) boolean renews) {
-  /** That of a new bucket. */
+  /** The rule of a new bucket: no object lock. */
   public static final LockRule OFF = new LockRule(false, null, 0, 0, false);
 
   /** Object lock without a default. */
   public static final LockRule ON = new LockRule(true, null, 0, 0, false);
 
-  /** The longest period, unless {@code --max-retention} sets another. It fits a year. */
+  /**
+   * The longest period, unless {@code --max-retention} sets another. It leaves room for a period of
+   * one year.
+   */
   public static final Duration DEFAULT_MAX = Duration.ofDays(400);
 
-  /** That of {@code kittenfs bucket create --lock}. */
+  /** The rule that {@code kittenfs bucket create --lock} sets. */
   public static LockRule renewing(int days) {
     return new LockRule(true, ObjectLock.Mode.COMPLIANCE, days, 0, true);
   }

@@ -59,7 +59,7 @@ public record Member(
     url = NodeUrl.parse(url).toString();
   }
 
-  /** One whose disk is not said to be encrypted. */
+  /** A worker whose disk is not declared as encrypted. */
   public Member(
       int index,
       UUID uuid,

@@ -4,11 +4,11 @@ import io.kittenfs.text.WireName;
 
 /** The state of a worker, by the heartbeats that the master receives. */
 public enum MemberState implements WireName {
-  /** Its heartbeats arrive. */
+  /** The worker's heartbeats arrive. */
   UP,
-  /** Its heartbeats arrive, and its slots move to the others. */
+  /** The worker's heartbeats arrive, and its slots move to the others. */
   DRAINING,
-  /** Its heartbeats are late. */
+  /** The worker's heartbeats are late. */
   SUSPECT,
   /** No heartbeat has arrived for a long time. */
   DOWN;

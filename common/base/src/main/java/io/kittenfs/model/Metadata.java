@@ -35,7 +35,7 @@ public record Metadata(
 
   private static final String DIGEST_PREFIX = "sha-256=:";
 
-  /** That of a value without an {@link Origin}. */
+  /** The metadata of a value without an {@link Origin}. */
   public Metadata(
       Key key,
       long version,
@@ -48,12 +48,15 @@ public record Metadata(
     this(key, version, created, modified, fields, size, digest, expires, Origin.NONE);
   }
 
-  /** The same with another origin. */
+  /** A copy with another origin. */
   public Metadata withOrigin(Origin other) {
     return new Metadata(key, version, created, modified, fields, size, digest, expires, other);
   }
 
-  /** Orders the history of its key: the version at which this became the present value. */
+  /**
+   * The id that orders the history of the key: the version at which this value became the present
+   * one.
+   */
   public long id() {
     return origin.born() == 0 ? version : origin.born();
   }
@@ -63,7 +66,7 @@ public record Metadata(
     return origin.is(Origin.Trait.HAS_ID);
   }
 
-  /** Whether it is no value, but a delete marker. */
+  /** Whether this entry is a delete marker instead of a value. */
   public boolean isMarker() {
     return origin.is(Origin.Trait.MARKER);
   }
@@ -73,7 +76,10 @@ public record Metadata(
     return hasId() ? new VersionId(id()) : VersionId.NULL;
   }
 
-  /** Empty for a value that is the version {@code null}, as all are without versioning. */
+  /**
+   * The version id and the marker flag of this entry. Empty for a value that is the version {@code
+   * null}, as all values are without versioning.
+   */
   public Optional<VersionTag> versionTag() {
     return hasId() || isMarker()
         ? Optional.of(new VersionTag(versionId(), isMarker()))
@@ -85,27 +91,27 @@ public record Metadata(
     return Instant.ofEpochMilli(version / PER_MILLI);
   }
 
-  /** The same with another version. */
+  /** A copy with another version. */
   public Metadata withVersion(long other) {
     return new Metadata(key, other, created, modified, fields, size, digest, expires, origin);
   }
 
-  /** The same under another name. */
+  /** A copy with another key. */
   public Metadata withKey(Key other) {
     return new Metadata(other, version, created, modified, fields, size, digest, expires, origin);
   }
 
-  /** The same with another expiry time; empty for never. */
+  /** A copy with another expiry time; empty for never. */
   public Metadata withExpiry(Optional<Instant> other) {
     return new Metadata(key, version, created, modified, fields, size, digest, other, origin);
   }
 
-  /** The same with another digest. */
+  /** A copy with another digest. */
   public Metadata withDigest(HashCode other) {
     return new Metadata(key, version, created, modified, fields, size, other, expires, origin);
   }
 
-  /** The same with other fields. */
+  /** A copy with other fields. */
   public Metadata withFields(RepresentationFields other) {
     return new Metadata(key, version, created, modified, other, size, digest, expires, origin);
   }
@@ -134,22 +140,27 @@ public record Metadata(
         Base64.getDecoder().decode(text.substring(DIGEST_PREFIX.length(), end)));
   }
 
-  /** When it got its {@link #id}. */
+  /** When the value got its {@link #id}. */
   public Instant stored() {
     return hasOwnDates() ? Instant.ofEpochMilli(origin.dates().stored()) : timeOf(id());
   }
 
-  /** When it got its version. For a former value, that is when it was deleted or replaced. */
+  /**
+   * When the value got its version. For a former value, that is when it was deleted or replaced.
+   */
   public Instant written() {
     return hasOwnDates() ? Instant.ofEpochMilli(origin.dates().written()) : timeOf(version);
   }
 
-  /** Whether its id and its version do not show those times. */
+  /**
+   * Whether {@link #stored} and {@link #written} are recorded separately, because the id and the
+   * version do not show these times.
+   */
   public boolean hasOwnDates() {
     return !origin.dates().equals(Origin.Dates.NONE);
   }
 
-  /** The same with these times, in milliseconds since 1970. */
+  /** A copy with these times, in milliseconds since 1970. */
   public Metadata withDates(long stored, long written) {
     boolean areShown = stored == id() / PER_MILLI && written == version / PER_MILLI;
     return withOrigin(

@@ -13,7 +13,7 @@ import java.util.UUID;
  *     that was reported by a node of an earlier version
  */
 public record NodeAddress(NodeUrl url, Optional<UUID> worker) {
-  /** Requires both. */
+  /** Refuses null components. */
   public NodeAddress {
     Objects.requireNonNull(url, "url");
     Objects.requireNonNull(worker, "worker");

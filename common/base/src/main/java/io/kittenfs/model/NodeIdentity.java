@@ -18,8 +18,8 @@ public record NodeIdentity(Optional<UUID> cluster, Optional<UUID> worker) {
   public static final String WORKER = "Kitten-Worker";
 
   /**
-   * Header field of a request that a node forwards with the credentials of its client: those of the
-   * node.
+   * Header field of a request that a node forwards with the credentials of its client. Its value is
+   * the credentials of the forwarding node.
    */
   public static final String FORWARDER = "Kitten-Forwarder";
 

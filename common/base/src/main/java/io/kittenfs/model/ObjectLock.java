@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  *     is renewed for so many days when it is deleted or replaced
  */
 public record ObjectLock(Optional<Period> period, Optional<Boolean> legalHold, int daysAfter) {
-  /** That of most values. */
+  /** No lock. */
   public static final ObjectLock NONE = new ObjectLock(Optional.empty(), Optional.empty(), 0);
 
   private static final Pattern TEXT =
@@ -47,13 +47,13 @@ public record ObjectLock(Optional<Period> period, Optional<Boolean> legalHold, i
     }
   }
 
-  /** That in some fields. */
+  /** The lock in the header fields of a value; {@link #NONE} if they have none. */
   public static ObjectLock of(RepresentationFields fields) {
     String text = fields.values().get(RepresentationFields.LOCK);
     return text == null ? NONE : parse(text);
   }
 
-  /** That of a stored value. An upload only remembers the lock that its object will get. */
+  /** The lock of a stored value. An upload only remembers the lock that its object will get. */
   public static ObjectLock of(Metadata value) {
     ObjectLock lock = of(value.fields());
     return lock.isNone() || InternalKeys.isOfUpload(value.key()) ? NONE : lock;
@@ -98,7 +98,7 @@ public record ObjectLock(Optional<Period> period, Optional<Boolean> legalHold, i
         .collect(Collectors.joining("; "));
   }
 
-  /** The same for people, such as "until 2027-01-01T00:00:00Z (compliance)". */
+  /** A human-readable description, such as "until 2027-01-01T00:00:00Z (compliance)". */
   public String describe(boolean isPresent) {
     return Stream.of(
             Optional.of("while it is the present value, and " + daysAfter + " days after")
@@ -115,7 +115,7 @@ public record ObjectLock(Optional<Period> period, Optional<Boolean> legalHold, i
         .collect(Collectors.joining(", and "));
   }
 
-  /** These fields with this lock in place of theirs. */
+  /** A copy of the fields in which this lock replaces any other. */
   public RepresentationFields addTo(RepresentationFields fields) {
     Map<String, String> all = new HashMap<>(fields.withoutLock().values());
     if (!isNone()) {
@@ -139,8 +139,8 @@ public record ObjectLock(Optional<Period> period, Optional<Boolean> legalHold, i
   }
 
   /**
-   * Whether it has a period of governance that outlasts another lock. No one lock can stand for
-   * both.
+   * Whether this lock has a governance period that outlasts the compliance period of another lock.
+   * No single lock can then stand for both.
    */
   public boolean governsBeyond(ObjectLock other) {
     return other
@@ -159,7 +159,7 @@ public record ObjectLock(Optional<Period> period, Optional<Boolean> legalHold, i
         longer, other.isHeld() ? other.legalHold : legalHold, Math.max(daysAfter, other.daysAfter));
   }
 
-  /** The same with another period. */
+  /** A copy of this lock with another period. */
   public ObjectLock with(Optional<Period> other) {
     return new ObjectLock(other, legalHold, daysAfter);
   }

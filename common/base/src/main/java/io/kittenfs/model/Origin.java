@@ -8,9 +8,9 @@ import java.util.Set;
  *
  * @param born the version at which it became the present value; 0 if that is its version now
  * @param storedBy names the token that stored it; empty if that is unknown
- * @param endedBy the same for the token that deleted or replaced it
- * @param twin the id of the next in a ring of versions that share their bytes; 0 for none
- * @param added who really sent a value of a backup
+ * @param endedBy names the token that deleted or replaced the value
+ * @param twin the id of the next version in a ring of versions that share their bytes; 0 for none
+ * @param added the request that restored the value from a backup
  * @param dates see {@link Metadata#stored} and {@link Metadata#written}
  */
 public record Origin(
@@ -22,22 +22,24 @@ public record Origin(
     long twin,
     Added added,
     Dates dates) {
-  /** That of all values of earlier releases. */
+  /** The origin of all values that earlier releases have stored. */
   public static final Origin NONE = new Origin(0, Set.of(), "", "");
 
-  /** What a value may be. */
+  /** A property of an entry in a history. */
   public enum Trait {
     /** A version with an id of its own, unlike the version {@code null}. */
     HAS_ID,
     /** No value, but the record of a deletion. */
     MARKER,
-    /** Undo has moved it here from the values that were kept or held. */
+    /** Undo has brought the value back from the values that were kept or held. */
     RESTORED,
-    /** A token with the right safe_write has deleted or replaced it. */
+    /** A token with the right safe_write has deleted or replaced the value. */
     HELD,
-    /** Its record has no bytes, because one of its twins has them. */
+    /** The version's record has no bytes, because one of its twins has them. */
     LINK,
-    /** A delete marker whose key was restored. It does not count in its bucket. */
+    /**
+     * A delete marker whose key was restored. It does not count towards the usage of its bucket.
+     */
     UNDONE
   }
 
@@ -71,17 +73,16 @@ public record Origin(
     traits = Sets.immutableEnumSet(traits);
   }
 
-  /** Names the token that has sent it to this cluster; empty if that is unknown. */
+  /** Names the token that has sent the value to this cluster; empty if that is unknown. */
   public String sender() {
     return added.equals(Added.NONE) ? storedBy : added.by();
   }
 
-  /** Whether it has this trait. */
   public boolean is(Trait trait) {
     return traits.contains(trait);
   }
 
-  /** The same with or without a trait. */
+  /** A copy with or without a trait. */
   public Origin with(Trait trait, boolean hasIt) {
     Set<Trait> one = Set.of(trait);
     return new Origin(
@@ -114,7 +115,7 @@ public record Origin(
     return new Origin(born, traits, by, endedBy, timeline, twin, request, dates);
   }
 
-  /** Sets its id, and the token that has ended it. */
+  /** Sets the id of the value, and the token that has deleted or replaced it. */
   public Origin withEnd(long id, String by) {
     return new Origin(id, traits, storedBy, by, timeline, twin, added, dates);
   }

@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * The key of a part of an upload: {@code .s3/ID/00001-N} for the first one. N puts it into the slot
- * of the target.
+ * The key of a part of an upload: {@code .s3/ID/00001-N} for the first one. N is chosen so that the
+ * key falls into the slot of the upload's target.
  *
  * @param upload the prefix of all its parts, {@code .s3/ID/}
  * @param number from 1
@@ -30,12 +30,15 @@ public record PartKey(String upload, int number) {
         : Optional.empty();
   }
 
-  /** The content type of a part. Its key does not name the bucket that it counts towards. */
+  /**
+   * The content type of a part. It names the bucket that the part counts towards, because the key
+   * does not.
+   */
   public static String typeFor(String bucket) {
     return TYPE + bucket;
   }
 
-  /** The bucket in such a type. Parts of earlier releases have none. */
+  /** The bucket in a content type from {@link #typeFor}. Parts of earlier releases have none. */
   public static Optional<String> bucketIn(String contentType) {
     return contentType.startsWith(TYPE)
         ? Optional.of(contentType.substring(TYPE.length())).filter(BucketName::isValid)
@@ -71,7 +74,10 @@ public record PartKey(String upload, int number) {
     return Key.of(prefix() + "~");
   }
 
-  /** The key in a slot. Takes about a thousand attempts, or a millisecond. */
+  /**
+   * Finds the N for which this part's key falls into a slot, and returns that key. Takes about a
+   * thousand attempts, or a millisecond.
+   */
   public Key in(int slot) {
     String prefix = prefix();
     return IntStream.iterate(0, i -> i + 1)

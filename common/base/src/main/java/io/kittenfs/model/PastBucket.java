@@ -30,8 +30,8 @@ public record PastBucket(String bucket, Instant time) {
   }
 
   /**
-   * The one that the first segment of a key or a prefix names, unless a bucket of an earlier
-   * release has that name.
+   * The past bucket that the first segment of a key or a prefix names. Looks only at the form of
+   * the name, which a real bucket of an earlier release may also have.
    */
   public static Optional<PastBucket> namedIn(String start) {
     int slash = start.indexOf('/');
@@ -49,12 +49,12 @@ public record PastBucket(String bucket, Instant time) {
     }
   }
 
-  /** Its own name. */
+  /** The name of this past bucket, with the time in it. */
   public String name() {
     return bucket + INFIX + TIME.format(time);
   }
 
-  /** A key or a prefix in it, as the bucket itself calls that. */
+  /** Translates a key or a prefix in this past bucket to the key or prefix in the real bucket. */
   public String source(String start) {
     return bucket + start.substring(start.indexOf('/'));
   }

@@ -30,10 +30,10 @@ import java.util.stream.Stream;
 /**
  * The settings of all buckets. Immutable.
  *
- * @param version rises with each change; also a time in milliseconds, so that it does so after a
- *     master has lost its disk
- * @param writeVersion that of the last change of the {@link WriteRules}; 0 if there was none
- * @param buckets those that have any, by the first segment of their keys
+ * @param version rises with each change; also a time in milliseconds, so that it still rises after
+ *     a master has lost its disk
+ * @param writeVersion the version of the last change of the {@link WriteRules}; 0 if there was none
+ * @param buckets the settings of each bucket that has any, by the first segment of their keys
  * @param deletions of buckets whose objects undo may still keep
  * @param policies the documents of the policies for users, by name
  */
@@ -44,11 +44,14 @@ public record PrefixRules(
     SettingChanges changes,
     Map<String, Deletion> deletions,
     Map<String, String> policies) {
-  /** Those of a new cluster. */
+  /** The settings of a new cluster. */
   public static final PrefixRules NONE =
       new PrefixRules(0, 0, ImmutableSortedMap.of(), SettingChanges.NONE, Map.of(), Map.of());
 
-  /** The janitors of the stores need some time, too. */
+  /**
+   * Extra time for which a deletion is remembered, because the stores need some time to remove the
+   * kept objects.
+   */
   private static final Duration REMOVAL_TIME = Duration.ofHours(1);
 
   /** The most former owners that all deletions name together. They take about 100 kB. */
@@ -60,12 +63,15 @@ public record PrefixRules(
    * @param owners who may use its history until then, beside admins. Version 1.2.0 recorded none
    */
   public record Deletion(Instant time, Instant keptUntil, FormerOwners owners) {
-    /** Takes null for no owners. */
+    /** Treats null as no owners. */
     public Deletion {
       owners = Objects.requireNonNullElse(owners, FormerOwners.NONE);
     }
 
-    /** The record of two buckets of one name. Undo cannot tell their objects apart. */
+    /**
+     * Merges the deletions of two buckets with the same name, because undo cannot tell their
+     * objects apart.
+     */
     Deletion and(Deletion later) {
       return new Deletion(
           later.time, Comparators.max(keptUntil, later.keptUntil), owners.within(later.owners));
@@ -81,7 +87,7 @@ public record PrefixRules(
     policies = ImmutableSortedMap.copyOf(policies);
   }
 
-  /** Earlier releases read the first three members. */
+  /** The JSON form of the rules. Earlier releases read only the first three members. */
   record Json(
       long version,
       PublicPrefixes open,
@@ -139,7 +145,10 @@ public record PrefixRules(
     return buckets.values().stream().flatMap(it -> it.expiries().stream()).toList();
   }
 
-  /** Settings by bucket: these public folders and lifecycle rules, and the rest of the others. */
+  /**
+   * Builds the settings of each bucket from the given public folders and lifecycle rules, and takes
+   * all further settings from {@code others}.
+   */
   public static NavigableMap<String, BucketSettings> byBucket(
       PublicPrefixes open, List<Expiry> expiries, Map<String, BucketSettings> others) {
     Set<String> opened = open.all().map(PrefixRules::top).collect(Collectors.toSet());
@@ -177,9 +186,10 @@ public record PrefixRules(
    *
    * @param inFilter whether an S3 client has put the prefix into a Filter, where it expects it
    *     again
-   * @param noncurrentDays the same for old versions, from when they were deleted or replaced
+   * @param noncurrentDays the days after which old versions are removed, counted from when they
+   *     were deleted or replaced
    * @param abortUploadsAfterDays see {@link BucketSettings#uploadDays}
-   * @param newerVersions so many old versions of a key stay all the same, the newest ones
+   * @param newerVersions how many of the newest old versions of a key stay regardless of their age
    * @param expiredMarkers whether it removes a delete marker that is the only version of its key
    */
   public record Expiry(
@@ -196,7 +206,7 @@ public record PrefixRules(
           int newerVersions,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
           boolean expiredMarkers) {
-    /** One that only deletes keys. */
+    /** A rule that only deletes keys. */
     public Expiry(String id, String prefix, int days, boolean enabled, boolean inFilter) {
       this(id, prefix, days, enabled, inFilter, 0, 0, 0, false);
     }
@@ -220,20 +230,20 @@ public record PrefixRules(
       return prefix.indexOf('/') == prefix.length() - 1;
     }
 
-    /** Whether earlier releases know all that it says. */
+    /** Whether this rule only deletes keys, which is all that earlier releases understand. */
     boolean onlyDeletes() {
       return noncurrentDays == 0 && abortUploadsAfterDays == 0 && !expiredMarkers;
     }
 
     /**
-     * When a value goes that was stored at this time: as in S3, at the midnight (UTC) after its
-     * days.
+     * When a value expires that was stored at this time: as in S3, at the first midnight (UTC)
+     * after the rule's days have passed.
      */
     public Instant dueFor(Instant modified) {
       return midnightAfter(modified, days);
     }
 
-    /** The same for an old version that was deleted or replaced at this time. */
+    /** As {@link #dueFor}, for an old version that was deleted or replaced at this time. */
     public Instant dueForOld(Instant ended) {
       return midnightAfter(ended, noncurrentDays);
     }
@@ -253,20 +263,23 @@ public record PrefixRules(
     return buckets.getOrDefault(name, BucketSettings.NONE);
   }
 
-  /** All public folders. Takes a look at each bucket; requests for keys use {@link #of}. */
+  /** All public folders. Scans all buckets; requests for keys use {@link #of}. */
   public PublicPrefixes open() {
     return PublicPrefixes.from(
         kind -> buckets.values().stream().flatMap(it -> kind.apply(it.open()).stream()).toList());
   }
 
-  /** The lifecycle rules that delete keys. Earlier releases would take 0 days for one. */
+  /**
+   * The lifecycle rules that delete keys. Rules with 0 days are left out, because earlier releases
+   * would take them for rules that delete.
+   */
   public List<Expiry> expiries() {
     return allRules().stream().filter(rule -> rule.days() > 0).toList();
   }
 
   /**
-   * What those two leave out, by bucket; earlier releases do not know it. It has all lifecycle
-   * rules of a bucket, or none.
+   * The settings that {@link #open} and {@link #expiries} leave out, by bucket; earlier releases do
+   * not know them. The result has all lifecycle rules of a bucket, or none.
    */
   public Map<String, BucketSettings> further() {
     Map<String, BucketSettings> rest =
@@ -298,7 +311,7 @@ public record PrefixRules(
   }
 
   /**
-   * Those rules as stores get them.
+   * The {@link #writeRules} as stores get them.
    *
    * @param queuesEvents whether the cluster has format 7. Before that, stores get no filters
    */
@@ -331,7 +344,7 @@ public record PrefixRules(
   }
 
   /**
-   * The rules after a change; these if it changes nothing.
+   * The rules after a change; this instance if nothing changes.
    *
    * @param keepDeleted for how long undo keeps objects
    * @param tokens as {@link FormerOwners#of} takes them
@@ -365,14 +378,14 @@ public record PrefixRules(
     return with(next, recent, now);
   }
 
-  /** The next version with these settings; this one if they are the same. */
+  /** The next version with these settings; this instance if they are unchanged. */
   public PrefixRules with(NavigableMap<String, BucketSettings> others, Instant now) {
     return with(others, deletions, now);
   }
 
   private PrefixRules with(
       NavigableMap<String, BucketSettings> others, Map<String, Deletion> deleted, Instant now) {
-    // Leaves room for the version that stores have.
+    // Rises by at least two, because storeVersion may add one.
     long next = Math.max(version + 2, now.toEpochMilli());
     PrefixRules after = new PrefixRules(next, writeVersion, others, changes, deleted, policies);
     if (after.buckets.equals(buckets) && deleted.equals(deletions)) {
@@ -387,7 +400,7 @@ public record PrefixRules(
         policies);
   }
 
-  /** The next version with these policies; this one if they are the same. */
+  /** The next version with these policies; this instance if they are unchanged. */
   public PrefixRules withPolicies(Map<String, String> others, Instant now) {
     return others.equals(policies)
         ? this

@@ -78,17 +78,20 @@ public enum ProblemType {
     return Ascii.toLowerCase(name()).replace('_', '-');
   }
 
-  /** Whether it is only a risk. Every other type needs a person, and fires an alert. */
+  /** Whether this type is only a risk. Every other type needs a person, and fires an alert. */
   public boolean isWarning() {
     return kind == Kind.WARNING;
   }
 
-  /** The same for a name, which may be from a later release. An unknown one is no warning. */
+  /**
+   * Whether the type with this name is a warning. An unknown name, which may be from a later
+   * release, is no warning.
+   */
   public static boolean isWarning(String wireName) {
     return Stream.of(values()).anyMatch(it -> it.isWarning() && it.wireName().equals(wireName));
   }
 
-  /** Whether a normal start, stop or election also causes it, for a few seconds. */
+  /** Whether a normal start, stop or election also causes this problem, for a few seconds. */
   public boolean isNormalForSeconds() {
     return kind == Kind.FAULT_IF_LASTING;
   }

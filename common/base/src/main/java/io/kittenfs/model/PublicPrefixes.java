@@ -17,11 +17,11 @@ import java.util.stream.Stream;
 /**
  * The prefixes of keys that need no token. Immutable.
  *
- * @param read anybody may read the values of these. One with {@link Stars} is a pattern for whole
- *     keys
+ * @param read anybody may read the values below these prefixes. An entry with {@link Stars} is a
+ *     pattern for whole keys
  * @param list anybody may list these
  * @param put anybody may store objects below these through S3, on nodes with {@code --minio}
- * @param delete likewise for deleting
+ * @param delete as {@code put}, for deleting objects
  */
 public record PublicPrefixes(
     List<String> read, List<String> list, List<String> put, List<String> delete) {
@@ -44,7 +44,7 @@ public record PublicPrefixes(
     this(read, list, List.of(), List.of());
   }
 
-  /** Makes each list from that of the same kind elsewhere. */
+  /** Builds each of the four lists with a function, which receives the accessor of that list. */
   public static PublicPrefixes from(
       Function<Function<PublicPrefixes, List<String>>, List<String>> each) {
     return new PublicPrefixes(
@@ -64,7 +64,10 @@ public record PublicPrefixes(
     return !put.isEmpty() || !delete.isEmpty();
   }
 
-  /** Patterns have a member of their own, which earlier releases ignore, and so keep closed. */
+  /**
+   * The JSON form. Patterns have a separate member: earlier releases ignore it, and so keep the
+   * matching keys private.
+   */
   record Json(
       List<String> read,
       List<String> list,
@@ -90,7 +93,7 @@ public record PublicPrefixes(
         json.delete());
   }
 
-  /** Those with a star. */
+  /** The entries of {@code read} that contain a star. */
   public List<String> patterns() {
     return read.stream().filter(it -> it.contains("*")).toList();
   }
@@ -101,7 +104,8 @@ public record PublicPrefixes(
         throw KittenException.invalid(
             "A public prefix begins with a folder other than .s3/, such as photos/. Nothing was changed.");
       }
-      // A bucket policy could not show it. The page of a folder would show its index.html.
+      // A bucket policy could not express these characters. With a pattern that ends in a slash,
+      // the page of a folder would show its index.html.
       if (CharMatcher.anyOf(forbidden).matchesAnyOf(prefix)
           || (prefix.contains("*") && prefix.endsWith("/"))
           || prefix.contains("${")) {
@@ -132,7 +136,7 @@ public record PublicPrefixes(
             .max(Comparator.comparing(String::length));
   }
 
-  /** Whether a pattern for more than a prefix may open keys with it. */
+  /** Whether a pattern that also reaches beyond a prefix may make keys with that prefix public. */
   public boolean hasPatternAround(String prefix) {
     return patterns().stream()
         .anyMatch(

@@ -15,7 +15,7 @@ import java.util.Optional;
  * The most that a bucket may hold. Immutable.
  *
  * @param bytes null, and not written, for any number
- * @param objects likewise
+ * @param objects null, and not written, for any number
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Quota(Long bytes, Long objects) {
@@ -48,12 +48,15 @@ public record Quota(Long bytes, Long objects) {
     return Objects.requireNonNullElse(bytes, UNLIMITED);
   }
 
-  /** The limit of objects, likewise. */
+  /** The limit of objects, which may be {@link #UNLIMITED}. */
   public long maxObjects() {
     return Objects.requireNonNullElse(objects, UNLIMITED);
   }
 
-  /** The limit of {@link Usage#overheadBytes}. The objects that it allows by number always fit. */
+  /**
+   * The limit of {@link Usage#overheadBytes}. It is always enough for the number of objects that
+   * the quota allows.
+   */
   public long maxOverhead() {
     return Longs.max(
         MIN_OVERHEAD,
@@ -61,7 +64,7 @@ public record Quota(Long bytes, Long objects) {
         objects == null ? 0 : LongMath.saturatedMultiply(objects, OVERHEAD_OF_OBJECT));
   }
 
-  /** The three limits. */
+  /** The limits of objects, bytes and overhead. */
   public Usage limits() {
     return Usage.of(maxObjects(), maxBytes()).withOverhead(maxOverhead());
   }
@@ -78,7 +81,7 @@ public record Quota(Long bytes, Long objects) {
   }
 
   /**
-   * Refuses a change that this does not allow.
+   * Refuses a change that this quota does not allow.
    *
    * @throws Refusal QUOTA_EXCEEDED, with the bucket, its use and its limit
    */
@@ -118,7 +121,10 @@ public record Quota(Long bytes, Long objects) {
     return allows(used.minus(limits()), growth);
   }
 
-  /** As {@link #require}, for a value that undo brings back. It advises no deletion. */
+  /**
+   * As {@link #require}, for a value that undo brings back. The message does not advise deleting
+   * anything.
+   */
   public void requireForUndo(String bucket, Usage used, Usage growth) {
     if (!allowsUndo(used, growth)) {
       throw new Refusal(
@@ -149,7 +155,10 @@ public record Quota(Long bytes, Long objects) {
             : "--quota-objects COUNT");
   }
 
-  /** Those that destroy something come last, and say what. */
+  /**
+   * The remedies for a full bucket. Remedies that destroy data come last, and name what they
+   * destroy.
+   */
   private static String remedies(String bucket, Usage used, String flag) {
     return "Raise the quota with `kittenfs bucket set %s %s`".formatted(bucket, flag)
         + (used.versions() > 0 ? "." : ", or delete objects.")

@@ -10,10 +10,10 @@ import java.util.List;
 /**
  * What a deletion removes of a key. Immutable.
  *
- * @param version for the kinds that remove one
+ * @param version the version to remove, for the kinds that remove a single one
  * @param since for {@link Kind#FOREVER} and {@link Kind#HELD}: values that were stored before this
  *     stay
- * @param bypassesGovernance whether a lock in that mode does not hold
+ * @param bypassesGovernance whether a lock in governance mode is overridden
  */
 public record Removal(Kind kind, VersionId version, Instant since, boolean bypassesGovernance) {
   private static final String BYPASS = " bypass";
@@ -24,17 +24,20 @@ public record Removal(Kind kind, VersionId version, Instant since, boolean bypas
   /** An ordinary deletion by S3. */
   public static final Removal MARK = of(Kind.MARK);
 
-  /** Of a key and all its history. */
+  /** The removal of a key and all its history. */
   public static final Removal FOREVER = of(Kind.FOREVER);
 
-  /** Of all held values of a key. */
+  /** The removal of all held values of a key. */
   public static final Removal HELD = of(Kind.HELD);
 
-  /** Which entries of a history go. */
+  /** Which entries of a history are removed. */
   public enum Kind {
     /** The present value, which goes into the history. */
     PRESENT,
-    /** The same, but a bucket with versions gets a delete marker even if there is no value. */
+    /**
+     * As {@link #PRESENT}, but a bucket with versions gets a delete marker even if there is no
+     * value.
+     */
     MARK,
     /** The present value and the history, for good. */
     FOREVER,
@@ -42,7 +45,7 @@ public record Removal(Kind kind, VersionId version, Instant since, boolean bypas
     HELD,
     /** One version, for good. If it is the newest, the next one takes its place. */
     VERSION,
-    /** The same, unless that would change which value the key has. */
+    /** As {@link #VERSION}, unless the removal would change which value the key has. */
     OLD_VERSION,
     /** One entry that a token has stored, whatever its lock. Only a worker may ask for this. */
     PURGE
@@ -52,27 +55,30 @@ public record Removal(Kind kind, VersionId version, Instant since, boolean bypas
     return new Removal(kind, VersionId.NULL, Instant.EPOCH, false);
   }
 
-  /** Of one version. Without versions, that of {@code null} is an ordinary deletion. */
+  /**
+   * The removal of one version. In a bucket without versions, removing the version {@code null} is
+   * an ordinary deletion.
+   */
   public static Removal ofVersion(VersionId id) {
     return new Removal(Kind.VERSION, id, Instant.EPOCH, false);
   }
 
-  /** Of a version that is not needed for the present value. */
+  /** The removal of a version that is not needed for the present value. */
   public static Removal ofOldVersion(VersionId id) {
     return new Removal(Kind.OLD_VERSION, id, Instant.EPOCH, false);
   }
 
-  /** Of an entry that the operator wants gone, locked or not. */
+  /** The removal of an entry that the operator wants gone, locked or not. */
   public static Removal purging(VersionId id) {
     return new Removal(Kind.PURGE, id, Instant.EPOCH, false);
   }
 
-  /** The same, but only of values that were stored from this time on. */
+  /** A copy that removes only values that were stored from this time on. */
   public Removal onlySince(Instant time) {
     return new Removal(kind, version, time, bypassesGovernance);
   }
 
-  /** The same, with or without a bypass of governance. */
+  /** A copy with or without a bypass of governance. */
   public Removal bypassing(boolean bypasses) {
     return new Removal(kind, version, since, bypasses);
   }

@@ -176,7 +176,7 @@ public record RepresentationFields(Map<String, String> values) {
     return with(MD5, digest.toString());
   }
 
-  /** The algorithm of the checksum that a PUT with these fields asks for. */
+  /** The algorithm of the checksum that a PUT with these fields asks the store to compute. */
   public Optional<String> wantedChecksum() {
     return Optional.ofNullable(values.get(S3_CHECKSUM)).filter(text -> !text.contains("="));
   }
@@ -222,7 +222,7 @@ public record RepresentationFields(Map<String, String> values) {
     return Optional.ofNullable(values.get(MD5));
   }
 
-  /** That MD5, or else that of its parts. */
+  /** The MD5 of the value, or else the MD5 of its parts. */
   public Optional<String> anyMd5() {
     return Optional.ofNullable(values.getOrDefault(MD5, values.get(PARTS_MD5)));
   }
@@ -232,7 +232,7 @@ public record RepresentationFields(Map<String, String> values) {
     return md5.indexOf('-') < 0 ? MD5 : PARTS_MD5;
   }
 
-  /** Whether an entity tag is that MD5 in quotes, as S3 clients send it. */
+  /** Whether an entity tag is the result of {@link #anyMd5} in quotes, as S3 clients send it. */
   public boolean isMd5Tag(String tag) {
     return anyMd5()
         .filter(hex -> tag.length() == hex.length() + 2 && tag.contains(hex))

@@ -18,11 +18,19 @@ import java.util.Set;
 public final class Setting<T> {
   /** What sets a setting apart from the ordinary ones. */
   enum Trait {
-    /** A token that may write the bucket may change it; other settings need the admin right. */
+    /**
+     * A token that may write the bucket may change the setting; other settings need the admin
+     * right.
+     */
     FOR_WRITERS,
-    /** It is part of the {@link WriteRules}, so a change waits until all stores have it. */
+    /**
+     * The setting is part of the {@link WriteRules}, so a change waits until all stores have it.
+     */
     OBEYED_BY_WRITES,
-    /** It is a list of prefixes, so any folder at the top can have it, and a restore joins two. */
+    /**
+     * The setting is a list of prefixes, so any top-level folder can have it, and a restore merges
+     * the saved list with the present one.
+     */
     OF_PREFIXES
   }
 
@@ -46,7 +54,7 @@ public final class Setting<T> {
       new Setting<>(
           "quota", "quota", "quota", new TypeReference<>() {}, Quota.NONE, Trait.OBEYED_BY_WRITES);
 
-  /** Without any, pages of all sites may send what is signed or public. */
+  /** The CORS rules. Without any, pages of all sites may send signed or public requests. */
   public static final Setting<List<CorsRule>> CORS =
       new Setting<>(
           "cors", "cors", "CORS rules", new TypeReference<>() {}, List.of(), Trait.FOR_WRITERS);
@@ -91,7 +99,7 @@ public final class Setting<T> {
           Trait.FOR_WRITERS,
           Trait.OBEYED_BY_WRITES);
 
-  /** In the order of their JSON. */
+  /** All settings, in the order in which JSON has them. */
   public static final ImmutableList<Setting<?>> ALL =
       ImmutableList.of(
           PUBLIC_FOLDERS,
@@ -105,7 +113,7 @@ public final class Setting<T> {
           PUBLIC_ACCESS_BLOCK,
           EVENTS);
 
-  /** Those that people change. */
+  /** The settings that users can change. */
   static final ImmutableList<Setting<?>> CHANGEABLE =
       ALL.stream()
           .filter(setting -> !setting.equals(RESTORED_GAPS))
@@ -149,7 +157,7 @@ public final class Setting<T> {
     return nameInChange;
   }
 
-  /** What messages call it. */
+  /** The name of this setting in messages. */
   public String label() {
     return label;
   }

@@ -48,7 +48,7 @@ public final class SettingsChange {
     this.scope = Objects.requireNonNull(scope, "scope");
   }
 
-  /** A change of nothing yet. */
+  /** An empty change of a bucket, to which settings can be added. */
   public static SettingsChange of(String bucket) {
     return new SettingsChange(bucket + "/");
   }
@@ -91,7 +91,10 @@ public final class SettingsChange {
             settings);
   }
 
-  /** Leaves out the settings that would make it wait for all stores, unless they are in use. */
+  /**
+   * Sets all changeable settings to their values in {@code next}. Leaves out settings that writes
+   * obey unless they are in use, because the change would then wait for all stores.
+   */
   @CanIgnoreReturnValue
   private SettingsChange setAll(BucketSettings next, BucketSettings inUse) {
     for (Setting<?> setting : Setting.CHANGEABLE) {
@@ -116,7 +119,7 @@ public final class SettingsChange {
     return this;
   }
 
-  /** Each limit may be null or {@link Quota#UNLIMITED}. */
+  /** Sets the quota. Each limit may be {@link Quota#UNLIMITED}, or null to leave it as it is. */
   @CanIgnoreReturnValue
   public SettingsChange quota(Long bytes, Long objects) {
     quotaBytes = bytes;
@@ -138,12 +141,12 @@ public final class SettingsChange {
     return set(Setting.LOCK, rule);
   }
 
-  /** Whether it replaces a setting. */
+  /** Whether this change replaces a setting. */
   public boolean concerns(Setting<?> setting) {
     return values.containsKey(setting);
   }
 
-  /** Notes the token that asks for it; empty if the sender needs none. */
+  /** Notes the token that asks for this change; empty if the sender needs none. */
   @CanIgnoreReturnValue
   public SettingsChange by(Optional<AccessToken> token) {
     byWriter = token.filter(it -> !it.has(AccessToken.Right.ADMIN)).isPresent();
@@ -157,7 +160,7 @@ public final class SettingsChange {
     return this;
   }
 
-  /** The prefix that it is about. */
+  /** The prefix to which this change applies. */
   public String scope() {
     return scope;
   }
@@ -171,23 +174,23 @@ public final class SettingsChange {
     return Boolean.TRUE.equals(byWriter);
   }
 
-  /** The rule for locks that it sets. */
+  /** The rule for locks that this change sets. */
   public Optional<LockRule> newLock() {
     return Optional.ofNullable((LockRule) values.get(Setting.LOCK));
   }
 
-  /** Whether it is about the {@link WriteRules}. */
+  /** Whether this change concerns the {@link WriteRules}. */
   public boolean concernsWrites() {
     return concernsQuota()
         || values.keySet().stream().anyMatch(it -> it.is(Setting.Trait.OBEYED_BY_WRITES));
   }
 
-  /** Whether it is about a quota. */
+  /** Whether this change concerns a quota. */
   public boolean concernsQuota() {
     return quotaBytes != null || quotaObjects != null;
   }
 
-  /** Whether it has a setting that only a folder with the name of a bucket can have. */
+  /** Whether this change has a setting that only a folder with the name of a bucket can have. */
   public boolean needsBucket() {
     return concernsQuota()
         || versionDays != null

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 /**
  * A stretch of time, in milliseconds since 1970. Immutable.
  *
- * @param to the first moment after it; {@link #OPEN} if it has not ended
+ * @param to the end, exclusive; {@link #OPEN} if the span has not ended
  */
 public record Span(long from, long to) {
   /** The end of a span that goes on: the last second of the year 9999. */

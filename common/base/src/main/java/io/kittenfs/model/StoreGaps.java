@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  *
  * @param founded when its cluster began; 0 if it is older than format 6
  * @param completeFrom before this, any key may have had a value that is gone without a gap
- * @param undoFrom likewise, for keys outside the buckets with versions
+ * @param undoFrom as {@code completeFrom}, for keys outside the buckets with versions
  * @param ofRecoveries from the last change of a surviving copy to its recovery; these concern all
  *     keys, whereas one of {@code gaps} without a prefix concerns no bucket
  */
@@ -29,7 +29,7 @@ public record StoreGaps(
     ofRecoveries = ofRecoveries == null ? List.of() : List.copyOf(ofRecoveries);
   }
 
-  /** Splits the list, so that each part fits into a request and a command. */
+  /** Splits the list of gaps, so that each part fits into a request and a command. */
   public List<StoreGaps> parts(int size) {
     return gaps.isEmpty()
         ? List.of(this)
@@ -49,8 +49,8 @@ public record StoreGaps(
   }
 
   /**
-   * All gaps of the keys with a prefix. The time before the cluster began is one, except as far as
-   * a restore has brought the history of their bucket.
+   * All gaps of the keys with a prefix. The time before the cluster began is a gap, except as far
+   * as a restore has brought the history of their bucket.
    */
   public List<Gap> below(String prefix, BucketSettings bucket) {
     List<Gap> beforeFounding =

@@ -15,7 +15,7 @@ public final class ThreadBudget {
   /** Threads that receive large bodies from clients, which may be slow. */
   public static final int CLIENT_BODIES = 64;
 
-  /** How many of those threads may wait for the signature in a form. */
+  /** How many of the {@link #CLIENT_BODIES} threads may wait for the signature in a form. */
   public static final int UNKNOWN_SENDERS = 16;
 
   /** Threads that receive large bodies forwarded by other nodes. */
@@ -27,7 +27,7 @@ public final class ThreadBudget {
   /** Threads that write a list over all workers. */
   public static final int LISTS = 16;
 
-  /** Threads that wait to become one of those. They hold no buffers. */
+  /** Threads that wait for one of the {@link #LISTS} places. They hold no buffers. */
   public static final int WAITING_LISTS = 192;
 
   /** Threads that wait for slots in the last step of their move. On a worker only. */

@@ -16,7 +16,10 @@ public record Timeline(List<Span> earlier, long since, Span lost, long expiringS
   /** The timeline of a value that was present once. */
   public static final Timeline PLAIN = new Timeline(List.of(), 0, Span.NONE, 0);
 
-  /** A value that comes back more often forgets its oldest spans. */
+  /**
+   * The most earlier spans that are kept. A value that is restored more often loses its oldest
+   * spans.
+   */
   public static final int MAX_SPANS = 32;
 
   /** Copies the list. */

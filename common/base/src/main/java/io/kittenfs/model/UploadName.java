@@ -9,8 +9,9 @@ import java.util.regex.Pattern;
  * The name of an unfinished upload in the index by target: the target, a mark, and the id. Names
  * are keys, so lists of them merge like any other.
  *
- * <p>A target is cut if it is too long for that, or has a character that sorts like a mark. Those
- * that are cut alike lie together, at the right place, but in the order of their ids.
+ * <p>A target is cut if it is too long for a key, or has a character that sorts like a mark.
+ * Targets that are cut to the same head lie together, at the right place, but in the order of their
+ * ids.
  *
  * @param head the target, or its start
  */
@@ -25,7 +26,9 @@ public record UploadName(String head, boolean isCut, String id) {
   private static final Pattern DESCRIPTION =
       Pattern.compile(Pattern.quote(PartKey.PREFIX) + "[0-9a-f]{32}");
 
-  /** The name of an upload. With an id that none has, it is a place between two names. */
+  /**
+   * The name of an upload. With an id that no upload has, the name is a position between two names.
+   */
   public static UploadName of(String target, String id) {
     int end = 0;
     int bytes = 0;
@@ -51,7 +54,10 @@ public record UploadName(String head, boolean isCut, String id) {
     return mark < 0 ? name.length() : mark;
   }
 
-  /** The id of the upload that a key describes, if it does. Its value is the target. */
+  /**
+   * The id of the upload that a key describes, if it does. The value of such a key is the upload's
+   * target.
+   */
   public static Optional<String> idIn(Key key) {
     return key.text().startsWith(PartKey.PREFIX) && DESCRIPTION.matcher(key.text()).matches()
         ? Optional.of(key.text().substring(PartKey.PREFIX.length()))

@@ -8,7 +8,8 @@ import java.util.function.LongBinaryOperator;
  * What a bucket holds, or a change of that. Immutable.
  *
  * @param objects all that count towards its quota, old versions and delete markers included
- * @param bytes likewise: those of its objects, and all other bytes here
+ * @param bytes all that count towards its quota: the bytes of its objects, held values, uploads and
+ *     old versions
  * @param heldBytes of values that the right safe_write has deleted or replaced
  * @param uploadBytes of the parts of unfinished uploads
  * @param versions how many of the objects are old versions or delete markers
@@ -26,17 +27,17 @@ public record Usage(
   /** Nothing. */
   public static final Usage ZERO = new Usage(0, 0, 0, 0);
 
-  /** That of a bucket without old versions. */
+  /** The usage of a bucket without old versions. */
   public Usage(long objects, long bytes, long heldBytes, long uploadBytes) {
     this(objects, bytes, heldBytes, uploadBytes, 0, 0, 0);
   }
 
-  /** That of one old version. */
+  /** The usage of one old version. */
   public static Usage ofVersion(long bytes) {
     return new Usage(1, bytes, 0, 0, 1, bytes, 0);
   }
 
-  /** That of objects with this many bytes together. */
+  /** The usage of objects with this many bytes together. */
   public static Usage of(long objects, long bytes) {
     return new Usage(objects, bytes, 0, 0);
   }
@@ -53,18 +54,18 @@ public record Usage(
         overheadBytes + other.overheadBytes);
   }
 
-  /** This without the other. */
+  /** This usage minus another. */
   public Usage minus(Usage other) {
     return plus(other.negated());
   }
 
-  /** The change that removes this. */
+  /** The change that removes this usage. */
   public Usage negated() {
     return new Usage(
         -objects, -bytes, -heldBytes, -uploadBytes, -versions, -versionBytes, -overheadBytes);
   }
 
-  /** This with another overhead. */
+  /** A copy with another overhead. */
   public Usage withOverhead(long other) {
     return new Usage(objects, bytes, heldBytes, uploadBytes, versions, versionBytes, other);
   }

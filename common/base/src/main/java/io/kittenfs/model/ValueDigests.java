@@ -7,8 +7,8 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * The 32 bytes by which a record checks its value. They are its SHA-256, except for a part of an
- * upload: its bytes are hashed with the whole value, so it has 28 zeros and a CRC-32C.
+ * The 32 bytes by which a record checks its value. They are the SHA-256 of the value. A part of an
+ * upload has 28 zeros and a CRC-32C instead, because its bytes are hashed with the whole value.
  */
 public final class ValueDigests {
   public static final int BYTES = 32;
@@ -21,7 +21,7 @@ public final class ValueDigests {
     return !Arrays.equals(digest.asBytes(), 0, ZEROS, new byte[ZEROS], 0, ZEROS);
   }
 
-  /** Begins a digest of one of the two kinds. */
+  /** Begins a SHA-256, or else a CRC-32C that is padded to 32 bytes. */
   public static MessageDigest begin(boolean isSha256) {
     return isSha256 ? Digests.of("SHA-256") : new Crc();
   }

@@ -7,9 +7,9 @@ import java.util.UUID;
 /** Where other machines may have the bytes of a new large value, so that nobody need send them. */
 public sealed interface ValueSource {
   /**
-   * A worker has kept them while its machine passed them on from a client.
+   * A worker has kept the bytes while its machine passed them on from a client.
    *
-   * @param name that of its file
+   * @param name the name of the worker's file
    */
   record Relayed(UUID worker, String name) implements ValueSource {
     public Relayed {
@@ -19,9 +19,9 @@ public sealed interface ValueSource {
   }
 
   /**
-   * They are a range of a stored value.
+   * The bytes are a range of a stored value.
    *
-   * @param sha256 that of this whole value, in hex
+   * @param sha256 the SHA-256 of the whole source value, in hex
    */
   record Copied(String key, String sha256, long offset, long length) implements ValueSource {
     public Copied {
@@ -32,14 +32,14 @@ public sealed interface ValueSource {
     }
   }
 
-  /** They are these files of the same store, one after the other. */
+  /** The bytes are these files of the same store, one after the other. */
   record Joined(List<Part> parts) implements ValueSource {
     public Joined {
       parts = List.copyOf(parts);
     }
 
     /**
-     * One of them.
+     * One of the joined files.
      *
      * @param digest in hex; see {@link ValueDigests}
      */

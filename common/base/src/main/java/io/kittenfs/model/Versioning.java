@@ -4,10 +4,13 @@ import io.kittenfs.text.WireName;
 
 /** Whether a bucket keeps versions. */
 public enum Versioning implements WireName {
-  /** It never did. */
+  /** The bucket has never kept versions. */
   OFF,
   /** Each value gets an id, and stays as a version when it is deleted or replaced. */
   ENABLED,
-  /** Its versions stay, but a new value is the version {@code null}, and replaces that one. */
+  /**
+   * Existing versions stay, but a new value becomes the version {@code null}, and replaces any
+   * earlier version {@code null}.
+   */
   SUSPENDED
 }

@@ -12,13 +12,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The settings of buckets that each write must obey. A view may be late, so every store has them in
- * its log. Immutable.
+ * The settings of buckets that each write must obey. A node's view of the cluster may be out of
+ * date, so every store has these rules in its log. Immutable.
  *
- * @param version rises with each change of them; 0 if there never were any
+ * @param version rises with each change of the rules; 0 if there never were any
  * @param quotas by bucket
  * @param versioning by bucket, unless it is off
- * @param locks likewise; these buckets have versions
+ * @param locks by bucket, unless object lock is off; these buckets have versions
  * @param events by bucket, if it has any; left out of the JSON otherwise
  */
 public record WriteRules(
@@ -36,7 +36,7 @@ public record WriteRules(
     events = Collections.unmodifiableSortedMap(new TreeMap<>(events));
   }
 
-  /** Without events. */
+  /** Rules without events. */
   public WriteRules(
       long version,
       SortedMap<String, Quota> quotas,
@@ -45,18 +45,18 @@ public record WriteRules(
     this(version, quotas, versioning, locks, new TreeMap<>());
   }
 
-  /** Without locks. */
+  /** Rules without locks and events. */
   public WriteRules(
       long version, SortedMap<String, Quota> quotas, SortedMap<String, Versioning> versioning) {
     this(version, quotas, versioning, new TreeMap<>());
   }
 
-  /** Only quotas. */
+  /** Rules with only quotas. */
   public WriteRules(long version, SortedMap<String, Quota> quotas) {
     this(version, quotas, new TreeMap<>());
   }
 
-  /** The same with other filters for events, under another version. */
+  /** A copy with other filters for events, under another version. */
   public WriteRules withEvents(long other, SortedMap<String, List<EventFilter>> filters) {
     return new WriteRules(other, quotas, versioning, locks, filters);
   }

@@ -40,7 +40,7 @@ public final class Job implements AutoCloseable {
     start(Duration.ZERO);
   }
 
-  /** The same after a delay. */
+  /** Runs the job for the first time after a delay. */
   public void start(Duration delay) {
     synchronized (queue) {
       isStarted = true;

@@ -34,7 +34,7 @@ public final class Mutex {
     }
   }
 
-  /** The same for a section with a result. */
+  /** As {@link #run}, for a section with a result. */
   public <R> R call(Supplier<R> section) {
     boolean isTaken = take();
     try {
@@ -44,7 +44,7 @@ public final class Mutex {
     }
   }
 
-  /** Returns false if this thread holds the lock already. */
+  /** Takes the lock; returns false if this thread holds it already. */
   private boolean take() {
     Thread self = Thread.currentThread();
     if (self.equals(holder.get())) {

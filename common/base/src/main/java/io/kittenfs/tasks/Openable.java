@@ -23,25 +23,25 @@ public class Openable<T extends Closeable> implements Closeable {
   /** Null while closed; changed under {@link #changing}. */
   private volatile T opened;
 
-  /** Opens it. */
+  /** Opens the part. */
   @FunctionalInterface
   public interface Opener<T> {
     /**
-     * Opens it.
+     * Opens the part.
      *
      * @throws IOException when that is not possible now
      */
     T open() throws IOException;
   }
 
-  /** One use of it. */
+  /** One use of the open part. */
   @FunctionalInterface
   public interface Use<T> {
-    /** Uses it; it stays open until this returns. */
+    /** Uses the part, which stays open until this returns. */
     void use(T opened) throws IOException;
   }
 
-  /** Creates it closed. */
+  /** Creates a holder whose part is still closed. */
   public Openable(Opener<T> opener, Scheduler scheduler) {
     this.opener = opener;
     this.scheduler = scheduler;
@@ -49,9 +49,9 @@ public class Openable<T extends Closeable> implements Closeable {
   }
 
   /**
-   * Uses it, if it is open.
+   * Uses the part, if it is open.
    *
-   * @return whether it was
+   * @return whether the part was open
    * @throws IOException what the use throws
    */
   public boolean use(Use<? super T> use) throws IOException {
@@ -67,7 +67,7 @@ public class Openable<T extends Closeable> implements Closeable {
     }
   }
 
-  /** Applies a function to it; empty while it is closed. */
+  /** Applies a function to the part; empty while it is closed. */
   public <R> Optional<R> ask(Function<? super T, R> question) {
     T lent = borrow();
     if (lent == null) {
@@ -80,12 +80,13 @@ public class Openable<T extends Closeable> implements Closeable {
     }
   }
 
-  /** Returns it and counts a use, or null. */
+  /** Returns the part and counts a use; null while the part is closed. */
   private T borrow() {
     if (opened == null) {
       return null;
     }
-    // Counted first: a thread that closes then sees this use, or this use sees it closed.
+    // Counted first: a thread that closes then sees this use, or this use sees that the part is
+    // closed.
     uses.incrementAndGet();
     T lent = opened;
     if (lent == null) {
@@ -105,13 +106,13 @@ public class Openable<T extends Closeable> implements Closeable {
     return uses.get();
   }
 
-  /** Whether it may be used. */
+  /** Whether the part is open for use. */
   public boolean isOpen() {
     return opened != null;
   }
 
   /**
-   * Opens it unless it is open.
+   * Opens the part unless it is open.
    *
    * @throws IOException as the opener does
    */
@@ -119,7 +120,7 @@ public class Openable<T extends Closeable> implements Closeable {
     changing.run(() -> opened = opened == null ? opener.open() : opened);
   }
 
-  /** Waits for running uses, then closes it. Idempotent. */
+  /** Waits for running uses, then closes the part. Idempotent. */
   @Override
   public void close() throws IOException {
     changing.run(this::closeWhenUnused);

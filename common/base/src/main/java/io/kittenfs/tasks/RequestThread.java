@@ -1,8 +1,8 @@
 package io.kittenfs.tasks;
 
 /**
- * A thread that may take the next request of a client. Others, such as that of a log, must not be
- * held by a client that sends fast.
+ * A thread that may take the next request of a client. Other threads, such as the thread of a log,
+ * must not be held by a client that sends fast.
  */
 public class RequestThread extends Thread {
   /**

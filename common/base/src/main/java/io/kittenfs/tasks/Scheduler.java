@@ -10,7 +10,7 @@ import java.util.concurrent.Executor;
  * simulation can run a node in virtual time. Thread-safe.
  */
 public interface Scheduler {
-  /** The limit of a wait that has none. */
+  /** The timeout for a wait without a limit. */
   Duration FOREVER = Duration.ofDays(36_500);
 
   /** An action that waits for its time. */
@@ -42,7 +42,7 @@ public interface Scheduler {
    */
   boolean await(CompletableFuture<?> event, Duration atMost) throws InterruptedException;
 
-  /** The same, but an interrupt only stays set. */
+  /** As {@link #await}, but an interrupt does not end the wait. The interrupt flag stays set. */
   default boolean awaitUninterruptibly(CompletableFuture<?> event, Duration atMost) {
     long end = nanoTime() + atMost.toNanos();
     boolean isInterrupted = false;
@@ -75,7 +75,7 @@ public interface Scheduler {
     boolean unused = await(new CompletableFuture<>(), time);
   }
 
-  /** The same, but an interrupt only stays set. */
+  /** As {@link #sleep}, but an interrupt does not end the wait. The interrupt flag stays set. */
   default void sleepUninterruptibly(Duration time) {
     boolean unused = awaitUninterruptibly(new CompletableFuture<>(), time);
   }

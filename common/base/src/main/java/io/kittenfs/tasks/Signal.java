@@ -38,7 +38,10 @@ public final class Signal {
     return true;
   }
 
-  /** The same without a limit; an interrupt only stays set. */
+  /**
+   * Waits without a time limit until a condition holds. An interrupt does not end the wait; the
+   * thread's interrupt flag stays set.
+   */
   public void awaitUninterruptibly(Scheduler scheduler, BooleanSupplier condition) {
     if (condition.getAsBoolean()) {
       return;

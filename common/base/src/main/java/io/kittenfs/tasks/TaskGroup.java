@@ -18,7 +18,7 @@ public final class TaskGroup implements AutoCloseable {
   private final Signal ended = new Signal();
 
   /**
-   * @param name that of its threads
+   * @param name the name of the tasks' threads
    */
   public TaskGroup(Scheduler scheduler, String name, int capacity) {
     this.scheduler = scheduler;

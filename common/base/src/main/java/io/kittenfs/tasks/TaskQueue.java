@@ -42,7 +42,7 @@ public final class TaskQueue implements AutoCloseable {
     }
   }
 
-  /** The same with a result, which fails if this is stopped. */
+  /** As {@link #execute}, for a task with a result. The future fails if this queue is stopped. */
   public synchronized <T> CompletableFuture<T> submit(Supplier<T> task) {
     return isStopped
         ? CompletableFuture.failedFuture(new RejectedExecutionException(name + " is stopped"))
@@ -89,7 +89,7 @@ public final class TaskQueue implements AutoCloseable {
     scheduler.join(ended);
   }
 
-  /** The same, but waits no longer than this. */
+  /** Stops, and waits for the last task until a timeout. */
   public void close(Duration timeout) {
     stop();
     if (!scheduler.awaitUninterruptibly(ended, timeout)) {

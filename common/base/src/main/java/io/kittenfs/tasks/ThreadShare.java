@@ -16,8 +16,8 @@ public final class ThreadShare implements Executor {
   private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
 
   /**
-   * @param threads all of them
-   * @param size how many of them this share may hold at a time
+   * @param threads the pool from which this share takes its threads
+   * @param size how many threads this share may hold at a time
    */
   public ThreadShare(Executor threads, int size) {
     this.threads = threads;

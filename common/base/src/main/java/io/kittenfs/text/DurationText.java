@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * 1y}. A month has no fixed length, so it is refused.
  */
 public final class DurationText {
-  /** For messages. */
+  /** Examples of valid durations, for messages. */
   public static final String EXAMPLES = "10min, 12h, 30d or 1y";
 
   private static final int MAX_LENGTH = 64;
@@ -24,7 +24,7 @@ public final class DurationText {
   private static final BigDecimal MAX_MILLIS =
       BigDecimal.valueOf(Duration.ofDays(999_999_999).toMillis());
 
-  /** The largest first. */
+  /** The units, the largest first. */
   private enum Unit {
     YEAR(Duration.ofDays(365), "y", "yr"),
     WEEK(Duration.ofDays(7), "w"),

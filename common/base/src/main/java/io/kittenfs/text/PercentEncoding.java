@@ -9,12 +9,12 @@ public final class PercentEncoding {
 
   private PercentEncoding() {}
 
-  /** Encodes slashes, too. */
+  /** Encodes a text, including its slashes. */
   public static String encode(String text) {
     return ALL.escape(text);
   }
 
-  /** Keeps slashes. */
+  /** Encodes a text, but keeps its slashes. */
   public static String encodePath(String text) {
     return BUT_SLASHES.escape(text);
   }

@@ -14,12 +14,12 @@ import java.util.regex.Pattern;
  * units with an i are powers of 1,024.
  */
 public final class SizeText {
-  /** For messages. */
+  /** Examples of valid sizes, for messages. */
   public static final String EXAMPLES = "1048576, 10g, 1.5TB or 2GiB";
 
   private static final String PREFIXES = "kmgtp";
 
-  /** Three digits after the separator could be thousands. */
+  /** Allows at most two digits after the separator, because three could be meant as thousands. */
   private static final Pattern SIZE =
       Pattern.compile(
           "([0-9]{1,18})([.,][0-9]{1,2})?\\s*(?:([" + PREFIXES + "])(i?))?(?:b|bytes?)?");

@@ -29,10 +29,10 @@ import java.util.regex.Pattern;
  * The reader of times: {@code yesterday}, {@code Tuesday 14:00}, {@code 2026-12-30 14:00}, {@code
  * 2d ago}, or RFC 3339. A day alone means its start, and a weekday the latest one.
  *
- * @param now its zone is that of a time which names none
+ * @param now the present time; its zone applies to a text that names no zone
  */
 public record TimeText(ZonedDateTime now) {
-  /** For messages. */
+  /** Examples of valid times, for messages. */
   public static final String EXAMPLES = "yesterday, Tuesday, '2026-12-30 14:00' or '2d ago'";
 
   private static final int MAX_LENGTH = 64;
@@ -52,13 +52,13 @@ public record TimeText(ZonedDateTime now) {
         .withResolverStyle(ResolverStyle.STRICT);
   }
 
-  /** How long ago a text says. A plain number is seconds. */
+  /** Parses a duration such as {@code 2d ago}. A plain number is seconds. */
   public static Optional<Duration> ago(String text) {
     String span = text.strip().replaceFirst("(?i)\\s+ago$", "");
     return DurationText.parse(span.matches("[0-9]+") ? span + "s" : span);
   }
 
-  /** Refuses with INVALID_REQUEST what is no time, or could be several. */
+  /** Parses a time. Throws INVALID_REQUEST if the text is not a time, or is ambiguous. */
   public Instant parse(String text) {
     try {
       return ago(text).map(now.toInstant()::minus).orElseGet(() -> exact(text));
@@ -106,7 +106,7 @@ public record TimeText(ZonedDateTime now) {
     return past(text, time.toInstant(offsets.get(0)));
   }
 
-  /** Who writes a time that is still to come means another day. */
+  /** Refuses a time in the future, because the user must have meant another day. */
   private Instant past(String text, Instant time) {
     if (time.isAfter(now.toInstant())) {
       throw KittenException.invalid(
@@ -133,7 +133,7 @@ public record TimeText(ZonedDateTime now) {
     };
   }
 
-  /** In a form that leaves no doubt, and that {@link #parse} reads. */
+  /** Formats a time in an unambiguous form that {@link #parse} reads. */
   public String describe(Instant time) {
     return IN_FULL.format(time.atZone(now.getZone()));
   }

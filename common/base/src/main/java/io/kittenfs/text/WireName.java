@@ -12,7 +12,7 @@ public interface WireName {
     return of((Enum<?>) this);
   }
 
-  /** The same for any enum. */
+  /** The name of any enum constant in lower case. */
   static String of(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT);
   }

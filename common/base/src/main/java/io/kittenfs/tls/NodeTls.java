@@ -50,14 +50,14 @@ public final class NodeTls implements Closeable {
     }
   }
 
-  /** The same with a scheduler of its own. */
+  /** Reads the files, and checks them for changes with a separate scheduler. */
   public NodeTls(TlsFiles files) {
     this(files, new SystemScheduler());
   }
 
   private Supplier<X509ExtendedTrustManager> trusted(Optional<Path> file) {
     if (file.isEmpty() && certificate.isEmpty()) {
-      // Reading them takes long, and most nodes without TLS never need them.
+      // Reading Java's default authorities takes long, and most nodes without TLS never need them.
       return Suppliers.memoize(TrustManagerUtils::createTrustManagerWithJdkTrustedCertificates);
     }
     if (file.isEmpty()) {
@@ -94,8 +94,8 @@ public final class NodeTls implements Closeable {
   }
 
   /**
-   * The certificates that end soon, among those of this node's chain and the authorities in its own
-   * list on which that depends. Empty without a certificate.
+   * The certificates that end soon, among this node's chain and the authorities in its own list on
+   * which that chain depends. Empty without a certificate.
    */
   public List<CertificateEnd> endingSoon(Instant now) {
     return trust.endingSoon(now).stream()

@@ -71,7 +71,7 @@ final class OwnCertificate {
   }
 
   /**
-   * Whether it names this host, as clients require.
+   * Whether the certificate names this host, as clients require.
    *
    * @param host as in a URL
    */

@@ -29,10 +29,10 @@ final class TrustedCertificates {
   /** The node's certificate, followed by its chain. */
   private List<X509Certificate> chain = List.of();
 
-  /** The authorities on which that chain depends. */
+  /** The authorities on which the node's chain depends. */
   private List<X509Certificate> signers = List.of();
 
-  /** Follows all later changes. */
+  /** The trust manager, which reflects all later changes of the certificates. */
   X509ExtendedTrustManager manager() {
     return manager.get();
   }
@@ -51,7 +51,10 @@ final class TrustedCertificates {
     update();
   }
 
-  /** One manager for all, so that a refusal has its usual cause. */
+  /**
+   * Puts the authorities and the node's certificate into one trust manager, so that a refused
+   * certificate fails with its usual cause.
+   */
   private void update() {
     List<X509Certificate> all = new ArrayList<>(authorities);
     chain.stream().findFirst().ifPresent(all::add);
@@ -59,7 +62,10 @@ final class TrustedCertificates {
     signers = findSigners();
   }
 
-  /** Of several editions of one authority, a connection needs only the one that ends last. */
+  /**
+   * Finds the authorities on which the node's chain depends. Of several certificates of one
+   * authority, a connection needs only the one that expires last.
+   */
   private List<X509Certificate> findSigners() {
     List<X509Certificate> needed = new ArrayList<>(chain);
     for (int next = 0; next < needed.size(); next++) {

@@ -9,7 +9,7 @@ package io.kittenfs.wire;
  * @param bytes the size of its files
  */
 public record CacheStats(long hits, long misses, long hitBytes, long bytes) {
-  /** Of no cache. */
+  /** The figures of a node without a cache. */
   public static final CacheStats NONE = new CacheStats(0, 0, 0, 0);
 
   /** The sum of both. */

@@ -4,8 +4,8 @@ import io.kittenfs.text.WireName;
 import java.util.Objects;
 
 /**
- * What keeps a worker from using its disk. Each worker reports those of its whole process, since
- * the worker of a bad disk may not run. Immutable.
+ * What keeps a worker from using its disk. Each worker reports the faults of all disks in its
+ * process, since the worker of a bad disk may not run. Immutable.
  *
  * @param worker its index; null if it has none
  * @param directory as the operator has named it
@@ -52,7 +52,7 @@ public record DiskFault(
       return text;
     }
 
-    /** Whether deleting helps. */
+    /** Whether deleting data helps. */
     public boolean lacksRoom() {
       return this == FULL || this == NO_INODES;
     }

@@ -15,7 +15,7 @@ import java.util.List;
  * @param nearlyFull whether the worker will soon refuse writes; not written when false
  * @param corrupt the number of values on the disk that are damaged and have no other copy; not
  *     written when it is 0
- * @param full whether the worker refuses writes because of that; not written when false
+ * @param full whether the worker refuses writes for lack of space; not written when false
  * @param failed whether a store refuses writes until the worker restarts, because an earlier one
  *     failed; not written when false
  * @param use what takes the space; null, and not written, if the worker does not report it

@@ -10,7 +10,7 @@ import java.util.List;
  * @param events by queue, the oldest first
  * @param waiting the number of all events in the slots that were read
  * @param slots how many slots were read; one that is about to leave is not
- * @param writeVersion that of the {@link io.kittenfs.model.WriteRules} that the store obeys
+ * @param writeVersion the version of the {@link io.kittenfs.model.WriteRules} that the store obeys
  */
 public record EventPage(List<Entry> events, long waiting, int slots, long writeVersion) {
   /**

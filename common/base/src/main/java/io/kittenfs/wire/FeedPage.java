@@ -8,8 +8,9 @@ import java.util.List;
  *
  * @param changes the present state of changed keys
  * @param cursor with new positions for the slots of this group
- * @param served the slots for which this is all, unless there is {@code more}
- * @param gone whether changes after the cursor are no longer known; then nothing else counts
+ * @param served the slots whose changes are complete in this page, unless there is {@code more}
+ * @param gone whether changes after the cursor are no longer known; the other components are then
+ *     meaningless
  */
 public record FeedPage(
     List<ListedKey> changes,

@@ -3,20 +3,20 @@ package io.kittenfs.wire;
 /**
  * How far a consumer has read the changes of one slot.
  *
- * @param version it has all changes up to this one, but for its backlog; {@link #NONE} until the
- *     owner has named one
- * @param backlog it lacks changes above this version, which only a walk over all names finds; 0 if
- *     it lacks all present keys; {@link #NONE} without a backlog
+ * @param version the consumer has all changes up to this version, except for its backlog; {@link
+ *     #NONE} until the owner has named one
+ * @param backlog the consumer lacks changes above this version, which only a walk over all names
+ *     finds; 0 if it lacks all present keys; {@link #NONE} without a backlog
  * @param after the last name of that walk; empty text before the first
  */
 public record FeedPosition(long version, long backlog, String after) {
   /** No version. */
   public static final long NONE = -1;
 
-  /** Of a consumer that wants changes from now on. */
+  /** The position of a consumer that wants changes from now on. */
   public static final FeedPosition NOW = at(NONE);
 
-  /** Of one that also wants all present keys. */
+  /** The position of a consumer that wants all present keys, and the changes from now on. */
   public static final FeedPosition START = new FeedPosition(NONE, 0, "");
 
   /** A position without a backlog. */
@@ -32,12 +32,12 @@ public record FeedPosition(long version, long backlog, String after) {
     return backlog != NONE;
   }
 
-  /** The same with another version. */
+  /** A copy with another version. */
   public FeedPosition reaching(long later) {
     return new FeedPosition(later, backlog, after);
   }
 
-  /** The version above which it needs the marks of deleted keys. */
+  /** The version above which the consumer needs the marks of deleted keys. */
   public long oldest() {
     return backlog > 0 ? backlog : version;
   }

@@ -15,7 +15,8 @@ import java.util.List;
  * @param locked how many stay because of a lock
  * @param notKept how many of the deleted keys hold an earlier value
  * @param olderHeld how many of the restored keys hold an older value than the one that came back
- * @param gaps those at the time that was asked for, in which further keys may have existed
+ * @param gaps the gaps of the history at the time that was asked for, in which further keys may
+ *     have existed
  * @param deleted null unless keys are deleted
  * @param restored null unless keys are restored
  * @param newlyLocked null unless keys are locked

@@ -7,6 +7,6 @@ import java.util.List;
 /**
  * What the histories of one group lack.
  *
- * @param slots those that the group owns
+ * @param slots the slots that the group owns
  */
 public record GapsPage(StoreGaps gaps, List<SlotRange> slots) {}

@@ -64,7 +64,7 @@ public record GroupRecovery(
     }
   }
 
-  /** The same after the recovery. */
+  /** A copy of this record that is marked as recovered. */
   public GroupRecovery done() {
     return new GroupRecovery(group, worker, lost, slots, copy, true);
   }

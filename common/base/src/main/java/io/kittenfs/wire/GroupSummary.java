@@ -36,9 +36,9 @@ public record GroupSummary(
 
   /** The role of a member in its group. */
   public enum Role implements WireName {
-    /** It answers requests. */
+    /** The member answers the group's requests. */
     LEADER,
-    /** It has a copy. */
+    /** The member has a copy, and follows the leader. */
     FOLLOWER;
   }
 

@@ -56,7 +56,7 @@ import java.util.stream.Stream;
  * @param zone the name of what fails together with the worker; null, and not written, for its host
  * @param reach which other members of its groups the worker can call; null, and not written,
  *     without such members, and from workers that do not report it
- * @param endingCertificates those that end soon; not written when there is none
+ * @param endingCertificates the certificates that end soon; not written when there is none
  */
 public record Heartbeat(
     UUID uuid,

@@ -13,7 +13,8 @@ import java.util.Optional;
 /**
  * A page of {@code /kv:versions}: a {@link VersionPage}, and what only some requests get.
  *
- * @param gaps those at the time that was asked for, or all beside the details; otherwise null
+ * @param gaps the gaps of the history at the time that was asked for, or all gaps if details were
+ *     asked for; otherwise null
  * @param details one for each of the versions; null unless they were asked for
  */
 public record HistoryPage(
@@ -34,7 +35,10 @@ public record HistoryPage(
     return new VersionPage(versions, prefixes, next, nextVersion).following();
   }
 
-  /** The gaps. A node of 1.1.0 sends none, and then all of the past may have some. */
+  /**
+   * The gaps of the history below a prefix. A node of 1.1.0 sends none; all of the past then counts
+   * as a gap.
+   */
   public List<Gap> gapsBelow(String prefix) {
     return gaps != null ? gaps : StoreGaps.UNKNOWN.below(prefix, BucketSettings.NONE);
   }

@@ -38,10 +38,12 @@ public final class KvProtocol {
   /** Parameter of a read that any copy may answer: how old the answer may be. */
   public static final String MAX_STALE = "max_stale";
 
-  /** Header field of the response to such a read: the index of the worker whose copy answered. */
+  /** Header field of the response to a stale read: the index of the worker whose copy answered. */
   public static final String COPY = "Kitten-Copy";
 
-  /** Header field of the response to such a read: how old it is at most, in milliseconds. */
+  /**
+   * Header field of the response to a stale read: how old the answer is at most, in milliseconds.
+   */
   public static final String STALENESS = "Kitten-Staleness-Ms";
 
   /** Header field of a write by which a repeated request is recognised. */
@@ -92,10 +94,13 @@ public final class KvProtocol {
   /** The path of the feed of changes. */
   public static final String CHANGES = "/kv:changes";
 
-  /** In a read of another node: asks the owner to leave out the bytes of a large value. */
+  /**
+   * Header field of a read from another node: asks the owner to leave out the bytes of a large
+   * value.
+   */
   public static final String OMIT_LARGE = "Kitten-Omit-Large";
 
-  /** In the answer to that: how many bytes were left out. */
+  /** Header field of the response to {@link #OMIT_LARGE}: how many bytes were left out. */
   public static final String OMITTED = "Kitten-Omitted";
 
   /** The path of the histories of keys. */
@@ -113,7 +118,7 @@ public final class KvProtocol {
   /** Header field of a response with the id of the version that was read, stored or removed. */
   public static final String VERSION_ID = "Kitten-Version";
 
-  /** Header field between nodes: that version is a delete marker. */
+  /** Header field between nodes: the version in {@link #VERSION_ID} is a delete marker. */
   public static final String MARKER = "Kitten-Delete-Marker";
 
   /** Header field between nodes: names the token that a write comes from. */
@@ -131,7 +136,7 @@ public final class KvProtocol {
   /** Parameter between nodes with the change of a lock. */
   public static final String LOCK = "lock";
 
-  /** Beside it: whether a period in the mode governance does not hold. */
+  /** Parameter beside {@link #LOCK}: whether a period in governance mode is overridden. */
   public static final String BYPASS = "bypass";
 
   /** Header field between nodes: asks for a {@code 102 Processing} as a sign of progress. */

@@ -57,7 +57,7 @@ public final class ListedKey {
     return key;
   }
 
-  /** Whether it is such a beginning. */
+  /** Whether this entry is the common beginning of several keys. */
   public boolean isPrefix() {
     return isPrefix;
   }
@@ -81,7 +81,10 @@ public final class ListedKey {
     return of(metadata, false);
   }
 
-  /** The same, with the id of the version null if its bucket has versions. */
+  /**
+   * A key with its present value. If its bucket has versions, the entry has an id even for the
+   * version {@code null}.
+   */
   public static ListedKey of(Metadata metadata, boolean hasVersions) {
     return new ListedKey(
         metadata.key(), false, null, entryOf(metadata, null, hasVersions || metadata.hasId()));

@@ -26,12 +26,12 @@ public record Masters(List<String> urls, String acting, UUID group, boolean elec
             .toList();
   }
 
-  /** The same with another acting master. */
+  /** A copy with another acting master. */
   public Masters withActing(String url) {
     return new Masters(urls, url, group, elected);
   }
 
-  /** The same with the registry in another group; null for none. */
+  /** A copy with the registry in another group; null for none. */
   public Masters withGroup(UUID other) {
     return new Masters(urls, acting, other, elected || other != null);
   }

@@ -18,7 +18,7 @@ import java.util.Objects;
  *
  * @param sequence grows with each change of the key; a version
  * @param value null for a removal
- * @param fields those of the value
+ * @param fields the header fields of the value
  * @param version the id of the value or of the delete marker; null without one
  * @param author as in the history; empty text if that is unknown
  * @param date null if the sequence tells the time
@@ -32,7 +32,7 @@ public record ObjectChange(
     String version,
     String author,
     Instant date) {
-  /** Refuses the entries of a plain feed. */
+  /** Requires an author, so that an entry of a plain feed is not mistaken for an object change. */
   public ObjectChange {
     Objects.requireNonNull(author, "author");
   }
@@ -49,7 +49,7 @@ public record ObjectChange(
         date);
   }
 
-  /** When it happened. */
+  /** When the change happened. */
   public Instant happenedAt() {
     return date == null ? Metadata.timeOf(sequence) : date;
   }
@@ -63,7 +63,7 @@ public record ObjectChange(
     }
   }
 
-  /** This as an entry of a page. */
+  /** This change as an entry of a page. */
   public ListedKey listed() {
     return new ListedKey(Key.of(key), WireJson.text(this));
   }

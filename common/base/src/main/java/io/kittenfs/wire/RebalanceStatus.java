@@ -77,7 +77,10 @@ public record RebalanceStatus(
     IDLE,
     /** Slots are moving, or will move. */
     RUNNING,
-    /** It was stopped by a request. It stays stopped until it is started, or the workers change. */
+    /**
+     * The rebalance was stopped by a request. It stays stopped until it is started, or the workers
+     * change.
+     */
     STOPPED;
   }
 }

@@ -34,7 +34,7 @@ public final class Releases {
   }
 
   /**
-   * The refusal of such a node, with both ways to upgrade.
+   * The refusal of a node that is too old, with both ways to upgrade.
    *
    * @param node the subject of the message, such as "The node at URL"
    */
@@ -54,7 +54,10 @@ public final class Releases {
         "This needs the same release on all machines, and not all have reported it. Upgrade those that kittenfs status names, and start those that are down. Nothing was changed.");
   }
 
-  /** The same refusal by a master, which knows the workers that have not reported that format. */
+  /**
+   * As {@link #notUpgraded()}, for a master, which can name the workers that have not reported the
+   * format.
+   */
   public static Refusal notUpgraded(List<Member> workers) {
     return new Refusal(
         ErrorCode.CONFLICT,

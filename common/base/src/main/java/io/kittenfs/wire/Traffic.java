@@ -6,8 +6,8 @@ import java.util.List;
 /**
  * The requests of clients for keys that a node answered. Immutable.
  *
- * @param reads how many read
- * @param writes how many wrote
+ * @param reads the number of reads
+ * @param writes the number of writes
  * @param failures how many of both failed because of this cluster, with a status from 500 on
  * @param times how many of both took how long: a count for each bucket of the histogram of
  *     durations in the metrics

@@ -16,11 +16,11 @@ import java.util.TreeMap;
 /**
  * What buckets hold in one group or in several, from some name on. Immutable.
  *
- * @param buckets those that hold anything
+ * @param buckets the usage of each bucket that holds anything
  * @param next the name from which to ask for more; null after the last
  * @param reserved for writes that are under way, in the bucket with the name that was asked from
  * @param receiving the bytes of the bodies that are arriving for that bucket
- * @param slots those that the groups own
+ * @param slots the slots that the groups own
  * @param writeVersion the oldest version of the {@link io.kittenfs.model.WriteRules} that they obey
  * @param counted false while a group still counts what it had before, so the figures are too low
  */
@@ -69,7 +69,7 @@ public record UsagePage(
         pages.stream().allMatch(UsagePage::counted));
   }
 
-  /** What a bucket holds that this page reaches. */
+  /** The usage of a bucket, which must be within the range of this page. */
   public Usage of(String bucket) {
     return buckets.getOrDefault(bucket, Usage.ZERO);
   }

@@ -12,7 +12,7 @@ import io.kittenfs.model.Metadata;
  * @param etag the entity tag that the part must have, with quotes
  */
 public record ValuePart(String key, String etag) {
-  /** That value as a part. */
+  /** The part that refers to a stored value. */
   public static ValuePart of(Metadata value) {
     return new ValuePart(value.key().text(), value.etag());
   }
@@ -24,7 +24,7 @@ public record ValuePart(String key, String etag) {
     }
   }
 
-  /** The refusal, with UNAVAILABLE, to join it. */
+  /** The UNAVAILABLE error for a part that has changed or is gone. */
   public KittenException changed() {
     return new KittenException(
         ErrorCode.UNAVAILABLE,

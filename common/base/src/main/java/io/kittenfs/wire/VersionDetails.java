@@ -19,7 +19,7 @@ import java.util.Map;
  * null is not written, and stands for nothing.
  *
  * @param origin without the names of tokens
- * @param fields those of {@link #CHANGING} that it has
+ * @param fields the fields of {@link #CHANGING} that the entry has
  * @param lost as {@link io.kittenfs.model.Timeline#lost}
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
@@ -29,7 +29,7 @@ public record VersionDetails(
   public static final ImmutableSet<String> CHANGING =
       ImmutableSet.of(RepresentationFields.LOCK, RepresentationFields.TAGS);
 
-  /** For most entries. */
+  /** No details, as for most entries. */
   public static final VersionDetails NONE = new VersionDetails(null, null, null, null);
 
   /** Copies the map. */
@@ -42,7 +42,7 @@ public record VersionDetails(
     return new VersionDetails(origin, fields, lost, null);
   }
 
-  /** The same for a reader who may not see tags. It learns only that there are some. */
+  /** A copy for a reader who may not see tags. The reader learns only that there are some. */
   public VersionDetails withoutTags() {
     Map<String, String> shown = new HashMap<>(fields);
     if (shown.remove(RepresentationFields.TAGS) != null) {

@@ -22,7 +22,7 @@ public record VersionsOfKey(
     List<VersionEntry> versions,
     boolean more,
     @JsonInclude(JsonInclude.Include.NON_NULL) Map<String, VersionDetails> details) {
-  /** Reads that of a listed key. */
+  /** Parses the history in an entry of a page. */
   public static VersionsOfKey of(ListedKey listed) {
     try {
       return WireJson.read(listed.json().getBytes(StandardCharsets.UTF_8), VersionsOfKey.class);
@@ -32,7 +32,7 @@ public record VersionsOfKey(
     }
   }
 
-  /** This as an entry of a page. */
+  /** This history as an entry of a page. */
   public ListedKey listed() {
     return new ListedKey(Key.of(key), WireJson.text(this));
   }

@@ -23,19 +23,19 @@ import java.util.regex.Pattern;
  * @param name its Sid, or its number
  */
 public record PolicyStatement(String name, JsonNode json) {
-  /** How each resource begins. */
+  /** The prefix of each resource. */
   public static final String ARN = "arn:aws:s3:::";
 
-  /** The version of the language. */
+  /** The version of AWS's policy language. */
   public static final String VERSION = "2012-10-17";
 
-  /** The key of the only condition. */
+  /** The only condition key that is supported. */
   public static final String PREFIX = "s3:prefix";
 
-  /** The longest document. */
+  /** The maximum size of a policy document. */
   public static final int MAX_BYTES = 20 << 10;
 
-  /** Stands for the character in it. */
+  /** An escape sequence that stands for a literal star, question mark or dollar sign. */
   private static final Pattern ESCAPE = Pattern.compile("\\$\\{([*?$])}");
 
   /** The statements of a document. */
@@ -89,7 +89,7 @@ public record PolicyStatement(String name, JsonNode json) {
     return texts(json.path("Action"));
   }
 
-  /** The actions that one of those stands for. */
+  /** The actions that match an action name in a policy, which may contain stars. */
   public static Set<Action> meaning(String pattern) {
     return Action.all(
         action -> Stars.match(Ascii.toLowerCase(pattern), Ascii.toLowerCase(action.text())));
@@ -114,7 +114,7 @@ public record PolicyStatement(String name, JsonNode json) {
     return !condition.isMissingNode() && !(condition.isObject() && condition.isEmpty());
   }
 
-  /** The lists of a bucket that its condition allows. */
+  /** The grants for listing a bucket that this statement's condition allows. */
   public List<Grant> lists(String bucket, Set<Action> actions) {
     JsonNode condition = json.path("Condition");
     requireOnly(condition, "StringEquals", "StringLike");
@@ -171,12 +171,12 @@ public record PolicyStatement(String name, JsonNode json) {
     return all.stream().map(JsonNode::asText).toList();
   }
 
-  /** A refusal that names it. */
+  /** The refusal of a malformed statement, with the name of this statement. */
   public Refusal malformed(String message) {
     return new Refusal(ErrorCode.INVALID_REQUEST, message + end());
   }
 
-  /** A refusal that names it, and what KittenFS cannot obey. */
+  /** The refusal of a feature that KittenFS does not support, with the name of this statement. */
   public Refusal unsupported(String what) {
     return new Refusal(
         ErrorCode.NOT_IMPLEMENTED, "KittenFS does not support a policy with " + what + end());

@@ -14,11 +14,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * Works out what the tokens of one moment may do, from their accounts and their parents.
- * Thread-safe.
+ * Computes the effective grants for a snapshot of the tokens, from their accounts and their
+ * parents. Thread-safe.
  */
 public final class TokenResolver {
-  /** The longest line of parents. A rotation may add one. */
+  /** The longest chain of parents. A rotation may add one. */
   public static final int MAX_PARENTS = 4;
 
   private final Map<String, AccessToken> byId = new HashMap<>();
@@ -26,7 +26,7 @@ public final class TokenResolver {
   private final Map<String, Optional<AccessToken>> resolved = new ConcurrentHashMap<>();
 
   /**
-   * @param tokens as they are stored, with that of the root user
+   * @param tokens the stored tokens, and the token of the root user
    */
   public TokenResolver(Stream<AccessToken> tokens, PrefixRules rules) {
     tokens
@@ -35,7 +35,10 @@ public final class TokenResolver {
     this.rules = rules;
   }
 
-  /** Empty if the token or a parent is deleted or disabled. It may have expired. */
+  /**
+   * The token with its effective grants; empty if it or a parent is deleted or disabled. The result
+   * may have expired.
+   */
   public Optional<AccessToken> withId(String id) {
     return byId.containsKey(id)
         ? resolved.computeIfAbsent(id, any -> resolve(id, MAX_PARENTS + 1))
@@ -67,7 +70,8 @@ public final class TokenResolver {
           ? token.grants()
           : UserPolicy.grantsOf(token, rules);
     } catch (KittenException e) {
-      // A restore has brought a token without its policy, for example.
+      // The token's policies cannot be compiled, for example after a restore of the token without
+      // its policy.
       return Grants.NONE;
     }
   }

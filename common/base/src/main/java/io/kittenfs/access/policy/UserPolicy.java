@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The policies of a token, compiled to grants. Those never allow more than the documents.
+ * The policies of a token, compiled to grants. The grants never allow more than the documents.
  * Immutable.
  *
  * @param denied at least what each Deny forbids. Grants cannot subtract, so none of it may be
@@ -44,7 +44,10 @@ public record UserPolicy(Grants allowed, Map<PolicyStatement, Grants> denied) {
           "consoleAdmin",
           FOR_ALL.formatted("{\"Effect\":\"Allow\",\"Action\":[\"admin:*\"]},", "\"s3:*\""));
 
-  /** Actions that give nothing: KittenFS lacks their operations, or these need the admin right. */
+  /**
+   * Actions that a policy may name, but that grant nothing: KittenFS lacks their operations, or the
+   * operations need the admin right.
+   */
   private static final Pattern WITHOUT_EFFECT =
       Pattern.compile(
           "(?i)kms:.*|s3:(.*\\*.*|.*Replicat.*|ListenNotification|(Get|Put|Delete)ObjectVersion(Tagging|Attributes|Acl)|(Get|Put)(Bucket|Object)Acl|Put(Lifecycle|BucketObjectLock)Configuration|DeleteBucketPolicy|GetBucketPolicyStatus|BypassGovernanceRetention|ForceDeleteBucket|HeadBucket|RestoreObject)");
@@ -148,7 +151,9 @@ public record UserPolicy(Grants allowed, Map<PolicyStatement, Grants> denied) {
         throw statement.unsupported("the Action " + text);
       }
       actions.addAll(meant);
-      if (!statement.allows()) { // These are part of another action here.
+      if (!statement
+          .allows()) { // KittenFS checks these actions as part of another one, so the Deny must
+        // cover that one, too.
         actions.addAll(
             PolicyStatement.meaning(
                 text.replaceAll("(?i)Version(?=Tagging|Attributes)", "")

@@ -12,12 +12,15 @@ import java.util.stream.Stream;
  */
 public record RestoreReport(
     List<String> restored, List<String> needsForce, List<String> leftOut, List<Failure> failed) {
-  /** The same with something more that is left out. */
+  /** A copy of this report with one more item that was left out. */
   public RestoreReport leavingOut(String what) {
     return new RestoreReport(restored, needsForce, concat(leftOut, List.of(what)), failed);
   }
 
-  /** The same with further failures, which matter only if the cluster was to change. */
+  /**
+   * A copy of this report with further failures. If the restore may not change the cluster, they
+   * are listed as needing force instead.
+   */
   public RestoreReport with(List<Failure> others, boolean mayChange) {
     return mayChange
         ? new RestoreReport(restored, needsForce, leftOut, concat(failed, others))

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The settings of a cluster. Backups contain this, so every later release must read it.
+ * The settings of a cluster. Backups contain this record, so every later release must read it.
  *
  * @param sealedTokens the tokens as JSON, sealed by the secret; omitted without tokens
  * @param buckets as {@link PrefixRules#further}; omitted without any
@@ -50,7 +50,7 @@ public record SavedSettings(
     }
   }
 
-  /** Those of a backup. */
+  /** The settings in a backup, which has no users in clear. */
   public SavedSettings(
       byte[] sealedTokens,
       PublicPrefixes publicFolders,
@@ -59,7 +59,7 @@ public record SavedSettings(
     this(sealedTokens, publicFolders, lifecycleRules, buckets, null);
   }
 
-  /** Whether it has tokens in either form. */
+  /** Whether these settings include tokens, sealed or in clear. */
   public boolean hasTokens() {
     return sealedTokens != null || (users != null && !users.tokens().isEmpty());
   }
