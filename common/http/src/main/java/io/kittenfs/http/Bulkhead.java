@@ -17,10 +17,16 @@ import java.util.function.Consumer;
  * io.kittenfs.http.server. Safe for use by many threads.
  */
 public final class Bulkhead {
-  /** Three times what a list takes: values and other requests need memory, too. */
+  /**
+   * The heap for each concurrent list: three times what a list takes, because values and other
+   * requests need memory, too.
+   */
   private static final long HEAP_PER_LIST = 10 << 20;
 
-  /** For the request, and for responses that wait for earlier ones. */
+  /**
+   * The heap for each concurrent batch: for the request, and for responses that wait for earlier
+   * ones.
+   */
   private static final long HEAP_PER_BATCH = 32 << 20;
 
   private static final Duration MAX_WAIT = Duration.ofSeconds(5);
@@ -52,7 +58,7 @@ public final class Bulkhead {
   }
 
   /**
-   * For lists over all workers. Each keeps pages of every worker in memory. Further ones wait for
+   * For lists over all workers. Each keeps pages of every worker in memory. Further lists wait for
    * some seconds.
    *
    * @param heap how much memory this process may use, in bytes
@@ -108,7 +114,10 @@ public final class Bulkhead {
     return new Bulkhead(maxArchives(heap), "Too many ZIP downloads at once. Try again later.");
   }
 
-  /** The half of those that readers of public folders may take, so that others always get one. */
+  /**
+   * For ZIP files of public folders. Anonymous readers get half of the places for ZIP files, so
+   * that other users always get one.
+   */
   public static Bulkhead forAnonymousArchives(long heap) {
     return new Bulkhead(
         maxArchives(heap) / 2, "Too many ZIP downloads at once. Try again later, or send a token.");
@@ -207,7 +216,7 @@ public final class Bulkhead {
     }
     awaitTurn.accept(turn);
     synchronized (this) {
-      // Unless it has got a place meanwhile.
+      // The cancellation has no effect if the request has got a place meanwhile.
       turn.cancel(false);
       waiting.removeIf(CompletableFuture::isCancelled);
       return !turn.isCancelled();

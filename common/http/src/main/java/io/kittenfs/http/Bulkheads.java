@@ -12,7 +12,7 @@ import java.util.concurrent.Executor;
  * @param lists for lists over all workers
  * @param batches for batches
  * @param archives for ZIP files
- * @param anonymousArchives for those among them that readers of public folders download
+ * @param anonymousArchives for the ZIP files that readers of public folders download
  * @param cleanup for deletions that no client waits for
  * @param waiters for requests that wait without a thread
  */
@@ -24,7 +24,7 @@ public record Bulkheads(
     Bulkhead anonymousArchives,
     Executor cleanup,
     WaitLimit waiters) {
-  /** Those of a node whose process may use this many bytes of heap. */
+  /** The limits of a node whose process may use this many bytes of heap. */
   public static Bulkheads forHeap(long bytes, Scheduler scheduler) {
     return new Bulkheads(
         Bulkhead.forForwarding(),

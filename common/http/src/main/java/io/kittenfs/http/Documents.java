@@ -9,7 +9,10 @@ import java.util.Optional;
 public final class Documents {
   private static final int PIECE_BYTES = 8 << 10;
 
-  /** The bytes, and the texts that a parser makes of them. */
+  /**
+   * The memory for each byte of a document: the byte itself, and the strings that a parser makes of
+   * it.
+   */
   private static final int MEMORY_PER_BYTE = 3;
 
   /** What a parser keeps for a tag, an attribute or a member. */
@@ -31,7 +34,7 @@ public final class Documents {
   }
 
   /**
-   * Reads a body that is decoded on its way.
+   * Reads a body from a source that may decode it; empty if the body is longer than the limit.
    *
    * @param length negative if it is unknown
    */

@@ -34,7 +34,7 @@ public interface Exchange extends RequestHeaders {
   }
 
   /**
-   * The same as a number from 0 on.
+   * A path parameter as a number from 0 to {@code largest}.
    *
    * @param what begins the message of a refusal, such as "The slot"
    * @throws KittenException INVALID_REQUEST when it is not such a number
@@ -64,13 +64,14 @@ public interface Exchange extends RequestHeaders {
    */
   String requestId();
 
-  /** Takes what the access log should say about this request. */
+  /** The notes in which a route records details of this request for the access log. */
   default RequestNotes notes() {
     return RequestNotes.NONE;
   }
 
   /**
-   * Whether the sender may destroy values. If not, those that it deletes or replaces must be held.
+   * Whether the sender may destroy values. If not, the values that it deletes or replaces must be
+   * held.
    */
   default boolean mayDestroy() {
     return true;
@@ -84,8 +85,8 @@ public interface Exchange extends RequestHeaders {
   /**
    * Reserves memory for the document of this request, until its route returns.
    *
-   * @throws KittenException UNAVAILABLE if other documents have it, VALUE_TOO_LARGE if it can never
-   *     fit
+   * @throws KittenException UNAVAILABLE if other documents use the memory, VALUE_TOO_LARGE if it
+   *     can never fit
    */
   default void reserve(long bytes) {}
 

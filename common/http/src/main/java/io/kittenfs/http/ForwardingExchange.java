@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** An exchange that leaves everything to another one, but for what a subclass overrides. */
+/** An exchange that delegates to another one, except for the methods that a subclass overrides. */
 public abstract class ForwardingExchange implements Exchange {
   private final Exchange exchange;
 

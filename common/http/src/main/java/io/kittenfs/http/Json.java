@@ -36,7 +36,7 @@ public final class Json {
     return WireJson.generator(exchange.output(), exchange.query().isPretty());
   }
 
-  /** Writes a part of such a document that is JSON already. */
+  /** Writes a part that is JSON already, into a document from {@link #begin}. */
   public static void copy(JsonGenerator out, String json) throws IOException {
     WireJson.copy(out, json);
   }

@@ -14,8 +14,8 @@ import java.util.function.BooleanSupplier;
 
 /**
  * An exchange that tells another node each second that its request makes progress. That node cannot
- * see this by itself, because the buffers of a slow line hold many seconds of data. So it needs no
- * limit but that on silence.
+ * see this by itself, because the buffers of a slow line hold many seconds of data. With the
+ * reports, the sending node needs only an idle timeout.
  *
  * <p>There is progress while bytes of the body are read, while the route waits for further nodes,
  * and from the end of the body until the answer. Both waits have a bound, after which a disk that
@@ -25,7 +25,8 @@ public final class ProgressReports extends ForwardingExchange implements AutoClo
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
   /**
-   * A wait for further nodes may take one more report for so many bytes, as on the slowest line.
+   * A wait for further nodes may last one more report for each so many bytes of the body, to allow
+   * for the slowest line.
    */
   private static final int BYTES_PER_REPORT = 4096;
 
@@ -34,7 +35,10 @@ public final class ProgressReports extends ForwardingExchange implements AutoClo
   private final AtomicLong bytesRead = new AtomicLong();
   private final BooleanSupplier isPassingOn;
 
-  /** A report would keep the connection from its idle timeout while the sender is silent. */
+  /**
+   * Whether the route waits for the sender. That wait causes no reports, because they would keep
+   * the connection from timing out while the sender is silent.
+   */
   private volatile boolean waitsForSender = true;
 
   private volatile boolean hasRead;
@@ -48,9 +52,10 @@ public final class ProgressReports extends ForwardingExchange implements AutoClo
   private long passingReports;
 
   /**
-   * Close it before anything else answers the request.
+   * Wraps an exchange. Close the wrapper before anything else answers the request.
    *
-   * @param isPassingOn whether this node sends data on, which a limit on silence ends, too
+   * @param isPassingOn whether this node is forwarding data to further nodes; that transfer has its
+   *     own idle timeout
    * @param maxWait how long the route may wait for its own disk after the last byte
    */
   public ProgressReports(
@@ -141,7 +146,7 @@ public final class ProgressReports extends ForwardingExchange implements AutoClo
       last = sending;
     }
     if (!last.isDone()) {
-      // The idle timeout of the connection ends it.
+      // The idle timeout of the connection ends this wait.
       boolean unused = scheduler.awaitUninterruptibly(last, Scheduler.FOREVER);
     }
   }

@@ -154,7 +154,7 @@ public final class Query {
         .flatMap(digits -> Optional.ofNullable(Longs.tryParse(digits)));
   }
 
-  /** A parameter that must be there, as a number from this one on. */
+  /** A parameter that must be there, as a number of at least {@code minimum}. */
   public long requiredNumber(String name, long minimum) {
     return wholeNumber(name)
         .filter(number -> number >= minimum)

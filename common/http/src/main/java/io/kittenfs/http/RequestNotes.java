@@ -47,7 +47,8 @@ public final class RequestNotes {
     private static final Pattern ESCAPED = Pattern.compile("(%[89A-F][0-9A-F])+");
 
     /**
-     * What the history of a key calls it. That is ASCII, so other letters are escaped as in a URL.
+     * The name of this sender in the history of a key. The history has only ASCII, so other letters
+     * are escaped as in a URL.
      */
     public String author() {
       return name == null ? id : escaped(name) + " (" + id + ")";
@@ -116,12 +117,12 @@ public final class RequestNotes {
       return key;
     }
 
-    /** Empty text for the present one. */
+    /** The id of the version; empty text for the present value. */
     public String version() {
       return version;
     }
 
-    /** What it removes, if it is a deletion. */
+    /** What the request removes of this key, if it is a deletion. */
     public Removal.Kind removal() {
       return removal;
     }
@@ -133,7 +134,7 @@ public final class RequestNotes {
   }
 
   /**
-   * Those of a request that is logged.
+   * The notes of a request that is logged.
    *
    * @param logListed writes a line with the keys that are listed so far
    */
@@ -147,7 +148,10 @@ public final class RequestNotes {
     this.logListed = id -> {};
   }
 
-  /** Those of any other request. They keep only its sender, whom the history of a key names. */
+  /**
+   * The notes of a request that is not logged. They keep only its sender, whom the history of a key
+   * names.
+   */
   public static RequestNotes ofSender() {
     return new RequestNotes();
   }
@@ -198,7 +202,7 @@ public final class RequestNotes {
     return list(method, fullKey, version, Removal.Kind.PRESENT);
   }
 
-  /** The same for a request that may delete more than the present value. */
+  /** Notes a key that the body lists, for a request that may delete more than the present value. */
   public IntConsumer list(String method, String fullKey, String version, Removal.Kind removal) {
     if (!isLogged) {
       return status -> {};

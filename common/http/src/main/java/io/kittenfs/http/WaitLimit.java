@@ -12,12 +12,13 @@ public final class WaitLimit {
   private static final int MAX_READS = 100_000;
 
   /**
-   * A process may run a master and a worker, and each answer may need a connection to another node.
-   * Even then, a fifth of the connections remains.
+   * At most one waiting request is allowed for each so many connections. A process may run a master
+   * and a worker, and each answer may need a connection to another node. Even then, a fifth of the
+   * connections remains.
    */
   private static final int CONNECTIONS_PER_REQUEST = 5;
 
-  /** Requests without a token get one of so many places. */
+  /** The share of the places that requests without a token may take: one in so many. */
   private static final int ANONYMOUS_DIVISOR = 10;
 
   // Guarded by this.

@@ -13,7 +13,7 @@ import org.eclipse.jetty.client.Request;
  * response. Safe for many threads.
  */
 public final class CancellableCalls {
-  /** In order, so that a simulation repeats. */
+  /** Kept in insertion order, so that a simulation is deterministic. */
   private final Set<Request> requests = Collections.synchronizedSet(new LinkedHashSet<>());
 
   private volatile boolean over;

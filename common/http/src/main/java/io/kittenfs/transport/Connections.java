@@ -13,7 +13,10 @@ public interface Connections extends Closeable {
   /** Sets the deadline and the longest silence of a request that is about to be sent. */
   Request prepare(Request request, Timeouts timeouts);
 
-  /** Runs what follows the response to a request and takes long, but does not wait. */
+  /**
+   * The executor for processing the response to a request. Its tasks may take long, but must not
+   * wait.
+   */
   Executor executor(Request request);
 
   /** Aborts running requests. Idempotent. */

@@ -23,7 +23,8 @@ import okhttp3.Response;
  */
 public final class HttpWebhook implements Webhook {
   /**
-   * These refuse one change. Any other status may come from a fault that all changes would meet.
+   * The statuses with which a receiver refuses a single change. Any other status may come from a
+   * fault that all changes would meet.
    */
   private static final Set<Integer> FINAL_REFUSALS = Set.of(413, 422);
 
@@ -32,7 +33,10 @@ public final class HttpWebhook implements Webhook {
 
   private static final int MAX_REDIRECTS = 5;
 
-  /** OkHttp would follow to any host, and turn some POSTs into a GET that seems to succeed. */
+  /**
+   * Redirects are followed by this class: OkHttp would follow them to any host, and turn some POSTs
+   * into a GET that seems to succeed.
+   */
   private final OkHttpClient http =
       new OkHttpClient.Builder()
           .followRedirects(false)

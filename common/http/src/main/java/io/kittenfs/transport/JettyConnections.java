@@ -41,10 +41,12 @@ public final class JettyConnections implements Connections {
    */
   private static final int THREADS = 8;
 
-  /** Each client that takes a large value slowly holds one. */
+  /** High, because each client that downloads a large value slowly holds a connection. */
   private static final int CONNECTIONS_TO_ONE_NODE = 4096;
 
-  /** Longer than any that a node accepts from a client, so that the recipient decides. */
+  /**
+   * Longer than any request head that a node accepts from a client, so that the recipient decides.
+   */
   private static final int MAX_HEAD_BYTES = 32 << 10;
 
   private static final int WAITING_FOR_ONE_NODE = 1024;
@@ -149,7 +151,10 @@ public final class JettyConnections implements Connections {
     }
   }
 
-  /** Like any byte, such a report ends the silence of its connection. */
+  /**
+   * Passes on the other node's reports of progress. Like any byte, a report also resets the idle
+   * timeout of its connection.
+   */
   private static final class Progressed extends ProcessingProtocolHandler {
     @Override
     protected void onProcessing(Request request, HttpFields fields) {
@@ -162,7 +167,7 @@ public final class JettyConnections implements Connections {
   @Override
   public Request newRequest(NodeUrl node) {
     String scheme = node.scheme().toString();
-    // Named afterwards, because a URL of Java cannot have a host with an underscore.
+    // The host is set afterwards, because a URL of Java cannot have a host with an underscore.
     return client(scheme).newRequest("node", node.port()).scheme(scheme).host(node.host());
   }
 

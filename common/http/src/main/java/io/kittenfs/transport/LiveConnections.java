@@ -10,9 +10,9 @@ import org.eclipse.jetty.util.BufferUtil;
 import org.eclipse.jetty.util.IO;
 
 /**
- * The connections to one node. One that the node has closed is not used again, since it would be
- * unknown whether a request on it arrived: a server that stops closes its connections before this
- * client detects it.
+ * The connections to one node. A connection that the node has closed is not used again, since it
+ * would be unknown whether a request on it arrived: a server that stops closes its connections
+ * before this client detects it.
  */
 final class LiveConnections extends DuplexConnectionPool {
   /**
@@ -61,7 +61,7 @@ final class LiveConnections extends DuplexConnectionPool {
       // Over TLS the socket, whose timeout applies, is wrapped.
       EndPoint socket = Sockets.below(end);
       if (socket instanceof org.eclipse.jetty.io.IdleTimeout timed) {
-        // It may have been idle for longer than that before.
+        // Restart the idle time: the connection may have been idle for longer than the new timeout.
         timed.notIdle();
       }
       socket.setIdleTimeout(millis);
@@ -69,8 +69,8 @@ final class LiveConnections extends DuplexConnectionPool {
   }
 
   /**
-   * Whether the node has closed a connection that was used before. It sends nothing unasked, so a
-   * byte is no better than the end.
+   * Whether the node has closed a connection that was used before. A node sends nothing unasked, so
+   * an unexpected byte also makes the connection unusable.
    */
   private static boolean hasEnded(Connection connection) {
     if (!(connection instanceof org.eclipse.jetty.io.Connection io) || io.getMessagesIn() == 0) {

@@ -159,7 +159,7 @@ public final class NodeClient implements Closeable {
     return http.call(get(node, RequestTarget.of("/health")), deadline, NodeHealth.class);
   }
 
-  /** The same without a waiting thread. Failures complete the future. */
+  /** As {@link #health}, without a waiting thread. Failures complete the future. */
   public CompletableFuture<NodeHealth> askHealth(NodeAddress node, Duration deadline) {
     return http.ask(get(node, RequestTarget.of("/health")), deadline, NodeHealth.class);
   }

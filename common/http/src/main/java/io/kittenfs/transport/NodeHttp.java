@@ -131,7 +131,7 @@ public final class NodeHttp implements Closeable {
   }
 
   /**
-   * The same for a request that another thread may abort.
+   * Sends a request that another thread may abort, and waits for the response to begin.
    *
    * @param begun receives the request once it can be aborted: one that is aborted before it begins
    *     may never end

@@ -34,12 +34,12 @@ public final class NodeStream implements Closeable {
     this.body = body;
   }
 
-  /** The bytes; closing it closes this. */
+  /** The body of the response. Closing the stream closes this response. */
   public InputStream body() {
     return body;
   }
 
-  /** The same as a channel. */
+  /** The body of the response as a channel. */
   public ReadableByteChannel channel() {
     return Channels.newChannel(
         new FilterInputStream(body) {

@@ -28,7 +28,7 @@ public final class StreamedBody extends OutputStreamRequestContent {
   @FunctionalInterface
   public interface Writer {
     /**
-     * Writes all of it. Each write leaves at once.
+     * Writes the whole body. Each write is sent at once.
      *
      * @throws IOException when the receiver fails
      */
@@ -70,14 +70,14 @@ public final class StreamedBody extends OutputStreamRequestContent {
     onProgress.run();
   }
 
-  /** Whether some of it may have left this node. */
+  /** Whether part of the body may have left this node. */
   boolean isWanted() {
     return isWanted;
   }
 
   /**
-   * Lets {@link #write} begin, at once unless the request asks first, and return when the request
-   * is over, or answered, without the body.
+   * Ties this body to its request. {@link #write} may begin at once, unless the request has an
+   * Expect field; it returns without the body if the request ends or is answered first.
    */
   void watch(Request request) {
     request.headers(fields -> fields.put(KvProtocol.REPORT_PROGRESS, "true"));
@@ -93,10 +93,10 @@ public final class StreamedBody extends OutputStreamRequestContent {
   }
 
   /**
-   * Writes the body once the other node wants it. Returns at once when it answers without, or
-   * refuses the rest.
+   * Writes the body once the other node wants it. Returns at once when that node answers without
+   * reading the body, or refuses the rest.
    *
-   * @param atMost how long it may take to decide; zero for no limit
+   * @param atMost how long the other node may take to decide; zero for no limit
    */
   void write(Scheduler scheduler, Duration atMost) throws IOException {
     awaitDecision(scheduler, atMost);
@@ -106,7 +106,7 @@ public final class StreamedBody extends OutputStreamRequestContent {
     try {
       OutputStream out = new UntilRefused();
       writer.writeTo(out);
-      // Not after a failure: the body would look complete.
+      // Not closed after a failure: the body would look complete.
       out.close();
     } catch (IOException e) {
       if (!isRefused) {

@@ -12,7 +12,7 @@ import java.time.Duration;
  */
 public record Timeouts(Duration silence, Duration deadline, Duration head) {
   /**
-   * The one limit for transfers of any size, which is also that of servers for a silent client. The
+   * The idle timeout for transfers of any size; servers apply the same time to a silent client. The
    * receiver of a {@link StreamedBody} reports its progress, so a slow line is never silent.
    */
   public static final Timeouts TRANSFER = idle(Duration.ofSeconds(30));
@@ -32,7 +32,7 @@ public record Timeouts(Duration silence, Duration deadline, Duration head) {
     return new Timeouts(silence, atMost, head);
   }
 
-  /** These limits with one for the beginning of the response. */
+  /** These limits with a limit for the beginning of the response. */
   public Timeouts withHead(Duration atMost) {
     return new Timeouts(silence, deadline, atMost);
   }

@@ -3,7 +3,7 @@ package io.kittenfs.transport;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Takes documents of JSON, one at a time. */
+/** A receiver of JSON documents, which are posted one at a time. */
 public interface Webhook extends AutoCloseable {
   /**
    * Why a document was not taken.

@@ -5,7 +5,7 @@ package io.kittenfs.access.http;
  * plays no part in the decision. {@link KeyActions} says which actions a request for keys needs.
  */
 public enum Access {
-  /** None: the route is open without credentials. */
+  /** No right is needed: the route is open without credentials. */
   EVERYBODY,
   /** The right to read any keys: the route shows the state of the cluster, but no key. */
   READERS,
@@ -17,8 +17,8 @@ public enum Access {
    */
   PER_KEY,
   /**
-   * The same for one key, or a URL that was signed for it: {@link UrlSignature}. None for reading a
-   * public key.
+   * As {@link #PER_KEY} for one key, or a URL that was signed for the key: see {@link
+   * UrlSignature}. Reading a public key needs no right.
    */
   PER_KEY_OR_SIGNED,
   /**
@@ -30,11 +30,11 @@ public enum Access {
   PER_PRESENT_KEY,
   /** As {@link #PER_PRESENT_KEY} for former values, which {@link HistoryAccess} guards too. */
   PER_HISTORY,
-  /** As {@link #PER_KEY} for a list; none for a prefix that anybody may list. */
+  /** As {@link #PER_KEY} for a list. A prefix that anybody may list needs no right. */
   PER_LIST,
   /**
-   * The right to read all keys with the prefix, or a URL signed for that. None if anybody may both
-   * list and read them.
+   * The right to read all keys with the prefix, or a URL that was signed for the prefix. No right
+   * is needed if anybody may both list and read these keys.
    */
   PER_FOLDER,
   /** The right to list and read all keys with the prefix, for following their changes. */
@@ -43,14 +43,14 @@ public enum Access {
   PER_FOLDER_DELETION,
   /** The right to put the key, for each step of an upload in parts. */
   PER_UPLOAD,
-  /** All rights, but no session: the route may give credentials that would outlast one. */
+  /** All rights, but no session: the route may give credentials that would outlast the session. */
   ADMINS,
   /** All rights, also in a session. */
   ADMINS_AND_THEIR_SESSIONS,
   /**
    * As {@link #ADMINS}, for a route with which a sender could pose as a node, or make the master
-   * forget where data is. While any bucket has object lock, its changes without a key need the
-   * secret.
+   * forget where data is. While any bucket has object lock, changes through such a route need the
+   * cluster's secret, unless the route is for a key.
    */
   NODES;
 

@@ -46,13 +46,13 @@ public final class AccessControl {
   private final Supplier<PrefixRules> rules;
   private final Consumer<AccessToken> uses;
 
-  /** That of a node without a root user and without rules. */
+  /** The access control of a node without a root user and without rules. */
   public AccessControl(
       Optional<ClusterSecret> secret, Supplier<List<AccessToken>> tokens, InstantSource clock) {
     this(secret, Optional.empty(), tokens, () -> PrefixRules.NONE, clock);
   }
 
-  /** That of a node that tells nobody which tokens are used. */
+  /** The access control of a node that does not report the use of tokens. */
   public AccessControl(
       Optional<ClusterSecret> secret,
       Optional<ChosenKeys> root,
@@ -65,7 +65,7 @@ public final class AccessControl {
   /**
    * @param secret the secret of the cluster; empty when it has none
    * @param tokens the current tokens, in an immutable list
-   * @param uses learns of each use of a token; must not wait
+   * @param uses is called for each use of a token; must not wait
    */
   public AccessControl(
       Optional<ClusterSecret> secret,
@@ -92,7 +92,8 @@ public final class AccessControl {
   }
 
   /**
-   * Checks that a request may use a route. Returns it as the route must see it.
+   * Checks that a request may use a route. Returns the exchange that the route must use, which may
+   * restrict the sender.
    *
    * @param access who may use the route
    * @param start the key that the request names, or the prefix of all keys that it asks for; empty
@@ -160,17 +161,20 @@ public final class AccessControl {
                     caller.token().orElseThrow().grants().deny(action, start, actions.isForKey()));
   }
 
-  /** Keeps the next owner of a deleted bucket from the objects that undo still has of it. */
+  /**
+   * Prevents the new owner of a deleted bucket's name from reaching the objects that undo still
+   * keeps of the old bucket.
+   */
   public void requireOwnHistory(Exchange exchange, String start) {
     tokenOf(exchange).ifPresent(token -> history.requireOwn(token, start));
   }
 
-  /** The same for a request that only lists those objects. */
+  /** As {@link #requireOwnHistory}, for a request that only lists the names of former values. */
   public void requireOwnNames(Exchange exchange, String start) {
     tokenOf(exchange).ifPresent(token -> history.requireOwnNames(token, start));
   }
 
-  /** Its part for the past of buckets. */
+  /** The checks for access to the history of buckets. */
   public HistoryAccess history() {
     return history;
   }
@@ -186,7 +190,7 @@ public final class AccessControl {
 
   /**
    * Refuses a token while any bucket has object lock. A lock must hold against a stolen admin
-   * token, so what could give up data needs the secret, which only the machines have.
+   * token, so any operation that could give up data needs the secret, which only the machines have.
    */
   public void requireSecretBesideLocks(Exchange exchange) {
     if (callers != null
@@ -235,7 +239,10 @@ public final class AccessControl {
     }
   }
 
-  /** A token for all keys needs no way around a quota: it can store outside the bucket. */
+  /**
+   * Refuses node-local keys in a bucket with a quota, which cannot count them. A token for all keys
+   * is exempt: it could store outside the bucket anyway.
+   */
   private void requireNoQuota(Caller caller, String key) {
     if (!rules().of(key).quota().equals(Quota.NONE)
         && !caller.may(KeyActions.forAll(Action.PUT_OBJECT), "")) {
@@ -246,7 +253,7 @@ public final class AccessControl {
   }
 
   /**
-   * Checks that the sender of a request may also do this with a key or a prefix.
+   * Checks that the sender of a request may also perform these actions on a key or a prefix.
    *
    * @throws KittenException UNAUTHENTICATED or FORBIDDEN when it may not
    */
@@ -257,7 +264,8 @@ public final class AccessControl {
   }
 
   /**
-   * Whether the sender of a request, which has been allowed, may also list and read what begins so.
+   * Whether the sender of a request, which has been allowed, may also list and read all keys with
+   * this prefix.
    */
   public boolean mayRead(Exchange exchange, String key) {
     return callers == null || identified(exchange).may(KeyActions.of(UrlSignature.ZIP), key);
@@ -283,7 +291,7 @@ public final class AccessControl {
     }
   }
 
-  /** The same for the owner of a token. */
+  /** Whether the owner of a token may see the tags of a key. */
   public boolean showsTags(AccessToken token, String key) {
     return token
         .grants()
@@ -344,7 +352,10 @@ public final class AccessControl {
     require(token, action, start, action.isOfObject());
   }
 
-  /** The same for one key, or for all with a prefix. */
+  /**
+   * Checks that the owner of a token may perform an action on one key, or on all keys with a
+   * prefix.
+   */
   public void require(AccessToken token, Action action, String start, boolean isKey) {
     Optional<PastBucket> past = history.pastOf(start);
     if (past.isPresent()) {
@@ -355,8 +366,8 @@ public final class AccessControl {
   }
 
   /**
-   * What a token is now, for a request that lasts. Refuses with FORBIDDEN if its keys are no longer
-   * valid.
+   * The current state of a token, for a long-running request. Throws FORBIDDEN if the token's keys
+   * are no longer valid.
    */
   public AccessToken current(AccessToken token) {
     return (token.session() == null ? signer(token.accessKey()) : session(token.session().token()))
@@ -375,7 +386,7 @@ public final class AccessControl {
   /**
    * Begins a session for the sender of a request, whom the caller has identified.
    *
-   * @param policy narrows it; null for none
+   * @param policy a policy document that narrows the session; null for none
    */
   public AccessToken beginSession(
       Exchange exchange,
@@ -399,7 +410,7 @@ public final class AccessControl {
     return callers.guesses().check(exchange, token, comparison);
   }
 
-  /** All tokens as they are stored, and that of the root user. */
+  /** All tokens as they are stored, and the token of the root user. */
   public List<AccessToken> storedTokens() {
     return callers == null ? List.of() : callers.stored();
   }
@@ -482,7 +493,10 @@ public final class AccessControl {
     return signed.sign(token, method, key, ttl);
   }
 
-  /** Also checked when a URL is used, since programs can sign without asking a node. */
+  /**
+   * Refuses a key in the past of a bucket. Also checked when a signed URL is used, since programs
+   * can sign without asking a node.
+   */
   private void requirePresent(String key) {
     if (history.pastOf(key).isPresent()) {
       throw new KittenException(
@@ -497,7 +511,7 @@ public final class AccessControl {
             + " the master, and send that.");
   }
 
-  /** As {@link Callers#of}. */
+  /** Identifies the sender as {@link Callers#of} does, and notes the sender in the request. */
   private Caller identified(Exchange exchange) {
     Caller caller = callers.of(exchange);
     if (caller.token().isPresent()) {

@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The stored tokens that count with a node's settings for single sign-on. The people of any other
- * provider are left out, so their sessions and keys are refused. A person whose groups no longer
- * give their policies has none until the next login. The acting master then stores that their
- * rights have ended. Does not wait. Thread-safe.
+ * The stored tokens that are valid under a node's settings for single sign-on. The people of any
+ * other provider are left out, so their sessions and keys are refused. A person whose groups no
+ * longer give their policies has none until the next login. The acting master then stores that
+ * their rights have ended. Does not wait. Thread-safe.
  */
 public final class AdmittedTokens implements Supplier<List<AccessToken>> {
   private final Supplier<List<AccessToken>> stored;
@@ -20,7 +20,7 @@ public final class AdmittedTokens implements Supplier<List<AccessToken>> {
 
   private record Result(List<AccessToken> stored, List<AccessToken> admitted) {}
 
-  /** The stored tokens are an immutable list. */
+  /** Filters the tokens from {@code stored}, which must supply an immutable list. */
   public AdmittedTokens(Supplier<List<AccessToken>> stored, Optional<OpenIdSettings> provider) {
     this.stored = stored;
     this.provider = provider;
@@ -39,7 +39,7 @@ public final class AdmittedTokens implements Supplier<List<AccessToken>> {
     return known.admitted();
   }
 
-  /** Whether a token counts as it is stored. */
+  /** Whether a token is admitted unchanged. */
   public boolean leaves(AccessToken token) {
     return admitted(token).filter(token::equals).isPresent();
   }

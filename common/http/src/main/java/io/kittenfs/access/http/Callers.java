@@ -51,7 +51,10 @@ final class Callers {
     this.known = Known.of(List.of(), PrefixRules.NONE, root, secret);
   }
 
-  /** The tokens of a list, and that of the root user, by everything that names them. */
+  /**
+   * The tokens of a list and the root user's token, indexed by every credential that identifies
+   * them.
+   */
   private record Known(
       List<AccessToken> list,
       Map<HashCode, AccessToken> byHash,
@@ -136,7 +139,9 @@ final class Callers {
     throw unknown();
   }
 
-  /** Its token and its secret key, joined by a colon. */
+  /**
+   * Opens a session from its token and its secret key, joined by a colon; empty if either is wrong.
+   */
   private Optional<AccessToken> ofSession(String pair) {
     int colon = Math.max(0, pair.indexOf(':'));
     return sessions()
@@ -178,7 +183,7 @@ final class Callers {
     return known().resolver().withId(id);
   }
 
-  /** All tokens as they are stored, and that of the root user. */
+  /** All tokens as they are stored, and the token of the root user. */
   List<AccessToken> stored() {
     return List.copyOf(known().byAccessKey().values());
   }

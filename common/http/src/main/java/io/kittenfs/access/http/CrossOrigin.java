@@ -16,13 +16,13 @@ public final class CrossOrigin {
   private CrossOrigin() {}
 
   /**
-   * Lets the pages read a response that the rules of its bucket allow; without rules, those of any
-   * site. Never pages that sent the visitor's credentials.
+   * Lets the pages that the bucket's rules allow read a response; without rules, the pages of any
+   * site. Pages that sent the visitor's credentials are never allowed.
    */
   public static void share(Exchange exchange, List<CorsRule> rules) {
     if (rules.isEmpty()) {
-      // Also without an Origin: a browser uses the answer for a picture again when a script fetches
-      // it.
+      // Also set without an Origin: a browser reuses its cached response for an image when a script
+      // fetches the same URL.
       exchange.header(HttpHeaders.ACCESS_CONTROL_ALLOW_ORIGIN, "*");
       exchange.header(HttpHeaders.ACCESS_CONTROL_EXPOSE_HEADERS, "*");
     } else {

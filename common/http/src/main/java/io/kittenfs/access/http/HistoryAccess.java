@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The part of {@link AccessControl} for what buckets had earlier. Thread-safe. */
+/** The part of {@link AccessControl} for the history of buckets. Thread-safe. */
 public final class HistoryAccess {
   private final Supplier<PrefixRules> rules;
   private final InstantSource clock;
@@ -27,14 +27,14 @@ public final class HistoryAccess {
     this.clock = clock;
   }
 
-  /** Sets what answers {@link #pastOf}, before the node serves. */
+  /** Sets the function behind {@link #pastOf}. Call this before the node serves requests. */
   public void findPastWith(Function<String, Optional<PastBucket>> finder) {
     pasts = finder;
   }
 
   /**
-   * The past that a key or a prefix is in. May wait for other nodes if {@link PastBucket#namedIn}
-   * finds a name.
+   * The past bucket that a key or a prefix is in; empty for a real bucket. May wait for other nodes
+   * if {@link PastBucket#namedIn} finds a name.
    */
   public Optional<PastBucket> pastOf(String start) {
     return pasts.apply(start);
@@ -49,7 +49,7 @@ public final class HistoryAccess {
   }
 
   /**
-   * Checks an action in the past. Only grants for the bucket itself count, and they must include
+   * Checks an action in a past bucket. Only grants for the real bucket apply, and they must include
    * old versions.
    */
   void require(AccessToken token, Action action, PastBucket past, String start, boolean isKey) {
@@ -93,12 +93,18 @@ public final class HistoryAccess {
         : Map.copyOf(Maps.transformValues(closedTo(token, start), PrefixRules.Deletion::time));
   }
 
-  /** Without this exception, a deleted bucket would stop the backups of a whole store. */
+  /**
+   * Whether a token may list the versions of all keys. Such a token also sees the names in deleted
+   * buckets; otherwise a deleted bucket would stop the backups of a whole store.
+   */
   private static boolean seesAllNames(AccessToken token) {
     return token.mayForAll(Action.LIST_BUCKET_VERSIONS, "");
   }
 
-  /** Keeps the next owner of a deleted bucket from the objects that undo still has of it. */
+  /**
+   * Prevents the new owner of a deleted bucket's name from reaching the objects that undo still
+   * keeps of the old bucket.
+   */
   void requireOwn(AccessToken token, String start) {
     closedTo(token, start)
         .forEach(

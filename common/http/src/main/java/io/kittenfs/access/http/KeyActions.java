@@ -7,10 +7,10 @@ import io.kittenfs.wire.KvProtocol;
 import java.util.List;
 
 /**
- * What a request for {@code /kv} needs. Whatever is no plain get, list, put or delete needs all
- * actions of its kind, for all keys that begin like its own.
+ * The actions that a request for {@code /kv} must be granted. A request that is not a plain get,
+ * list, put or delete needs all actions of its kind, for all keys that have its key as a prefix.
  *
- * @param isForKey whether it is about exactly one key
+ * @param isForKey whether the request is about exactly one key
  */
 public record KeyActions(List<Action> all, boolean isForKey) {
   /** Reading one key. */
@@ -26,7 +26,7 @@ public record KeyActions(List<Action> all, boolean isForKey) {
               Action.LIST_BUCKET_VERSIONS),
           false);
 
-  /** Any change, also for good. */
+  /** Any change, including permanent deletion. */
   public static final KeyActions WRITE =
       new KeyActions(
           List.of(Action.PUT_OBJECT, Action.DELETE_OBJECT, Action.DELETE_OBJECT_VERSION), false);
@@ -36,7 +36,7 @@ public record KeyActions(List<Action> all, boolean isForKey) {
   private static final KeyActions FOLDER =
       new KeyActions(List.of(Action.GET_OBJECT, Action.LIST_BUCKET), false);
 
-  /** With these a change is no plain one. */
+  /** Parameters that make a change destructive, so that it needs all of {@link #WRITE}. */
   private static final List<String> DESTRUCTIVE =
       List.of(KvProtocol.TTL, KvProtocol.EXPIRES_AT, KvProtocol.FOREVER, KvProtocol.HELD);
 
@@ -45,7 +45,10 @@ public record KeyActions(List<Action> all, boolean isForKey) {
     return new KeyActions(List.of(action), false);
   }
 
-  /** Those of a plain request, by its method or that of a signed URL. */
+  /**
+   * The actions of a plain request, by its HTTP method or by the method that its URL was signed
+   * for.
+   */
   public static KeyActions of(String method) {
     return switch (method) {
       case "GET", "HEAD" -> GET;

@@ -30,8 +30,8 @@ public record OpenIdSettings(
   public static final String DISCOVERY = "/.well-known/openid-configuration";
 
   /**
-   * The claim to read. At some providers users name their own groups, so those count by default
-   * only if the admin has listed them.
+   * The claim to read. At some providers users name their own groups, so by default the groups are
+   * read only if the admin has mapped some to policies.
    */
   public String claim() {
     return chosenClaim.orElse(groups.isEmpty() ? "policy" : "groups");
@@ -44,7 +44,7 @@ public record OpenIdSettings(
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** What a stored person has as its provider. */
+  /** A hash of the issuer and the client id, which a stored person has as its provider. */
   public String id() {
     return AccessToken.hashOf(
             CharMatcher.is('/').trimTrailingFrom(issuer.replace(DISCOVERY, "")) + " " + clientId)

@@ -16,21 +16,29 @@ import java.util.function.Supplier;
  * are not affected, so a stranger locks nobody out. Thread-safe.
  */
 final class PasswordGuesses {
-  /** So many wrong passwords pass at once; then one in each interval. */
+  /**
+   * The number of wrong passwords that are allowed in a burst; after that, one in each interval.
+   */
   private static final int BURST = 100;
 
   private static final long INTERVAL_MILLIS = 2_000;
 
-  /** A client can make X-Forwarded-For up, so all behind one address share a higher limit. */
+  /**
+   * How much higher the shared limit of all clients behind one address is. They need a shared
+   * limit, because a client can forge X-Forwarded-For.
+   */
   private static final int CLIENTS_OF_PROXY = 20;
 
   private final InstantSource clock;
 
-  /** When the wrong passwords of a source are paid off. */
+  /**
+   * By source, the time in milliseconds at which its wrong passwords are forgotten. Each wrong
+   * password adds one interval.
+   */
   private final Cache<Source, Long> paidOff = CacheBuilder.newBuilder().maximumSize(10_000).build();
 
   /**
-   * @param client what a proxy names; null for all clients at the address
+   * @param client a hash of the last entry in X-Forwarded-For; null for all clients at the address
    */
   private record Source(String user, String address, Integer client) {
     long interval() {
@@ -53,11 +61,12 @@ final class PasswordGuesses {
   }
 
   /**
-   * Compares a password, or a signature by it, unless its source has had too many wrong ones. Keys
-   * that nobody has chosen cannot be guessed.
+   * Compares a password, or a signature by it, unless its source has had too many wrong ones.
+   * Generated keys are not limited, because they cannot be guessed.
    *
-   * @param comparison empty for a wrong one
-   * @throws KittenException UNAVAILABLE, whether or not it is right
+   * @param comparison returns empty for a wrong password
+   * @throws KittenException UNAVAILABLE after too many wrong passwords, whether or not this one is
+   *     right
    */
   <T> Optional<T> check(Exchange exchange, AccessToken user, Supplier<Optional<T>> comparison) {
     if (user.hasPassword() && paidOff.size() > 0) {
@@ -83,7 +92,8 @@ final class PasswordGuesses {
     Long end = paidOff.getIfPresent(source);
     long left = end == null ? 0 : end - clock.millis();
     if (left < 0
-        || left > 10 * BURST * INTERVAL_MILLIS) { // It is paid off, or the clock was set back.
+        || left
+            > 10 * BURST * INTERVAL_MILLIS) { // The penalty has ended, or the clock was set back.
       paidOff.invalidate(source);
     } else if (left >= BURST * INTERVAL_MILLIS) {
       throw new KittenException(

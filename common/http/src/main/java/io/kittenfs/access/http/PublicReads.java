@@ -17,8 +17,8 @@ final class PublicReads {
   private PublicReads() {}
 
   /**
-   * Returns the request as its route may answer it to anybody, whose pages may then read the
-   * answer. Empty if it is not public.
+   * Admits a public request: returns the exchange that its route must use, and sets the CORS fields
+   * of the response. Empty if the request is not public.
    *
    * @param start the key, or the prefix of a list
    */

@@ -9,7 +9,10 @@ import java.util.List;
 
 /** A request of a token with the right safe_write. */
 final class SafeWriteExchange extends ForwardingExchange {
-  /** With a false time, a value would look like one from before the token was stolen. */
+  /**
+   * Parameters that safe_write does not allow: two destroy data, and with a false time a value
+   * would look like one from before the token was stolen.
+   */
   private static final List<String> REFUSED =
       List.of(KvProtocol.FOREVER, KvProtocol.HELD, KvProtocol.MODIFIED_AT);
 

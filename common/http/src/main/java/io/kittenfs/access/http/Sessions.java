@@ -19,10 +19,10 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Seals and opens sessions, for the tokens and policies of one moment. Does not wait. Thread-safe.
+ * Seals and opens sessions, for a snapshot of the tokens and policies. Does not wait. Thread-safe.
  */
 final class Sessions {
-  /** How the token of each begins. */
+  /** The prefix of each session token. */
   static final String PREFIX = "kfss_";
 
   private static final BaseEncoding BASE64 = BaseEncoding.base64Url().omitPadding();
@@ -39,7 +39,7 @@ final class Sessions {
     this.tokens = tokens;
   }
 
-  /** Throws if its parent has just ended. */
+  /** Begins a session. Throws FORBIDDEN if the owner's token has just been deleted or disabled. */
   AccessToken begin(
       Session.Owner owner, String policy, Instant now, Duration length, RandomGenerator random) {
     long start = now.getEpochSecond();
@@ -48,7 +48,10 @@ final class Sessions {
         .orElseThrow(() -> new KittenException(ErrorCode.FORBIDDEN, "This token has just ended."));
   }
 
-  /** Empty if it was changed, or its parent is gone. It may have expired. */
+  /**
+   * Opens a session token; empty if the token was altered, or its parent is gone. The session may
+   * have expired.
+   */
   Optional<AccessToken> open(String token) {
     AccessToken known = opened.getIfPresent(token);
     if (known != null || !token.startsWith(PREFIX)) {

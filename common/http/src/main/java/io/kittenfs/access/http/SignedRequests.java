@@ -12,13 +12,19 @@ import java.util.Set;
  * the time, so anything else that changes the effect is refused.
  */
 final class SignedRequests {
-  /** Besides those of the signature. {@code ID} is a condition: the lock that the key must have. */
+  /**
+   * The parameters that a signed change may have, besides those of the signature. {@code ID} is a
+   * condition: the lock that the key must have.
+   */
   private static final Set<String> PARAMETERS_OF_CHANGES =
       Set.of("key", "pretty", "ID", KvProtocol.TTL, KvProtocol.EXPIRES_AT);
 
   private static final String OWN_HEADERS = "kitten-";
 
-  /** These describe the value that is uploaded, or the client. */
+  /**
+   * The KittenFS header fields that are allowed. They only describe the uploaded value or the
+   * client.
+   */
   private static final Set<String> HEADERS =
       Set.of("kitten-body", "kitten-md5", "kitten-metadata", "kitten-tags", "kitten-console");
 

@@ -72,13 +72,16 @@ public record UrlSignature(String token, String until, String signature) {
 
   /** Whether this token signed this method and key. */
   boolean isOf(AccessToken signer, String method, String key) {
-    // Takes the same time however much of it is right.
+    // A constant-time comparison, so that the timing reveals nothing.
     return MessageDigest.isEqual(
         hmac(signer, method, until, key).getBytes(StandardCharsets.UTF_8),
         signature.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** The key comes last: it may contain any character, and the others contain no line end. */
+  /**
+   * Computes the signature. The key comes last, because it may contain any character, while the
+   * other parts contain no line end.
+   */
   private static String hmac(AccessToken token, String method, String until, String key) {
     return Hashing.hmacSha256(token.sha256().getBytes(StandardCharsets.US_ASCII))
         .hashString(method + "\n" + until + "\n" + key, StandardCharsets.UTF_8)

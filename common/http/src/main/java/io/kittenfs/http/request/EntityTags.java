@@ -86,7 +86,7 @@ public record EntityTags(boolean any, List<String> tags) {
     return any || strong().stream().anyMatch(isPresent);
   }
 
-  /** The same by the weak comparison. */
+  /** Whether one of these tags matches an existing value by the weak comparison. */
   public boolean matchWeakly(Predicate<String> isPresent) {
     return any || tags.stream().map(tag -> tag.replaceFirst("^W/", "")).anyMatch(isPresent);
   }

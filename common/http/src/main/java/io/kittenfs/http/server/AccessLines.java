@@ -30,7 +30,10 @@ final class AccessLines {
       DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
           .withZone(ZoneOffset.UTC);
 
-  /** They tell which keys a request is about, and what happens to these. */
+  /**
+   * The query parameters that are logged. They show which keys a request is about, and what happens
+   * to them.
+   */
   private static final List<String> PARAMETERS =
       List.of(
           KvProtocol.VERSION,
@@ -189,7 +192,10 @@ final class AccessLines {
     }
   }
 
-  /** Also escapes what JSON allows, but terminals obey or some programs take for a line end. */
+  /**
+   * Appends a string member. Also escapes characters that JSON allows, but that terminals interpret
+   * or some programs take for a line end.
+   */
   private static void text(StringBuilder out, String name, String raw) {
     String value = LogText.withoutTokens(raw);
     out.append(",\"").append(name).append("\":\"");

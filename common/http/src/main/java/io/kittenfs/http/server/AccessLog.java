@@ -27,7 +27,7 @@ final class AccessLog implements MultiCollector, AutoCloseable {
   private static final int MAX_WAITING_BYTES = 8 << 20;
   private static final int CHARS_PER_WRITE = 64 << 10;
 
-  /** Lines gather for so long, so that no request has to wake a thread. */
+  /** The pause between writes. The writer polls, so that no request has to wake a thread. */
   private static final Duration PAUSE = Duration.ofMillis(20);
 
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);

@@ -25,9 +25,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The file of an access log. A full one gets the time in its name, and the oldest of those is
- * deleted. Several nodes may share it: each write opens it anew and appends, and no rename replaces
- * a file.
+ * The file of an access log. A full file is renamed with the time in its name, and the oldest such
+ * files are deleted. Several nodes may share the log: each write opens it anew and appends, and no
+ * rename replaces a file.
  */
 public final class AccessLogFile implements AccessLog.Output {
   /** The name that stands for standard output. */
@@ -107,7 +107,10 @@ public final class AccessLogFile implements AccessLog.Output {
     }
   }
 
-  /** Other users must not learn the names of keys. */
+  /**
+   * Opens a file for appending. A new file is not readable for other users, who must not learn the
+   * names of keys.
+   */
   private static FileChannel appending(Path file) throws IOException {
     return file.getFileSystem().supportedFileAttributeViews().contains("posix")
         ? FileChannel.open(
@@ -142,7 +145,7 @@ public final class AccessLogFile implements AccessLog.Output {
       }
       Files.move(file, file.resolveSibling(file.getFileName() + SUFFIX.format(clock.instant())));
     } catch (NoSuchFileException e) {
-      // Another node, or a program for logs, has renamed it.
+      // Another node, or a program for logs, has renamed the file.
       return;
     }
     List<Path> full;

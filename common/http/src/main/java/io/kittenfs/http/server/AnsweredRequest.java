@@ -22,10 +22,10 @@ record AnsweredRequest(
     List<RequestNotes.NamedKey> listed,
     End end) {
 
-  /** About what the objects of a request take, without its texts. */
+  /** The approximate memory for the objects of a request, without its strings. */
   private static final int OBJECT_BYTES = 400;
 
-  /** The same for each key that it lists. */
+  /** The approximate memory for each key that a request lists, without its strings. */
   private static final int KEY_BYTES = 100;
 
   /**
@@ -38,7 +38,7 @@ record AnsweredRequest(
    */
   record End(long millis, long nanos, int status, long received, long sent, boolean isWhole) {}
 
-  /** About how many bytes of memory it takes. */
+  /** About how many bytes of memory this record takes. */
   int memory() {
     int bytes = OBJECT_BYTES + 2 * (method.length() + path.length() + query.length());
     for (RequestNotes.NamedKey one : listed) {

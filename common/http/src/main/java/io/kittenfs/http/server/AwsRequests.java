@@ -20,11 +20,11 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Leads the requests of S3 clients to {@link Routes#AWS}: their paths begin with a bucket, which
+ * Routes the requests of S3 clients to {@link Routes#AWS}: their paths begin with a bucket, which
  * may have the name of another route.
  */
 final class AwsRequests extends Handler.Wrapper {
-  /** How the credentials of all versions begin. */
+  /** The prefix of the Authorization field in all versions of AWS's signatures. */
   private static final String HEADER = "AWS";
 
   private static final String MARK = AwsRequests.class.getName();
@@ -68,7 +68,7 @@ final class AwsRequests extends Handler.Wrapper {
     return super.handle(redirected(request), response, callback);
   }
 
-  /** Whether a request was led to S3. */
+  /** Whether a request was routed to S3. */
   static boolean wasForS3(Request request) {
     return request.getAttribute(MARK) != null;
   }
@@ -99,8 +99,8 @@ final class AwsRequests extends Handler.Wrapper {
   }
 
   /**
-   * A browser asks without a signature whether it may send a request. For a public key, S3's answer
-   * will do.
+   * Whether S3 should answer a CORS preflight, which a browser sends without a signature. For a
+   * public key below {@code /kv}, S3's answer will do.
    */
   private boolean isPreflightForS3(HttpFields fields, String path) {
     return fields.contains(HttpHeader.ACCESS_CONTROL_REQUEST_HEADERS, "x-amz-date")
@@ -132,12 +132,15 @@ final class AwsRequests extends Handler.Wrapper {
           .open()
           .equals(PublicPrefixes.NONE);
     } catch (KittenException e) {
-      // This node does not know; S3 tells the client so.
+      // This node does not know the rules; the S3 route reports that to the client.
       return true;
     }
   }
 
-  /** Its credentials are a parameter. {@code POST /} of a master needs them in the header. */
+  /**
+   * Whether a request is for STS, which has its credentials in a parameter. {@code POST /} of a
+   * master has them in the header instead.
+   */
   private boolean isForSts(Request request) {
     return request.getMethod().equals("POST")
         && "/".equals(request.getHttpURI().getPath())
@@ -149,7 +152,10 @@ final class AwsRequests extends Handler.Wrapper {
                     == MimeTypes.Type.FORM_ENCODED));
   }
 
-  /** A form has its signature in the body, so it is known by its type and its path. */
+  /**
+   * Whether a request is an upload by a form. A form has its signature in the body, so it is
+   * recognised by its type and its path.
+   */
   private static boolean isForm(Request request, String path) {
     return request.getMethod().equals("POST")
         && path.matches("/[^/]+/?")

@@ -18,7 +18,10 @@ import org.eclipse.jetty.server.ConnectionMetaData;
 final class BrokenResponses {
   private BrokenResponses() {}
 
-  /** Resets the connection if only that can tell its client. Called before Jetty aborts it. */
+  /**
+   * Resets the connection if the client has no other way to notice that the response is incomplete.
+   * Called before Jetty aborts the response.
+   */
   static void resetIfUnframed(ConnectionMetaData connection, HttpFields response) {
     if (connection.isPersistent()
         || connection.getHttpVersion() == HttpVersion.HTTP_2

@@ -17,7 +17,10 @@ final class DocumentBudget {
   /** Enough for the largest batch, and for the list of 10,000 parts. */
   private static final long MIN_BYTES = 24 << 20;
 
-  /** Each request has this much, so small documents always pass. The threads limit their number. */
+  /**
+   * Each request may take this much outside the budget, so small documents always pass. The number
+   * of threads limits how many there are.
+   */
   private static final long FREE_BYTES = 64 << 10;
 
   private final long limit;
@@ -40,7 +43,10 @@ final class DocumentBudget {
     }
   }
 
-  /** A sender with several documents leaves half of the budget to the others. */
+  /**
+   * Takes memory from the budget; false if there is not enough. A sender with several documents
+   * leaves half of the budget to the others.
+   */
   private synchronized boolean take(String sender, long own, long more) {
     long ofSender = bySender.getOrDefault(sender, 0L);
     if (total + more > limit || (ofSender > own && ofSender + more > limit / 2)) {

@@ -97,8 +97,9 @@ final class FigureMetrics implements MultiCollector {
   }
 
   /**
-   * Each problem is the list of the prefixes that its readers must be allowed to read. A standby of
-   * 1.2.0 ignores that form, whereas it would export numbers to all readers.
+   * Counts the problems that the reader may see. Each problem is the list of the prefixes that its
+   * readers must be allowed to read. A standby of 1.2.0 ignores that form, whereas it would export
+   * numbers to all readers.
    */
   private JsonNode countVisible(JsonNode problems) {
     return LongNode.valueOf(

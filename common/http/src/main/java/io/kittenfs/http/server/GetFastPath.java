@@ -32,7 +32,10 @@ final class GetFastPath {
   private static final Route NODE_ROUTE = new Route("/local/kv", bytes("GET /local/kv?key="));
   private static final int MAX_REQUEST_BYTES = 4 << 10;
 
-  /** Fields that mean something to guards and routes, but nothing to Jetty. */
+  /**
+   * Header fields that the fast path allows: guards and routes may read them, but Jetty does not
+   * act on them.
+   */
   private static final Set<String> HARMLESS = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
   static {
@@ -124,7 +127,7 @@ final class GetFastPath {
       connection.passToJetty(in);
       return false;
     } catch (IOException e) {
-      // Jetty meets the same failure.
+      // Jetty gets the same failure when it reads, and handles it.
       return false;
     } finally {
       request.release();
@@ -155,7 +158,8 @@ final class GetFastPath {
             client.getRemoteSocketAddress(),
             log.isPresent() ? RequestNotes.ofSender() : RequestNotes.NONE);
     if (!keys.read(exchange, route.path())) {
-      // Jetty's way may find that the fields are no longer accepted.
+      // Forget the fields: the ordinary path through Jetty may find that they are no longer
+      // accepted.
       known = null;
       last = same.sent();
       return false;

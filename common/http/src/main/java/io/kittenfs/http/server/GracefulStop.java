@@ -45,7 +45,10 @@ final class GracefulStop extends GracefulHandler {
     return super.handle(request, response, callback);
   }
 
-  /** The end of the socket, which the connectors know. Over TLS, requests see one that wraps it. */
+  /**
+   * The end point of the socket, which the connectors know. Over TLS, requests see an end point
+   * that wraps it.
+   */
   static EndPoint socket(EndPoint connection) {
     return Sockets.below(connection);
   }

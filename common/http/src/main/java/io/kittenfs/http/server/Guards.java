@@ -42,7 +42,8 @@ final class Guards {
   /**
    * Checks a request.
    *
-   * @param route the start of its path; that of S3 decides by itself about pages of other sites
+   * @param route the start of its path; the S3 route does its own check of requests from other
+   *     sites
    * @throws KittenException FORBIDDEN, INVALID_REQUEST, NOT_IMPLEMENTED or MISDIRECTED when it must
    *     not pass
    */
@@ -93,7 +94,7 @@ final class Guards {
 
   /**
    * Refuses requests that other nodes meant for another one: the address that they know may belong
-   * to this node by now. Those of users name no recipient, and pass.
+   * to this node by now. Requests of users name no recipient, and pass.
    */
   private void checkRecipient(Exchange exchange) {
     Optional<String> cluster = exchange.header(NodeIdentity.CLUSTER);

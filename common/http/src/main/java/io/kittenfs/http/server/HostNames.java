@@ -15,14 +15,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Tells the names of a node from those of its buckets, and from unknown ones. Methods take the
+ * Classifies host names as names of this node, names of its buckets, or unknown. Methods take the
  * value of a Host field. Immutable.
  */
 public final class HostNames {
   private final List<Pattern> allowed;
   private final Set<String> own;
 
-  /** Each with a dot in front, the longest first. */
+  /** The S3 domains, each with a dot in front, the longest first. */
   private final List<String> domains;
 
   /**
@@ -64,7 +64,7 @@ public final class HostNames {
     }
   }
 
-  /** Whether it names this node itself. */
+  /** Whether a host names this node itself. */
   boolean isOfNode(String host) {
     return host.isBlank()
         || (name(host).filter(this::isAllowed).isPresent() && bucketIn(host).isEmpty());
@@ -77,8 +77,8 @@ public final class HostNames {
   }
 
   /**
-   * The bucket that it names. A name that was given to the node is none, so no bucket hides its
-   * routes.
+   * The bucket that a host names. A name that was given to the node itself is never a bucket, so no
+   * bucket can hide the node's routes.
    */
   public Optional<String> bucketIn(String host) {
     if (domains.isEmpty()) {
@@ -94,7 +94,7 @@ public final class HostNames {
                     .findFirst());
   }
 
-  /** Whether it is unknown, and looks like a bucket before a domain. */
+  /** Whether a host is unknown, and looks like the name of a bucket followed by a domain. */
   public boolean mayHideBucket(String host) {
     int dot = host.indexOf('.');
     return dot > 0

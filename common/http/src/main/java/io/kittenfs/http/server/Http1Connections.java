@@ -15,7 +15,10 @@ import org.eclipse.jetty.util.Callback;
 
 /** HTTP/1.1 connections, each read by one thread at a time. */
 final class Http1Connections extends HttpConnectionFactory {
-  /** Set to true, leaves all requests to Jetty, to compare the two. */
+  /**
+   * The system property that turns {@link GetFastPath} off, to compare it with Jetty's ordinary
+   * path.
+   */
   static final String OFF = "kittenfs.http.no-repeated-reads";
 
   private final boolean isOff = Boolean.getBoolean(OFF);
@@ -84,8 +87,8 @@ final class Http1Connections extends HttpConnectionFactory {
     }
 
     /**
-     * Lets Jetty return its buffer and wait for the selector, without reading. It would read twice
-     * in vain after each response.
+     * Lets Jetty return its buffer and wait for the selector, without reading. Otherwise Jetty
+     * would read twice in vain after each response.
      */
     void skipRead(boolean skips) {
       skipsRead = skips;
@@ -135,7 +138,7 @@ final class Http1Connections extends HttpConnectionFactory {
       return watch;
     }
 
-    /** Answers some of its requests. */
+    /** The fast path, which answers repeated reads on this connection. */
     GetFastPath reads() {
       return reads;
     }
@@ -155,7 +158,7 @@ final class Http1Connections extends HttpConnectionFactory {
     }
 
     private void read(boolean mayHaveArrived) {
-      // Nothing in there blocks: work that may wait has separate threads.
+      // Nothing blocks under this lock: work that may wait has separate threads.
       synchronized (reading) {
         if (isOff || !reads.answer(mayHaveArrived)) {
           super.onFillable();

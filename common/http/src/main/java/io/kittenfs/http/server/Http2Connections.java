@@ -42,7 +42,8 @@ final class Http2Connections extends HTTP2ServerConnectionFactory {
     super(http);
     setMaxConcurrentStreams(MAX_CONCURRENT_STREAMS);
     setInitialStreamRecvWindow(UNREAD_BYTES);
-    // Room for all: bodies that wait for a thread must not stop those that have one.
+    // The connection's window has room for all streams: bodies that wait for a thread must not stop
+    // those that have one.
     setInitialSessionRecvWindow(MAX_CONCURRENT_STREAMS * UNREAD_BYTES);
     setConnectProtocolEnabled(false);
     setRateControlFactory(new Misbehaviour.Factory());
@@ -130,7 +131,8 @@ final class Http2Connections extends HTTP2ServerConnectionFactory {
 
   /**
    * After a response that was sent before the request's body ended, tells the client that there was
-   * no error, but that the rest is not wanted. Jetty means to, and does not recognize the case.
+   * no error, but that the rest is not wanted. Jetty has code for this, but does not recognise the
+   * case.
    */
   private static final class RefusedBody extends HttpStream.Wrapper {
     RefusedBody(HttpStream stream) {

@@ -107,7 +107,7 @@ public final class HttpService implements Port.Service {
     }
   }
 
-  /** What exists before Javalin does. */
+  /** The parts of the service that are created before Javalin. */
   private record Parts(
       RequestThreads threads, KeyRouter keys, Metrics metrics, Optional<LoggedRequests> log) {}
 

@@ -69,28 +69,30 @@ public record HttpSettings(
     return copy(draft -> draft.secret = other);
   }
 
-  /** The same with these files for TLS. */
+  /** The same settings with these files for TLS. */
   public HttpSettings withTls(TlsFiles files) {
     return copy(draft -> draft.tls = files);
   }
 
-  /** The same with these settings for S3. */
+  /** The same settings with these settings for S3. */
   public HttpSettings withS3(S3Settings other) {
     return copy(draft -> draft.s3 = other);
   }
 
-  /** The same with this access log. */
+  /** The same settings with this access log. */
   public HttpSettings withAccessLog(Optional<Path> file) {
     return copy(draft -> draft.accessLog = file);
   }
 
-  /** The same for a service that closes connections without a request as soon as it stops. */
+  /**
+   * The same settings for a service that closes connections without a request as soon as it stops.
+   */
   public HttpSettings withoutStopSilence() {
     // Jetty takes zero for no limit.
     return copy(draft -> draft.stopSilence = Duration.ofMillis(1));
   }
 
-  /** The same for a server with an import. */
+  /** The same settings for a server with an import. */
   public HttpSettings with(ImportState state) {
     return copy(draft -> draft.importing = state);
   }

@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /** What the nodes of a server know of an import at its start. Methods are called on any thread. */
 public interface ImportState {
-  /** That of most servers. */
+  /** The state of a server without an import. */
   ImportState NONE = new ImportState() {};
 
   /** The route that calls {@link #markCompared}. */
@@ -17,12 +17,14 @@ public interface ImportState {
     return false;
   }
 
-  /** What those clients are told. */
+  /** The message for the clients that are refused while the import runs. */
   default String progress() {
     return "";
   }
 
-  /** That the imported objects may have wrong bytes. */
+  /**
+   * The problem that the imported objects may have wrong bytes; empty if there is no such doubt.
+   */
   default Optional<FoundProblem> problem() {
     return Optional.empty();
   }
@@ -30,7 +32,7 @@ public interface ImportState {
   /** Ends the {@link #problem} for good, because the objects were compared with their source. */
   default void markCompared() throws IOException {}
 
-  /** What to do with the source afterwards. */
+  /** Advice on what to do with the source after the import. */
   default Optional<FoundProblem> advice() {
     return Optional.empty();
   }

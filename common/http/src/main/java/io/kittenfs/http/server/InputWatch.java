@@ -40,7 +40,10 @@ final class InputWatch implements Callback {
     }
   }
 
-  /** Jetty closes a connection on which a read is pending at the end of a request. */
+  /**
+   * Cancels the pending read, because Jetty closes a connection on which a read is pending at the
+   * end of a request.
+   */
   void stop() {
     synchronized (reading) {
       if (!isOver) {
@@ -65,7 +68,10 @@ final class InputWatch implements Callback {
     listener.run();
   }
 
-  /** Whether there was a byte, or the end. A selector may also wake up for nothing. */
+  /**
+   * Reads one byte. Returns whether there was a byte, or the connection has ended; a selector may
+   * also wake up spuriously.
+   */
   private boolean read() {
     ByteBuffer next = BufferUtil.allocate(1);
     try {

@@ -73,7 +73,7 @@ final class JavalinExchange implements Exchange {
     return Collections.list(request.getHeaderNames());
   }
 
-  /** Kept in the request, since there may be several exchanges for it. */
+  /** The id is kept in the request, since one request may have several exchanges. */
   @Override
   public String requestId() {
     String given = fields().get(RequestId.HEADER);

@@ -60,8 +60,8 @@ final class JettySetup {
   }
 
   /**
-   * Jetty takes one for two cores, and -1 leaves it at that. On a small machine one would limit all
-   * reads to one core, since it also answers them.
+   * The number of selectors; -1 keeps Jetty's default of one for two cores. On a small machine a
+   * single selector would limit all reads to one core, since it also answers them.
    */
   private static int selectors() {
     return Runtime.getRuntime().availableProcessors() < 4 ? 2 : -1;

@@ -39,13 +39,13 @@ final class KeyRouter {
    */
   private final Map<String, Map<String, KeyRoute>> routes = new HashMap<>();
 
-  /** The same for the routes that are tried first. */
+  /** The non-blocking routes, which are tried first, by the start of their path and by method. */
   private final Map<String, Map<String, NonBlockingRoute>> nonBlockingRoutes = new HashMap<>();
 
   /** Reads of values that are on this node, by the start of their path. */
   private final Map<String, MemoryRead> reads = new HashMap<>();
 
-  /** The same for requests that name no key. */
+  /** The routes for requests that name no key, by the start of their path and by method. */
   private final Map<String, Map<String, Route>> lists = new HashMap<>();
 
   /** The GETs that answer later, by their whole path. */
@@ -58,10 +58,12 @@ final class KeyRouter {
   private final DocumentBudget documents;
   private final Executor threads;
 
-  /** For bodies from clients, which may be slow. */
+  /** The threads for bodies from clients, which may be slow. */
   private final Executor forClients;
 
-  /** For bodies that other nodes forward, which must not wait for those from clients. */
+  /**
+   * The threads for bodies that other nodes forward, which must not wait for those from clients.
+   */
   private final Executor forNodes;
 
   KeyRouter(Guards guards, DocumentBudget documents, Executor threads) {
@@ -98,7 +100,9 @@ final class KeyRouter {
     atStop.add(action);
   }
 
-  /** Ends the requests that only wait, before the server waits for all. */
+  /**
+   * Ends the requests that only wait, before the stopping server waits for all requests to finish.
+   */
   void stop() {
     atStop.forEach(Runnable::run);
   }
@@ -160,7 +164,7 @@ final class KeyRouter {
 
   /**
    * Answers a read with a small value. Returns whether the response is in the exchange; if not,
-   * nothing happened. Never fails: the usual way tells the client why.
+   * nothing happened. Never fails: the ordinary route then reports the error to the client.
    */
   boolean read(ReadExchange exchange, String prefix) {
     MemoryRead route = reads.get(prefix);

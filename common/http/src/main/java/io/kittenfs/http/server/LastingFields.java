@@ -43,15 +43,15 @@ final class LastingFields {
     return id;
   }
 
-  /** The same; null if the client gave none, and none was made. */
+  /** The id of a request; null if the client gave none, and none was made yet. */
   static String knownRequestId(Request request, Response response) {
     String given = response.getHeaders().get(RequestId.HEADER);
     return given == null ? (String) request.getAttribute(RequestId.HEADER) : given;
   }
 
   /**
-   * Those of these fields that a reset keeps: the ids of the request and of the cluster, how long
-   * it could wait, and which sites may read the response.
+   * The fields that a reset keeps: the ids of the request and of the cluster, how long the request
+   * could wait, and which sites may read the response.
    */
   static List<HttpField> of(HttpFields fields) {
     return Stream.of(

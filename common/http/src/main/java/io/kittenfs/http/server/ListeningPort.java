@@ -25,7 +25,10 @@ public final class ListeningPort implements Port {
   private static final int FIRST_UNPRIVILEGED = 1024;
   private static final int CONNECT_MILLIS = 1000;
 
-  /** How many clients may connect at once; the system may allow fewer. One more waits a second. */
+  /**
+   * How many clients may connect at once; the system may allow fewer. A client beyond that waits a
+   * second for its retry.
+   */
   private static final int BACKLOG = 1024;
 
   private final HttpSettings settings;
@@ -55,7 +58,7 @@ public final class ListeningPort implements Port {
   private static ServerSocketChannel bound(String host, int port) throws IOException {
     ServerSocketChannel channel = ServerSocketChannel.open();
     try {
-      // Without it, a restarted node would wait for the connections of its predecessor.
+      // Without this option, a restarted node would wait for the connections of its predecessor.
       channel.setOption(StandardSocketOptions.SO_REUSEADDR, true);
       return channel.bind(new InetSocketAddress(host, port), BACKLOG);
     } catch (IOException | RuntimeException e) {
@@ -64,7 +67,10 @@ public final class ListeningPort implements Port {
     }
   }
 
-  /** Finds the cause by trying, since the system reports it in its own language only. */
+  /**
+   * Finds out by probing why the port could not be bound, since the system reports the cause only
+   * as localised text.
+   */
   private static KittenException explained(String host, int port, Exception cause) {
     String what = "Cannot listen on " + host + " port " + port + ": ";
     if (!isHere(host)) {
@@ -123,7 +129,7 @@ public final class ListeningPort implements Port {
     return url;
   }
 
-  /** For the server that takes over. */
+  /** The bound socket, for the server that takes over. */
   ServerSocketChannel channel() {
     return channel;
   }

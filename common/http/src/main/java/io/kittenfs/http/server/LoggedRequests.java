@@ -19,14 +19,14 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.NanoTime;
 
 /**
- * Gives the requests of clients to the access log when they end. Those of other nodes are left out,
- * so that a request appears only at the node that its client has asked. Safe for use by many
+ * Gives the requests of clients to the access log when they end. Requests of other nodes are left
+ * out, so that a request appears only at the node that its client has asked. Safe for use by many
  * threads.
  */
 final class LoggedRequests implements RequestLog, AutoCloseable {
   private static final String NOTES = RequestNotes.class.getName();
 
-  /** What nodes keep asking each other. These routes change nothing, and show no key. */
+  /** The routes that nodes poll on each other. They change nothing, and show no key. */
   private static final Set<String> POLLED = Set.of("/health", "/map", "/stats");
 
   private final SystemScheduler scheduler = new SystemScheduler();
@@ -97,8 +97,9 @@ final class LoggedRequests implements RequestLog, AutoCloseable {
   }
 
   /**
-   * Jetty also calls a request failed if it has refused it itself, or if the client hangs up as
-   * soon as it has the last byte.
+   * Whether the whole response was sent. Jetty's own verdict is not enough: it also counts a
+   * request as failed if it has refused the request itself, or if the client hangs up as soon as it
+   * has the last byte.
    */
   private static boolean isWhole(Request request, Response response) {
     return response.isCompletedSuccessfully()
@@ -131,8 +132,8 @@ final class LoggedRequests implements RequestLog, AutoCloseable {
   }
 
   /**
-   * Nodes prove who they are with the cluster's secret. Without one, any client could claim the
-   * same, so it is the route that tells.
+   * Whether a request comes from another node. Nodes prove that with the cluster's secret. Without
+   * a secret, any client could claim to be a node, so the route decides.
    */
   private boolean isOfNode(String path, HttpFields fields) {
     if (control.isOpen()) {

@@ -35,7 +35,8 @@ final class Metrics {
   }
 
   private ExpositionFormats begin() {
-    // The library keeps each registry that it gets for ever, and this one leads to the whole node.
+    // The JVM metrics use the default registry: the library keeps each registry that it gets for
+    // ever, and this node's registry would keep the whole node in memory.
     JvmMetrics.builder().register(PrometheusRegistry.defaultRegistry);
     add((MultiCollector) PrometheusRegistry.defaultRegistry::scrape);
     return ExpositionFormats.init();

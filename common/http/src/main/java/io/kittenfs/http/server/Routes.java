@@ -96,7 +96,10 @@ public final class Routes {
     return new Routes(others, keys, metrics, control, access, wrapping);
   }
 
-  /** The same for routes that tell the calling node of their {@link ProgressReports progress}. */
+  /**
+   * Declares routes without a key that report their {@link ProgressReports progress} to the calling
+   * node.
+   */
   public Routes reportingProgress(
       Scheduler scheduler, BooleanSupplier isPassingOn, Duration maxWait) {
     return wrappedBy(
@@ -109,7 +112,7 @@ public final class Routes {
             });
   }
 
-  /** Sets what learns of requests that are meant for another node. It must not wait. */
+  /** Sets the listener for requests that are meant for another node. It must not wait. */
   public void onMisdirected(Consumer<Exchange> listener) {
     keys.guards().onMisdirected(listener);
   }
@@ -124,7 +127,9 @@ public final class Routes {
     return get("/health", route).get(MINIO_HEALTH + "live", route);
   }
 
-  /** The same for the route that tells whether it is ready. */
+  /**
+   * Adds the route that reports whether a node is ready, also at the paths that MinIO has for it.
+   */
   public Routes getReady(Route route) {
     Stream.of("ready", "cluster", "cluster/read").forEach(name -> get(MINIO_HEALTH + name, route));
     return get("/ready", route);
@@ -151,7 +156,10 @@ public final class Routes {
     return add(HandlerType.GET, path, withoutBody(readable(route)));
   }
 
-  /** The same, but sends browsers to a page. They need no token for that: the page has a login. */
+  /**
+   * As {@link #get}, but redirects browsers to a page. They need no token for the redirect: the
+   * page has a login.
+   */
   public Routes getOrPage(String path, Route route, Supplier<String> page) {
     openTo(Access.EVERYBODY)
         .get(
@@ -177,7 +185,7 @@ public final class Routes {
     return command(path, route, parameters);
   }
 
-  /** The same for a route whose POST reads a body. */
+  /** As {@link #changingGet}, for a route whose POST reads a body. */
   public Routes changingGetOrBody(String path, Route route, String... parameters) {
     addChangingGet(path, route, parameters);
     return post(path, route, parameters);
@@ -229,7 +237,7 @@ public final class Routes {
   }
 
   /**
-   * The same for a route with its own form of refusals.
+   * Adds a GET that may wait without a thread, and has its own format for refusals.
    *
    * @param refuse answers what the access check or the route throws
    */
@@ -256,7 +264,7 @@ public final class Routes {
     return this;
   }
 
-  /** Sets what ends waiting requests when the node stops. It must not block. */
+  /** Adds an action that ends waiting requests when the node stops. It must not block. */
   public void onStop(Runnable action) {
     keys.onStop(action);
   }
@@ -308,7 +316,9 @@ public final class Routes {
     return add("HEAD", path, withoutBody(route));
   }
 
-  /** The same, where common requests need no waiting thread. */
+  /**
+   * Adds GET and HEAD of the values below a path, with a non-blocking route for common requests.
+   */
   public Routes getValue(String path, NonBlockingRoute nonBlocking, KeyRoute route) {
     NonBlockingRoute withoutBody =
         (exchange, key, body) ->
@@ -360,7 +370,7 @@ public final class Routes {
     return addKey("PUT", path, route, parameters);
   }
 
-  /** The same, where common requests need no waiting thread. */
+  /** Adds PUT of the keys below a path, with a non-blocking route for common requests. */
   public Routes putKey(
       String path, NonBlockingRoute nonBlocking, KeyRoute route, String... parameters) {
     List<String> known = known(parameters);
@@ -401,7 +411,10 @@ public final class Routes {
     return (exchange, key) -> keys.documents().run(exchange, share -> route.handle(share, key));
   }
 
-  /** Nodes must reach each other whatever clients send. */
+  /**
+   * Subjects a route to the memory budget for documents. Routes for nodes are exempt, since nodes
+   * must reach each other whatever clients send.
+   */
   private Route budgeted(Route route) {
     return access == Access.NODES ? route : exchange -> keys.documents().run(exchange, route);
   }
@@ -426,7 +439,7 @@ public final class Routes {
     return this;
   }
 
-  /** Gives some of those GETs to a route that may wait without a thread. */
+  /** Gives the matching S3 GETs to a route that may wait without a thread. */
   public void awsLater(Predicate<Exchange> which, AsyncRoute route) {
     keys.addLater(AWS, which, route);
   }
@@ -536,8 +549,8 @@ public final class Routes {
   }
 
   /**
-   * The same for a route that changes something. Its requests are logged if they use the admin
-   * right.
+   * Adds a route without a key that changes something. Its requests are logged if they use the
+   * admin right.
    */
   private Routes addChange(HandlerType method, String path, Route route) {
     metrics.requests().add(path);
@@ -551,7 +564,10 @@ public final class Routes {
     return this;
   }
 
-  /** Wraps a route for admins that changes something. */
+  /**
+   * Wraps an admin route that changes something. While any bucket has object lock, a route for
+   * nodes and a request that gives up data need the cluster's secret.
+   */
   private Route besideLocks(Route route) {
     return exchange -> {
       if (access == Access.NODES || GIVING_UP.stream().anyMatch(exchange.query()::flag)) {

@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param likeMinio whether to answer as MinIO does where KittenFS is otherwise more careful
  * @param maxRetention the longest time for which a version can be locked
  * @param encryptedDisk the operator's statement that the disk of this node is encrypted
- * @param webhooks those to which buckets may send events, by name
+ * @param webhooks the webhooks to which buckets may send events, by name
  */
 public record S3Settings(
     List<String> domains,
@@ -32,7 +32,7 @@ public record S3Settings(
     boolean encryptedDisk,
     Optional<OpenIdSettings> openId,
     Map<String, WebhookTarget> webhooks) {
-  /** Those without any flag. */
+  /** The settings of a node that was started without any flag for S3. */
   public static final S3Settings DEFAULT =
       new S3Settings(
           List.of(),

@@ -29,7 +29,10 @@ final class ServerErrors extends ErrorHandler {
 
   private static final String ANSWERED = ServerErrors.class.getName();
 
-  /** Whether a request got its response here. For Jetty it has failed all the same. */
+  /**
+   * Whether a request got its response here. Jetty counts such a request as failed, even though it
+   * was answered.
+   */
   static boolean hasAnswered(Request request) {
     return request.getAttribute(ANSWERED) != null;
   }
@@ -69,7 +72,8 @@ final class ServerErrors extends ErrorHandler {
       // no body, and would take this one for the response to its next request.
       response.getHeaders().put(HttpHeader.CONNECTION, "close");
     }
-    // Not marked as the last write, though nothing follows: then the server does that one itself.
+    // Not marked as the last write, though nothing follows: the server then does the last write
+    // itself.
     // Otherwise it may end the exchange twice, the second time that of the next request on the
     // connection, and give its buffers to two connections at once.
     response.write(false, ByteBuffer.wrap(body), callback);

@@ -14,17 +14,18 @@ import org.eclipse.jetty.util.Callback;
  * needs no copy of them. Thread-safe.
  */
 final class ValueStreams {
-  /** For the first clients: fewer system calls. */
+  /** The buffer size for the first clients. Large buffers need fewer system calls. */
   private static final int LARGE_BYTES = 256 << 10;
 
   private static final int LARGE_BUFFERS = 32;
 
-  /** For all further ones, since there may be thousands of slow clients. */
+  /** The buffer size for all further clients, since there may be thousands of slow clients. */
   private static final int SMALL_BYTES = 32 << 10;
 
   /**
-   * On Windows, Java sends a buffer in pieces of less than 128 KiB, and goes on with the next piece
-   * after a short write. Where sockets write short, as under Wine, that would send wrong bytes.
+   * The large buffers that are still free. Windows gets none: there, Java sends a buffer in pieces
+   * of less than 128 KiB, and goes on with the next piece after a short write. Where sockets write
+   * short, as under Wine, that would send wrong bytes.
    */
   private final Semaphore largeLeft =
       new Semaphore(System.getProperty("os.name").startsWith("Windows") ? 0 : LARGE_BUFFERS);
@@ -49,7 +50,8 @@ final class ValueStreams {
     if (Thread.currentThread() instanceof RequestThread) {
       sender.iterate();
     } else {
-      // A fast client keeps the thread until it has all.
+      // Not on this thread, which has other work: a fast client would keep it until the whole value
+      // is sent.
       response.getRequest().getComponents().getExecutor().execute(sender::iterate);
     }
   }

@@ -12,7 +12,10 @@ import org.eclipse.jetty.server.Request;
  * would fail an answer that is written just as it expires. Used by one thread at a time.
  */
 final class WaitingClient {
-  /** Longer than any wait. HTTP/2 does not cancel a running timeout for a zero. */
+  /**
+   * The idle timeout while the request waits, longer than any wait. Zero would not do: in HTTP/2 it
+   * does not cancel a running timeout.
+   */
   private static final long SUSPENDED_MILLIS = Duration.ofDays(1).toMillis();
 
   private final Connection connection;
