@@ -64,7 +64,8 @@ record AllGroups(NodeHttp http, KnownCluster known, RetryPolicy retries) {
           slotsDown += e.getCause() instanceof WorkerDownException ? slotsOf(each.getKey()) : 0;
         }
       }
-      // A slot that is missing otherwise is moving, or its group elects a leader.
+      // Slots that are missing although their worker is not down are moving, or their group is
+      // electing a leader, so another attempt may find them.
       if (missingSlots(pages, slots) <= slotsDown || deadline.isOver()) {
         return pages;
       }

@@ -34,7 +34,7 @@ sealed interface AttemptResult {
       if (address.isEmpty() || !isIndex(problem.successor()) || problem.epoch() == null) {
         return new NotOwner(Optional.empty());
       }
-      // Without a group it names the worker, which stands for its solo group.
+      // A refusal that names no group refers to the solo group of the successor.
       int leader = problem.successor();
       int group = problem.group() == null ? Group.solo(leader).id() : problem.group();
       boolean canBe =
@@ -64,7 +64,7 @@ sealed interface AttemptResult {
           addressAt(problem.leaderUrl(), problem.leaderUuid()));
     }
 
-    /** The refusal of this node's own copy. */
+    /** Converts the refusal of a copy in this process. */
     static NotLeader of(NotLeaderException refusal) {
       return new NotLeader(
           refusal.group(),
@@ -90,7 +90,7 @@ sealed interface AttemptResult {
   /**
    * There was no usable response.
    *
-   * @param sent how much of the request may have arrived
+   * @param sent how much of the request may have reached the worker
    */
   record Failed(NodeHttp.Sent sent, String why) implements AttemptResult {}
 

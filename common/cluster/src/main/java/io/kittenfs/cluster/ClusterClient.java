@@ -34,12 +34,18 @@ public final class ClusterClient {
   /** How long requests wait for moves to end, and for workers to restart. */
   public static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  /** For all requests about many keys together. They are no request threads. */
+  /**
+   * The threads that all requests about many keys share. They are separate from the threads of the
+   * HTTP server.
+   */
   private static final int MANY_KEYS_THREADS = 64;
 
   private static final Duration INSPECT_TIMEOUT = Duration.ofSeconds(2);
 
-  /** Any prefix would do; one without keys is read fastest. */
+  /**
+   * The prefix that the serving check lists. Any prefix would do, but one that has no keys is the
+   * fastest to list.
+   */
   private static final ListScope PROBED = ListScope.of("kittenfs-probe/");
 
   private final KnownCluster known;
@@ -100,8 +106,8 @@ public final class ClusterClient {
      * Answers the request for the worker with this index.
      *
      * @throws io.kittenfs.error.NotOwnerException when the slot is not here; nothing happened
-     * @throws io.kittenfs.error.NotLeaderException when another member of the slot's group answers
-     *     for it; nothing happened
+     * @throws io.kittenfs.error.NotLeaderException when another member leads the slot's group;
+     *     nothing happened
      * @throws KittenException UNAVAILABLE when the store takes no requests now; nothing happened,
      *     and no answer has begun
      */
@@ -150,7 +156,7 @@ public final class ClusterClient {
     return nearest;
   }
 
-  /** The known map of the cluster. */
+  /** This node's cached map of the cluster. */
   public MapCache maps() {
     return known.maps();
   }
@@ -170,17 +176,20 @@ public final class ClusterClient {
     return send(request, handler, () -> {});
   }
 
-  /** The same with an action that runs before the request waits for another node, and may throw. */
+  /**
+   * As {@link #send(KvRequest, LocalHandler)}, but runs {@code beforeWaiting} before the request
+   * waits for another node. That action may throw to refuse the request.
+   */
   Optional<NodeStream> send(KvRequest request, LocalHandler handler, Runnable beforeWaiting)
       throws IOException {
     return new RoutedCall(known, calls, search, request, handler, new Deadline(retries))
         .run(beforeWaiting);
   }
 
-  /** Reads what the copy of a worker in this process has of a key. */
+  /** Inspects a key in the copy that a worker in this process holds. */
   @FunctionalInterface
   public interface LocalReplica {
-    /** Reads that of the worker with this index. */
+    /** Inspects the key on the worker with this index. */
     KeyReplica inspect(int worker) throws IOException;
   }
 
@@ -225,8 +234,8 @@ public final class ClusterClient {
   /**
    * Lists the keys of all groups in order. Used by one thread.
    *
-   * @param after only keys after this one; if it stands for all keys with that beginning, only keys
-   *     after all of those
+   * @param after the listing starts after this key; if it is a common prefix, after all keys with
+   *     that prefix
    * @param atMost roughly how many keys are wanted, so that no more are fetched
    */
   public ClusterListing list(ListScope scope, Optional<Key> after, int atMost) {

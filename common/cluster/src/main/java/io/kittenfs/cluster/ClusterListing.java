@@ -36,7 +36,9 @@ public final class ClusterListing implements KeyListing {
   private PriorityQueue<GroupKeys> groups;
   private Optional<Key> last;
 
-  /** The group of the last key, until it is among the others again; may be null. */
+  /**
+   * The group of the last returned key, until {@link #putBack} returns it to the queue; else null.
+   */
   private GroupKeys current;
 
   /** Where to continue after the keys that are being merged; empty when they go to the end. */
@@ -80,7 +82,10 @@ public final class ClusterListing implements KeyListing {
     }
   }
 
-  /** Only now, so that no page is fetched after the last key that the caller wants. */
+  /**
+   * Returns the group of the last key to the queue. This is put off until the next key is
+   * requested, so that no page is fetched after the last key that the caller wants.
+   */
   private void putBack() {
     if (current != null) {
       if (!current.refill()) {
@@ -92,7 +97,10 @@ public final class ClusterListing implements KeyListing {
     }
   }
 
-  /** How many keys are still of use. For a caller that goes on after those, pages keep growing. */
+  /**
+   * How many keys to ask a group for. If the caller reads on beyond {@code atMost}, the number
+   * grows with the keys returned.
+   */
   private int wanted() {
     return (int)
         (returned < atMost ? atMost - returned : Math.min(Integer.MAX_VALUE, returned + 1));
@@ -180,7 +188,7 @@ public final class ClusterListing implements KeyListing {
         ErrorCode.UNAVAILABLE, why + ", so this list would be incomplete. Try again.");
   }
 
-  /** Of two failures, the one that waiting does not fix. */
+  /** Prefers the failure of a worker that is down, because waiting does not fix it. */
   private static KittenException worse(KittenException one, KittenException other) {
     return one instanceof WorkerDownException ? one : other;
   }
@@ -270,7 +278,7 @@ public final class ClusterListing implements KeyListing {
 
     /**
      * Loads the next key, if the group has more. Returns false when the next page is missing, or
-     * does not fit the last.
+     * covers other slots or epochs than the first page.
      */
     boolean refill() {
       while (!hasMore() && page.next() != null) {

@@ -27,7 +27,7 @@ final class Deadline {
     return scheduler.nanoTime() - end >= 0;
   }
 
-  /** Whether this much time has passed since the start. */
+  /** Whether this much time has passed since the first attempt. */
   boolean hasLasted(Duration time) {
     return scheduler.nanoTime() - start >= time.toNanos();
   }
@@ -37,7 +37,7 @@ final class Deadline {
     return meanPause.equals(BACKOFF.longest());
   }
 
-  /** Waits for something. */
+  /** A way to wait between two attempts. */
   @FunctionalInterface
   interface Pause {
     /** Waits, at most for this long. */
@@ -67,7 +67,10 @@ final class Deadline {
     }
   }
 
-  /** How long to wait now; the next time about twice as long. */
+  /**
+   * Returns the length of the next pause, and doubles the mean for the pause after it, up to a
+   * limit.
+   */
   Duration nextPause() {
     Duration pause = jitter.spread(meanPause);
     meanPause = BACKOFF.after(meanPause);

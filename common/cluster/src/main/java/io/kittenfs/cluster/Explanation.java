@@ -65,7 +65,10 @@ public final class Explanation {
     return group > Member.MAX_INDEX ? OptionalInt.of(group) : OptionalInt.empty();
   }
 
-  /** Adds the copy of the owner, which is the only one. Returns why that failed, or null. */
+  /**
+   * Adds the owner's copy of the key, the only copy in a solo group. Returns the reason for a
+   * failure, or null on success.
+   */
   private String addCopyOfOwner(Key key, List<Object> copies) {
     KvRequest request =
         new KvRequest("GET", KvProtocol.EXPLAIN, key, Map.of(), List.of(), Optional.empty());
@@ -84,7 +87,10 @@ public final class Explanation {
     }
   }
 
-  /** What each member of a replicated group has of the key, or why it cannot be asked. */
+  /**
+   * The state of the key on each member of a replicated group, or the reason why that member cannot
+   * be asked.
+   */
   private List<Object> copies(int group, Key key, Optional<Integer> leader) {
     SortedMap<Integer, CompletableFuture<KeyReplica>> asked =
         client.copies(group, key, worker -> local.get(worker).explain(key, OptionalInt.of(group)));

@@ -19,9 +19,10 @@ import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Sends a request once and without a waiting thread to the worker that leads the group of its key,
- * or to another member if any copy may answer. Most requests need no more; a {@link RoutedCall}
- * does the rest, and begins with the worker that a refusal names. Safe for use by many threads.
+ * Sends a request once, without blocking a thread, to the leader of its key's group, or to another
+ * member if any copy may answer. Most requests need only this attempt. For the others a {@link
+ * RoutedCall} takes over, starting with the worker that the refusal named. Safe for use by many
+ * threads.
  */
 final class FirstAttempt {
   /** After this time a {@link RoutedCall} asks again, or asks another worker. */
@@ -31,14 +32,17 @@ final class FirstAttempt {
   private static final Timeouts WRITE = Timeouts.idle(Duration.ofSeconds(10));
 
   /**
-   * For a large response that has begun. A slow client may delay it, for which this node has a
-   * limit.
+   * The idle timeout for a large response that has begun. It is long because a slow client can
+   * stall the response; this node has a separate limit for slow clients.
    */
   private static final Duration BODY = Duration.ofMinutes(1);
 
   private static final int SMALL_RESPONSE_BYTES = 8 << 10;
 
-  /** Statuses after which a {@link RoutedCall} tries more, or reports more. */
+  /**
+   * Statuses with which a worker refuses a request without running it. A {@link RoutedCall} then
+   * retries, or reports the reason.
+   */
   private static final Set<Integer> NOTHING_HAPPENED =
       Set.of(
           ErrorCode.NOT_OWNER.status(),
@@ -70,7 +74,7 @@ final class FirstAttempt {
     }
     Request sent = calls.request(route.get().address(), request);
     if (request.method().equals("PUT")) {
-      // Without a type: the client names it, or the owner finds it.
+      // The body gets no default content type: the client names the type, or the owner guesses it.
       sent.body(new BytesRequestContent((String) null, body));
     }
     return new Call(request, sent, route.get(), answer).send();
@@ -89,7 +93,7 @@ final class FirstAttempt {
 
   private boolean isToBeAvoided(SlotRoute route) {
     return known.local().contains(route.leader())
-        // Only a RoutedCall notes that a worker is back.
+        // A failing worker is left to a RoutedCall, which also records when the worker is back.
         || known.down().isFailing(route.leader())
         || known.isSilent(route.leader(), route.address());
   }
@@ -102,7 +106,10 @@ final class FirstAttempt {
     private final ClusterClient.Answer answer;
     private final CompletableFuture<Boolean> done = new CompletableFuture<>();
 
-    /** Whether the response is being read; only its outcome matters then. */
+    /**
+     * Whether the response is being read. From then on, only the outcome of that read completes the
+     * call.
+     */
     private volatile boolean isTaken;
 
     Call(KvRequest request, Request sent, SlotRoute route, ClusterClient.Answer answer) {
@@ -164,7 +171,10 @@ final class FirstAttempt {
       }
     }
 
-    /** Passes the response on. If that throws, the request still ends. */
+    /**
+     * Passes the response to the receiver. An exception of the receiver fails the result, so that
+     * the request still ends.
+     */
     private CompletableFuture<Boolean> take(int status, HttpFields fields, Content.Source body) {
       try {
         return answer.take(status, fields, body);

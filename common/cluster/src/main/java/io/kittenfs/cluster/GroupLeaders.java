@@ -27,11 +27,11 @@ final class GroupLeaders {
   private final KnownCluster known;
   private final Set<Integer> slow = ConcurrentHashMap.newKeySet();
 
-  /** A question that may be asked again. */
+  /** A read-only request to a group's leader, which is safe to repeat. */
   interface Question<T> {
     CompletableFuture<T> locally(LocalWorker worker, int group) throws IOException;
 
-    /** Asks another node, without a group for its solo group. */
+    /** Asks another node. The group is empty for the solo group of that worker. */
     CompletableFuture<T> remotely(NodeAddress worker, OptionalInt group, Duration deadline);
   }
 
@@ -52,7 +52,7 @@ final class GroupLeaders {
     return ask(alone.get(), OptionalInt.empty(), question, DEADLINE);
   }
 
-  /** Asks the leader of a replicated group. */
+  /** Asks the members of a replicated group in turn, until the leader answers. */
   private <T> CompletableFuture<T> askInTurn(
       int group, Question<T> question, ReplicaSelector members) {
     Optional<GroupMember> next = members.next(group);
@@ -76,7 +76,7 @@ final class GroupLeaders {
         : new KittenException(ErrorCode.UNAVAILABLE, text);
   }
 
-  /** Whether neither another member nor another attempt would answer. */
+  /** Whether a failure is permanent: neither another member nor a retry would help. */
   static boolean isFinal(KittenException failure) {
     return failure.code() == ErrorCode.INTERNAL || failure.code() == ErrorCode.GONE;
   }

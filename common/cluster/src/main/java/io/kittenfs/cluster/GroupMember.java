@@ -17,7 +17,7 @@ record GroupMember(int group, int worker, NodeAddress address, boolean leads) {
     return Group.soloWithId(group).isPresent();
   }
 
-  /** Its name in messages. */
+  /** The name of this worker in messages. */
   String text() {
     return "Worker " + worker + " at " + address;
   }

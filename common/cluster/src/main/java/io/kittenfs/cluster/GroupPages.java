@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Gets the pages of the groups from their leaders: over HTTP, or directly where this node leads.
- * Used by one thread; others complete its requests.
+ * Fetches the pages of a listing from the leaders of the groups: over HTTP, or directly if the
+ * leader is in this process. Used by one thread; other threads complete its futures.
  */
 final class GroupPages implements PageSource {
 
@@ -28,12 +28,12 @@ final class GroupPages implements PageSource {
   private static final int MIN_ENTRIES = 50;
 
   /**
-   * The limit for one page of every group together. Each list that a node writes keeps up to twice
-   * that in memory, also in the smallest heap.
+   * The most entries in one page of each group, added up over all groups. A running listing keeps
+   * up to twice as many in memory, which must fit into the smallest heap.
    */
   private static final int MAX_TOTAL_ENTRIES = 4_000;
 
-  /** The same in bytes, since keys may be short or long. */
+  /** The limit in bytes for one page of each group together, since keys may be short or long. */
   private static final long MAX_TOTAL_BYTES = 512 << 10;
 
   private static final long MAX_BYTES = 128 << 10;

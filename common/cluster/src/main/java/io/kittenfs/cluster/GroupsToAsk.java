@@ -22,14 +22,20 @@ final class GroupsToAsk {
     return groups;
   }
 
-  /** Whether a solo group's worker is down. If it owns no slots by the map, nobody waits for it. */
+  /**
+   * Whether this is a solo group whose worker is down. Such a group is skipped unless the map gives
+   * it slots.
+   */
   private boolean isDown(int group) {
     return Group.soloWithId(group).isPresent()
         && known.maps().members(group).stream()
             .anyMatch(alone -> known.down().downSince(alone.worker(), alone.address()).isPresent());
   }
 
-  /** Updates the map, after answers that lack slots. */
+  /**
+   * Refreshes the map and widens the search to all groups. Called when the answers do not cover
+   * every slot.
+   */
   void refresh() {
     // A group that owns no slots by the map may own some by now.
     askAll = true;

@@ -5,7 +5,10 @@ import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/** A body that tells the owner of a key from which values it makes a new one. */
+/**
+ * A JSON body that names the stored values from which the owner of a key builds a new value, by
+ * copying or joining them.
+ */
 final class Instructions extends ReplayableBody {
   private final byte[] json;
 
@@ -18,7 +21,10 @@ final class Instructions extends ReplayableBody {
     return json.length;
   }
 
-  /** The owner may need long, and reports its progress only for such a body. */
+  /**
+   * The owner may take long, and it reports its progress only for a request with {@code Expect:
+   * 100-continue}.
+   */
   @Override
   public boolean expectContinue() {
     return true;

@@ -25,7 +25,7 @@ public final class Jitter {
     Collections.shuffle(list, new Random(random.nextLong()));
   }
 
-  /** A pause from three quarters to five quarters of this one, which is the mean. */
+  /** A random pause between three quarters and five quarters of the given mean. */
   public Duration spread(Duration pause) {
     long nanos = pause.toNanos();
     long quarter = nanos / 4;

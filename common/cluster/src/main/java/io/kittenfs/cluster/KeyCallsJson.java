@@ -36,7 +36,7 @@ import org.eclipse.jetty.http.HttpStatus;
 /** The JSON in which {@link KeyCall}s go to another node, and their outcomes come back. */
 public final class KeyCallsJson {
 
-  /** The longest request, in bytes. JSON takes up to six for each one of a key. */
+  /** The longest request, in bytes. JSON may need six bytes to escape one byte of a key. */
   public static final int MAX_BYTES = 4 << 20;
 
   private KeyCallsJson() {}
@@ -64,7 +64,7 @@ public final class KeyCallsJson {
   }
 
   /**
-   * A call. What its kind does not have is null.
+   * The JSON form of a call. Fields that its kind does not use are null.
    *
    * @param what the text of a {@link Removal}, of a lock, or of the id that is restored
    */
@@ -90,7 +90,7 @@ public final class KeyCallsJson {
     }
   }
 
-  /** {@link ChangeOptions}. */
+  /** The JSON form of {@link ChangeOptions}. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record Change(
       Condition condition,
@@ -105,9 +105,10 @@ public final class KeyCallsJson {
   record Content(Map<String, String> fields, Long ttlMs, byte[] value) {}
 
   /**
-   * An outcome, with the status that the same call has by itself.
+   * The JSON form of an outcome, with the HTTP status that the call would get as a request of its
+   * own.
    *
-   * @param etag of the value that was written, or that a condition has met
+   * @param etag of the value that was written, or of the current value if a condition failed
    * @param fields the header fields of a value that was read, or of a version that was removed
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -130,7 +131,10 @@ public final class KeyCallsJson {
     }
   }
 
-  /** The rest of a {@link WriteResult}, for a call that came alone. */
+  /**
+   * The remaining fields of a {@link WriteResult}. They are sent only if the request had a single
+   * call.
+   */
   record Details(
       String md5,
       long size,
@@ -173,7 +177,10 @@ public final class KeyCallsJson {
     return all;
   }
 
-  /** About how many bytes of a call or its outcome depend on the client. */
+  /**
+   * Estimates the bytes that a call and its outcome take, counting only the parts whose size the
+   * client controls.
+   */
   static int bytesOf(KeyCall call) {
     Call json = json(call);
     int bytes = call.key().utf8().length + Objects.requireNonNullElse(json.maxBytes(), 0);
@@ -327,7 +334,7 @@ public final class KeyCallsJson {
         Strings.nullToEmpty(json.author()));
   }
 
-  /** The body of the response. */
+  /** Encodes outcomes as the body of the response. */
   public static byte[] writeOutcomes(List<KeyOutcome> outcomes) {
     return WireJson.write(outcomes.stream().map(it -> json(it, outcomes.size() == 1)).toList());
   }

@@ -66,8 +66,8 @@ final class KnownCluster {
   }
 
   /**
-   * Whether the last request from this process to a worker has just failed, or it is known to be
-   * down. Does not block.
+   * Whether a recent request from this process to the worker has failed, or the worker is known to
+   * be down. Does not block.
    */
   boolean isSilent(int worker, NodeAddress address) {
     return down.hasFailedRecently(worker)
@@ -76,8 +76,9 @@ final class KnownCluster {
   }
 
   /**
-   * Since when a worker is known to be down; empty when requests may go there, perhaps because it
-   * has just answered. Afterwards the map may have another owner, or another address.
+   * Since when a worker is known to be down; empty if requests may be sent to it. Now and then this
+   * probes the worker, and refreshes the map if the probe fails, so afterwards the map may have
+   * another owner or address.
    */
   Optional<Instant> downSince(int worker, NodeAddress address) {
     Optional<Instant> since = down.downSince(worker, address);
@@ -102,8 +103,8 @@ final class KnownCluster {
   }
 
   /**
-   * Asks nodes for their map until one has news. Does nothing while another thread asks, or within
-   * 200 ms of the last time.
+   * Asks other nodes for their maps until one of the maps has newer information. Does nothing while
+   * another thread refreshes, or within 200 ms of the last refresh.
    */
   void refresh() {
     if (!lock.tryLock()) {

@@ -23,23 +23,26 @@ record KnownGroup(List<Integer> members, Optional<Group.Leader> led) {
     return new KnownGroup(group.members(), group.led());
   }
 
-  /** This group with this leader, unless one of the same term or a higher one is known. */
+  /**
+   * Returns this group with the given leader, unless a leader of the same or a higher term is
+   * known.
+   */
   KnownGroup led(Group.Leader leader) {
     boolean isNews = led.isEmpty() || leader.term() > led.get().term();
     return isNews ? new KnownGroup(members, Optional.of(leader)) : this;
   }
 
   /**
-   * Completes this with older knowledge. Without members and leader, the group may have been
-   * dissolved.
+   * Merges older knowledge of the group into this one, keeping the leader of the higher term. A
+   * group without members and leader is returned unchanged, because it may have been dissolved.
    */
   KnownGroup over(KnownGroup older) {
     return members.isEmpty() && led.isEmpty() ? this : older.led.map(this::led).orElse(this);
   }
 
   /**
-   * The indices of the workers that may answer for it, the leader first. The leader may be missing
-   * from the known members, since these change.
+   * The indices of the workers that may answer for the group, the leader first. The leader may be
+   * missing from the known members, since membership changes.
    */
   Set<Integer> workers() {
     Set<Integer> workers = new LinkedHashSet<>();

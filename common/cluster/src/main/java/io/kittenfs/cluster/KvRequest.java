@@ -13,7 +13,7 @@ import java.util.Optional;
  * A request about one cluster key: for the worker that leads the owner of its slot, or for any
  * worker that has a copy. Immutable except for the body.
  *
- * @param method that of HTTP
+ * @param method the HTTP method
  * @param route the route on the owner, such as {@code /local/kv}
  * @param key the key
  * @param parameters further parameters of the query
@@ -27,7 +27,7 @@ public record KvRequest(
     Map<String, String> parameters,
     List<Map.Entry<String, String>> headers,
     Optional<ReplayableBody> body) {
-  /** Copies map and list. */
+  /** Copies the parameters and headers, so that they cannot change. */
   public KvRequest {
     parameters = Map.copyOf(parameters);
     headers = List.copyOf(headers);
@@ -52,7 +52,10 @@ public record KvRequest(
     return new KvRequest(method, route, key, parameters, headers, Optional.of(bytes));
   }
 
-  /** This request with the id of the client's request that it serves, by which logs find it. */
+  /**
+   * This request with the id of the client's request that it serves, so that the logs of both nodes
+   * show the same id.
+   */
   public KvRequest withId(String id) {
     List<Map.Entry<String, String>> more = new ArrayList<>(headers);
     more.add(Map.entry(RequestId.HEADER, id));
@@ -64,19 +67,19 @@ public record KvRequest(
     return key.slot();
   }
 
-  /** Whether it changes nothing, so that it may be sent twice. */
+  /** Whether the request changes nothing, so that it may be sent twice. */
   public boolean reads() {
     return method.equals("GET") || method.equals("HEAD");
   }
 
-  /** Whether any copy may answer it, not only the leader's. */
+  /** Whether any copy may answer the request, not only the leader's. */
   public boolean takesAnyReplica() {
     return KvProtocol.STALE.equals(parameters.get(KvProtocol.CONSISTENCY));
   }
 
   /**
-   * Whether the body is sent only when the owner asks for it. An empty one is never asked for: it
-   * arrives with the head.
+   * Whether the body is sent only after the owner answers 100 Continue. This never applies to an
+   * empty body, which is complete with the headers.
    */
   public boolean expectContinue() {
     return body.filter(it -> it.expectContinue() && it.contentLength() != 0).isPresent();

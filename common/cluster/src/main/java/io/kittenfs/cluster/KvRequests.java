@@ -76,7 +76,7 @@ final class KvRequests {
         Optional.empty());
   }
 
-  /** Without its body. */
+  /** A PUT without a body, for a caller that sends the body separately. */
   static KvRequest put(Key key, PutOptions options) {
     return request("PUT", key, parameters(options), headers(options));
   }
@@ -105,7 +105,7 @@ final class KvRequests {
     return request("PUT", key, parameters, headers(options)).withBody(new Instructions(parts));
   }
 
-  /** It goes to the owner of the first key. */
+  /** One request for all the calls, routed to the owner of the first call's key. */
   static KvRequest runAll(List<KeyCall> calls) {
     byte[] json = KeyCallsJson.writeCalls(calls);
     ReplayableBody body =
@@ -115,7 +115,7 @@ final class KvRequests {
             return json.length;
           }
 
-          /** Asking first would take another round trip. */
+          /** Waiting for 100 Continue would cost another round trip. */
           @Override
           public boolean expectContinue() {
             return false;
@@ -150,7 +150,10 @@ final class KvRequests {
     return parameters;
   }
 
-  /** In seconds if possible: the number has nine digits at most. */
+  /**
+   * Formats a time to live in seconds if possible, because the receiver accepts at most nine
+   * digits.
+   */
   private static String text(Duration ttl) {
     return ttl.toMillisPart() == 0 ? Long.toString(ttl.toSeconds()) : ttl.toMillis() + "ms";
   }

@@ -75,7 +75,7 @@ final class LeaderFeeds implements GroupFeeds {
         (worker, id) -> worker.events(id, request));
   }
 
-  /** The same request to a worker in this process. */
+  /** Answers a request directly, when the leader is a worker in this process. */
   private interface LocalCall<T> {
     T answer(LocalWorker worker, int group) throws IOException;
   }
@@ -105,7 +105,8 @@ final class LeaderFeeds implements GroupFeeds {
           @Override
           public CompletableFuture<ChangeHints> locally(LocalWorker worker, int id)
               throws IOException {
-            // It fails on the thread of the timer or the log, which must not ask the next member.
+            // The future may fail on the thread of the timer or the log. That thread must not go on
+            // to ask the next member, so the failure moves to another thread.
             return worker
                 .hints(id, after)
                 .exceptionallyComposeAsync(CompletableFuture::failedFuture, threads);

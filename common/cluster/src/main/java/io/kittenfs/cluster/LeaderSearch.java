@@ -15,7 +15,8 @@ import java.util.concurrent.CompletableFuture;
  */
 final class LeaderSearch {
   /**
-   * How long a search may pause: the request may itself wait for a silent member, or for a client.
+   * How long a search may make no progress before another request takes it over. The searching
+   * request may itself be waiting for a silent member, or for a client.
    */
   private static final long MAX_SILENCE_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -37,7 +38,7 @@ final class LeaderSearch {
 
   private final Scheduler scheduler;
 
-  /** By group. Guarded by this. */
+  /** The running searches, by group. Guarded by this. */
   private final Map<Integer, Search> searches = new HashMap<>();
 
   LeaderSearch(Scheduler scheduler) {
@@ -45,8 +46,8 @@ final class LeaderSearch {
   }
 
   /**
-   * Whether this request, which no member answered, should go on asking. Otherwise another one
-   * does, and this one should {@link #await} the result.
+   * Whether this request, which no member has answered, should keep asking the members. If not,
+   * another request is searching, and this one should {@link #await} the result.
    */
   synchronized boolean tryBecomeSearcher(Object request, int group) {
     Search search = searches.computeIfAbsent(group, none -> new Search(request));
@@ -59,7 +60,7 @@ final class LeaderSearch {
 
   /**
    * Waits until this request should ask the members again: because the search has found something,
-   * or because this request takes it over.
+   * or because this request takes the search over.
    *
    * @param atMost how long to wait
    */
@@ -74,10 +75,10 @@ final class LeaderSearch {
   }
 
   /**
-   * The search for which a request should wait; null if it should ask. The first request to notice
-   * that a search was given up, or is silent, takes it over.
+   * The search for which a request should wait; null if the request should ask the members itself.
+   * The first request to notice that a search was given up, or has stalled, takes it over.
    *
-   * @param awaited the search for which it has waited; null at first
+   * @param awaited the search for which the request has just waited; null at first
    */
   private synchronized Search toAwait(Object request, int group, Search awaited) {
     Search search = searches.get(group);
@@ -94,8 +95,8 @@ final class LeaderSearch {
   /**
    * Ends the search of this request, if it has one.
    *
-   * @param gaveUp whether it ran out of time, so that another one takes over; otherwise all others
-   *     ask for themselves
+   * @param gaveUp whether the request ran out of time, so that one waiting request takes over;
+   *     otherwise all waiting requests ask the members again
    */
   synchronized void end(Object request, boolean gaveUp) {
     for (Search search : List.copyOf(searches.values())) {

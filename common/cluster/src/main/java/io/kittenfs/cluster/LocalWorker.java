@@ -28,24 +28,27 @@ import java.util.concurrent.CompletableFuture;
  * A worker in this process, whose cluster keys are used without HTTP. Safe for use by many threads.
  */
 public interface LocalWorker {
-  /** Whether it is the worker with this index. */
+  /** Whether this worker has the given index. */
   boolean hasIndex(int worker);
 
-  /** Whether it answers for a slot, as far as it knows without waiting. */
+  /** Whether this worker leads the group that owns a slot, as far as it knows without waiting. */
   boolean answersFor(int slot);
 
-  /** Whether it has found that another worker does not answer. Does not wait. */
+  /** Whether this worker has found that another worker does not answer. Does not wait. */
   default boolean cannotCall(int worker) {
     return false;
   }
 
-  /** The keys of a slot in its store. They throw as a {@link ClusterClient.LocalHandler} does. */
+  /**
+   * The operations on the keys of a slot in this worker's store. They throw as a {@link
+   * ClusterClient.LocalHandler} does.
+   */
   KeyOperations keys(int slot);
 
   /**
    * Some of the keys of a group, in order.
    *
-   * @param group the id of a group of which it is a member
+   * @param group the id of a group of which this worker is a member
    * @param after only keys after this one
    * @param limit how many at most
    * @param bytes how many bytes the keys may take
@@ -55,53 +58,61 @@ public interface LocalWorker {
   ListingPage page(int group, ListScope scope, Optional<Key> after, int limit, long bytes)
       throws IOException;
 
-  /** What buckets hold in a group, from a name on. Throws as {@link #page} does. */
+  /**
+   * The usage of the buckets in a group, starting at a bucket name. Throws as {@link #page} does.
+   */
   UsagePage usage(int group, String from, int limit) throws IOException;
 
-  /** What the histories of a group lack below a prefix. Throws as {@link #page} does. */
+  /** The gaps in a group's histories of the keys with a prefix. Throws as {@link #page} does. */
   GapsPage gaps(int group, String prefix) throws IOException;
 
   /** The next changes of a group. Throws as {@link #page} does. */
   FeedPage changes(int group, FeedRequest request) throws IOException;
 
-  /** Removes and reads events that wait in a group. Throws as {@link #page} does. */
+  /**
+   * Removes the finished events of a group, and reads those that still wait. Throws as {@link
+   * #page} does.
+   */
   EventPage events(int group, EventRequest request) throws IOException;
 
   /**
-   * The keys of a group that have changed after a command, as soon as there are any. Throws as
-   * {@link #page} does.
+   * The keys of a group that have changed after an index of its log, as soon as there are any.
+   * Throws as {@link #page} does.
    */
   CompletableFuture<ChangeHints> hints(int group, long after) throws IOException;
 
   /**
-   * Reads what a copy has of a key.
+   * Describes a key as one copy stores it.
    *
    * @param group the id of a replicated group whose copy on the worker is read, whether or not it
    *     leads; empty for the copy that answers for the key, which throws as {@link #keys} do
    */
   KeyReplica explain(Key key, OptionalInt group) throws IOException;
 
-  /** Whether it is a member of the group that owns a slot. Does not wait. */
+  /** Whether this worker is a member of the group that owns a slot. Does not wait. */
   default boolean hasCopyOf(int slot) {
     return false;
   }
 
   /**
-   * Lets its copy of a key's group keep a large body that goes to the leader. The caller closes the
-   * result; empty if it keeps nothing.
+   * Lets this worker's copy of the key's group keep a large body while it is forwarded to the
+   * leader. The caller closes the result, which is empty if the copy keeps nothing.
    */
   default Optional<RelayedBody> relay(Key key, PutOptions options, ReplayableBody body) {
     return Optional.empty();
   }
 
-  /** Opens the source of a copy if it has those bytes on its disk. The caller closes it. */
+  /**
+   * Opens the source of a copy operation if this worker has its bytes on disk. The caller closes
+   * the stream.
+   */
   default Optional<InputStream> open(ValueSource.Copied source) {
     return Optional.empty();
   }
 
   /**
-   * Opens a part of a large value from its copy or, without one, from its cache. May wait for the
-   * disk.
+   * Opens a part of a large value from this worker's copy or, if it has no copy, from its cache.
+   * May wait for the disk.
    *
    * @param version as the owner has just described it
    * @return completes empty if the bytes must come from the owner. The channel fails with an

@@ -30,7 +30,10 @@ public final class LocalWorkers {
 
   /** The master of this process, for the heartbeats of its workers. */
   public interface Master {
-    /** The reply; empty unless it acts, has answered this worker before, and accepts it. */
+    /**
+     * Answers a heartbeat. Empty unless this is the acting master, it has answered this worker
+     * before, and it accepts the heartbeat.
+     */
     Optional<HeartbeatReply> answer(Heartbeat heartbeat);
   }
 
@@ -58,12 +61,12 @@ public final class LocalWorkers {
     diskCount.incrementAndGet();
   }
 
-  /** How many there are, whether or not they run; at least 1. */
+  /** The number of workers' disks in this process, whether or not their workers run; at least 1. */
   public int diskCount() {
     return Math.max(1, diskCount.get());
   }
 
-  /** How many run. */
+  /** The number of running workers in this process. */
   public int count() {
     return workers.size();
   }
@@ -103,7 +106,7 @@ public final class LocalWorkers {
     return find(worker -> worker.answersFor(slot));
   }
 
-  /** As {@link LocalWorker#open}, on any of them. */
+  /** As {@link LocalWorker#open}, on the first worker that has the bytes. */
   public Optional<InputStream> open(ValueSource.Copied source) {
     for (LocalWorker worker : workers) {
       Optional<InputStream> bytes = worker.open(source);

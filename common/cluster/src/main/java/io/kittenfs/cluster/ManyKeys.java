@@ -38,7 +38,10 @@ final class ManyKeys {
   /** The most bytes of keys and values in a request to a leader, or in its answer. */
   private static final int MAX_PART_BYTES = 512 << 10;
 
-  /** The most bytes of one call that goes with others, so that its value needs no file. */
+  /**
+   * The size limit, in bytes, for a call that is sent together with others. A value this small
+   * needs no file.
+   */
   static final int MAX_CALL_BYTES = ReplayableBody.SMALL_BYTES;
 
   private final KeyOperations singly;
@@ -47,15 +50,15 @@ final class ManyKeys {
   private final Scheduler scheduler;
   private final Executor threads;
 
-  /** Runs calls where the key of the first one is. */
+  /** Runs calls on the leader that owns the key of the first call. */
   @FunctionalInterface
   interface Leaders {
 
-    /** Returns their outcomes, or throws the failure that all of them have. */
+    /** Returns the outcomes of the calls, or throws a failure that applies to all of them. */
     List<KeyOutcome> run(List<KeyCall> calls);
   }
 
-  /** A call and, once it is known, what became of it. */
+  /** A call and, once it is known, its outcome. */
   private static final class Task {
 
     private final KeyCall call;
@@ -80,7 +83,7 @@ final class ManyKeys {
 
   List<KeyOutcome> run(List<? extends KeyCall> calls) {
     List<Task> tasks = calls.stream().map(Task::new).toList();
-    // The first call of each key, then the second one of those that have two, and so on.
+    // Calls run in waves: the first call of each key, then the second call of each key, and so on.
     Map<Key, Task> last = new HashMap<>();
     Map<Integer, List<Task>> waves = new TreeMap<>();
     for (Task task : tasks) {
@@ -94,7 +97,10 @@ final class ManyKeys {
     return tasks.stream().map(task -> task.outcome).toList();
   }
 
-  /** Such calls of one key do not depend on each other. */
+  /**
+   * Whether a call removes a version by its id. Such calls for one key are independent of each
+   * other, so they can share a wave.
+   */
   private static boolean removesById(KeyCall call) {
     return call instanceof KeyCall.Delete delete && !delete.removal().version().isNull();
   }

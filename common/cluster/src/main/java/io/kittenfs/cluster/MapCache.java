@@ -35,7 +35,9 @@ public final class MapCache {
       return groups.getOrDefault(id, KnownGroup.UNKNOWN);
     }
 
-    /** With this replicated group; the id of a solo group changes nothing. */
+    /**
+     * Returns a copy that includes this replicated group. The id of a solo group changes nothing.
+     */
     Known with(int group, KnownGroup known) {
       if (Group.soloWithId(group).isPresent()) {
         return this;
@@ -45,7 +47,7 @@ public final class MapCache {
       return new Known(version, workers, slots, more);
     }
 
-    /** The worker that answers for a group. No other code decides that. */
+    /** The leader of a group. This is the only place that derives it from the map. */
     Optional<Integer> leaderOf(int id) {
       return Group.soloWithId(id)
           .flatMap(Group::leader)
@@ -64,16 +66,16 @@ public final class MapCache {
   private final Supplier<ClusterView> source;
   private volatile ClusterView learned = ClusterView.EMPTY;
 
-  /** Knows only what it learns. */
+  /** A cache that starts empty, and is filled only by maps and refusals from other nodes. */
   public MapCache() {
     this(() -> ClusterView.EMPTY);
   }
 
   /**
-   * Knows what it learns, and what this node itself knows.
+   * A cache that also follows this node's own view of the cluster.
    *
-   * @param source what this node knows now; called often, so it returns the same object until there
-   *     is news
+   * @param source this node's current view; it is called often, and must return the same object
+   *     until the view changes
    */
   public MapCache(Supplier<ClusterView> source) {
     this.source = source;
@@ -86,7 +88,7 @@ public final class MapCache {
         && members.stream().anyMatch(Member::encrypted);
   }
 
-  // A new object means news, the same one never does.
+  // The source returns a new object only when the view changes, so comparing references is enough.
   @SuppressWarnings("ReferenceEquality")
   private Known known() {
     ClusterView view = source.get();
@@ -97,7 +99,7 @@ public final class MapCache {
     return known.get();
   }
 
-  /** Adds what is newer in a map. Returns whether there was anything. */
+  /** Merges the newer parts of a map into the cache. Returns whether the cache changed. */
   public boolean learn(ClusterMap map) {
     Map<Integer, NodeAddress> workers = map.addresses();
     SlotTable table = map.table();
@@ -116,7 +118,10 @@ public final class MapCache {
         });
   }
 
-  /** Groups stay known: their ids are never reused, and no slot leads to a dissolved one. */
+  /**
+   * Merges the groups of a map into the known ones. No group is dropped: ids are never reused, and
+   * no slot refers to a dissolved group.
+   */
   private static Map<Integer, KnownGroup> merge(
       Map<Integer, KnownGroup> before, ClusterMap map, boolean isOlder) {
     Map<Integer, KnownGroup> merged = new TreeMap<>(before);
@@ -132,7 +137,7 @@ public final class MapCache {
 
   /**
    * Learns the owner of a slot from the refusal of a worker that does not own it. Returns whether
-   * that was news.
+   * the cache changed.
    *
    * @param next the group that took the slot, and the worker that leads it
    */
@@ -143,10 +148,11 @@ public final class MapCache {
             return before;
           }
           Map<Integer, NodeAddress> workers = new TreeMap<>(before.workers());
-          // That worker knows more of this slot, and so of the leader of its group.
+          // The refusing worker knows a newer epoch of the slot, so its address for the leader is
+          // trusted, too.
           workers.put(next.leader(), next.address());
           SlotTable slots = before.slots().change().set(slot, next.group(), next.epoch()).build();
-          // Term 0, so that any elected leader replaces it.
+          // The refusal has no term. With term 0, any elected leader replaces this one.
           KnownGroup group = before.group(next.group()).led(new Group.Leader(next.leader(), 0));
           return new Known(before.version(), workers, slots, before.groups())
               .with(next.group(), group);
@@ -154,10 +160,10 @@ public final class MapCache {
   }
 
   /**
-   * Learns the leader of a replicated group from one of its members. Returns whether that was news:
-   * no leader of that term or a higher one was known.
+   * Learns the leader of a replicated group from one of its members. Returns whether the cache
+   * changed, which it does unless a leader of that term or a higher one was known.
    *
-   * @param group its id
+   * @param group the id of the group
    * @param address the URL and identity of the leader; empty when they are not given
    */
   public boolean learnLeader(int group, Group.Leader leader, Optional<NodeAddress> address) {
@@ -174,7 +180,10 @@ public final class MapCache {
         });
   }
 
-  /** The same from the refusal of a member that does not lead the group. */
+  /**
+   * Learns the leader of a group from the refusal of a member that does not lead it. Returns
+   * whether the cache changed.
+   */
   public boolean learnLeader(int group, ProblemDocument refusal) {
     return learnLeader(group, AttemptResult.NotLeader.of(refusal));
   }
@@ -210,9 +219,9 @@ public final class MapCache {
   }
 
   /**
-   * The route to a slot that this group owns under this epoch, according to another node: to its
-   * leader or, while that is unknown, to a member, which may know it. Empty while no address is
-   * known.
+   * The route for a slot that, according to another node, this group owns under this epoch. It
+   * leads to the group's leader or, while the leader is unknown, to a member that may know the
+   * leader. Empty while no address is known.
    */
   public Optional<SlotRoute> routeTo(int group, long epoch) {
     Known now = known();

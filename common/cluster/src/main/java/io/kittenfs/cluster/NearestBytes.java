@@ -18,8 +18,8 @@ import java.util.concurrent.Executor;
 import org.eclipse.jetty.http.HttpFields;
 
 /**
- * Finds the bytes of large values in this process, once their owner has named the version.
- * Thread-safe.
+ * Reads the bytes of large values from a worker in this process, once the key's owner has named the
+ * current version. Thread-safe.
  */
 final class NearestBytes {
   private static final int OPENING_THREADS = 16;
@@ -34,14 +34,17 @@ final class NearestBytes {
     this.openers = new ThreadShare(scheduler.threads("file-opener"), OPENING_THREADS);
   }
 
-  /** What the owner is asked for such a read. */
+  /**
+   * The options with which to ask the owner. If this process may have the bytes of a large value,
+   * the owner is asked to leave them out.
+   */
   ReadOptions question(ReadOptions read) {
     return read.source() == ReadSource.Current.NEAREST && read.wantsContent() && first().isPresent()
         ? read.from(ReadSource.Current.UNLESS_LARGE)
         : read;
   }
 
-  /** Its cache serves the whole process. */
+  /** The first worker in this process, whose file cache serves the whole process. */
   private Optional<LocalWorker> first() {
     return local.find(any -> true);
   }
@@ -51,7 +54,7 @@ final class NearestBytes {
    *
    * @param answer the head of the owner's response
    * @param owner sends the rest if the bytes here fail
-   * @return completes empty if they are not here
+   * @return completes empty if this process does not have the bytes
    */
   CompletableFuture<Optional<Value>> open(Key key, HttpFields answer, KeyOperations owner) {
     ValueInfo version = ValueHeaders.info(answer);
@@ -64,7 +67,7 @@ final class NearestBytes {
     }
     return CompletableFuture.completedFuture(holder.get())
         .thenComposeAsync(worker -> worker.openBytes(key, version, part), openers)
-        // Frees the thread that fetches the value.
+        // Continues on another thread, to free the thread that fetches the value.
         .thenApplyAsync(
             opened ->
                 opened.map(

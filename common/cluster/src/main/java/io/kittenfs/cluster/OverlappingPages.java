@@ -24,7 +24,10 @@ import java.util.function.ToIntFunction;
 final class OverlappingPages {
   private static final int NONE = -1;
 
-  /** By number. Pages that no slot is taken from are dropped. */
+  /**
+   * The pages, numbered in the order of their arrival. A page is dropped once no slot is taken from
+   * it.
+   */
   private final Map<Integer, ListingPage> pages = new HashMap<>();
 
   private final int[] pageOf = new int[SlotTable.SLOTS];

@@ -38,11 +38,14 @@ public final class OwnerClient {
   /** Longer than an owner lets a write wait for a moving slot. */
   private static final Timeouts WRITE = Timeouts.idle(Duration.ofSeconds(10));
 
-  /** Twice the usual limit, so that an owner whose members are silent can say so first. */
+  /**
+   * Twice the usual limit, so that an owner whose followers are silent can report that before this
+   * request times out.
+   */
   private static final Timeouts LARGE_WRITE =
       Timeouts.idle(Timeouts.TRANSFER.silence().multipliedBy(2));
 
-  /** The longest problem that is read, in bytes. */
+  /** The longest problem document that is read, in bytes. */
   static final int MAX_PROBLEM_BYTES = 64 << 10;
 
   private final NodeHttp http;
@@ -104,7 +107,6 @@ public final class OwnerClient {
     }
   }
 
-  /** The time limits of a request. */
   private static Timeouts timeouts(KvRequest request) {
     if (request.expectContinue()) {
       return LARGE_WRITE;
@@ -112,7 +114,7 @@ public final class OwnerClient {
     return request.reads() ? READ : WRITE;
   }
 
-  /** A request for a worker, which can be sent once. */
+  /** Builds the HTTP request for a worker. It can be sent only once. */
   Request request(NodeAddress worker, KvRequest request) {
     RequestTarget target = RequestTarget.of(request.route()).with("key", request.key().text());
     request.parameters().forEach(target::with);
@@ -155,8 +157,8 @@ public final class OwnerClient {
   }
 
   /**
-   * Whether a response comes from a worker, which names its cluster. A head that is too long is
-   * refused before a worker does so.
+   * Whether a response comes from a worker. Workers name their cluster in a header, except when the
+   * server refuses an overlong URL or header before the worker sees the request.
    */
   static boolean isWorkers(int status, boolean namesCluster) {
     return namesCluster
@@ -174,7 +176,7 @@ public final class OwnerClient {
       case SLOT_FROZEN -> new AttemptResult.Frozen();
       case NOT_OWNER -> AttemptResult.NotOwner.of(problem);
       case NOT_LEADER -> AttemptResult.NotLeader.of(problem);
-      // A reason that this release does not know, or none.
+      // The response has no reason, or one that this release does not know.
       default ->
           status == MISDIRECTED_REQUEST
               ? AttemptResult.NotOwner.of(problem)

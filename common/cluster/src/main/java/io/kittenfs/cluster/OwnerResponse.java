@@ -53,12 +53,14 @@ record OwnerResponse(int status, HttpFields fields, byte[] body) implements Writ
     return body.thenApply(bytes -> new OwnerResponse(status, fields, bytes));
   }
 
-  /** Whether the response to a read has a value instead. */
+  /** Whether the response to a read has a value as its body, rather than a refusal. */
   static boolean hasValue(int status) {
     return status == HttpStatus.OK_200 || status == HttpStatus.PARTIAL_CONTENT_206;
   }
 
-  /** Tells a stale read which copy has answered. */
+  /**
+   * Reports to the listener of a stale read which copy has answered, and how old its data may be.
+   */
   static void reportCopy(HttpFields fields, ReadOptions options) {
     if (options.source() instanceof ReadSource.Stale stale && fields.contains(KvProtocol.COPY)) {
       stale
@@ -90,7 +92,10 @@ record OwnerResponse(int status, HttpFields fields, byte[] body) implements Writ
     }
   }
 
-  /** Throws unless the key does not exist. */
+  /**
+   * Returns only if the response says that the key does not exist, and throws for any other
+   * response.
+   */
   void requireMissing() {
     if (status == HttpStatus.NOT_MODIFIED_304) {
       throw new NotModifiedException(ValueHeaders.validators(fields));
@@ -100,7 +105,7 @@ record OwnerResponse(int status, HttpFields fields, byte[] body) implements Writ
     }
   }
 
-  /** Whether there was a key to change. */
+  /** Whether the key existed and was changed. Throws for a failure. */
   boolean hasChanged() {
     if (!HttpStatus.isSuccess(status)) {
       requireMissing();
@@ -176,8 +181,8 @@ record OwnerResponse(int status, HttpFields fields, byte[] body) implements Writ
   /**
    * The failure that an owner has reported.
    *
-   * @param reason null if it gave none
-   * @param etag that a condition has met
+   * @param reason null if the owner gave none
+   * @param etag the current ETag of the key, if a condition failed
    */
   static KittenException failure(int status, String reason, String detail, Optional<String> etag) {
     ErrorCode code = ErrorCode.ofAnswer(status, reason);
@@ -185,7 +190,7 @@ record OwnerResponse(int status, HttpFields fields, byte[] body) implements Writ
       return new PreconditionFailedException(etag, detail);
     }
     if (code == ErrorCode.BAD_GATEWAY) {
-      // That would promise that nothing was stored.
+      // BAD_GATEWAY would promise that nothing was stored, which is not known here.
       code = HttpStatus.isClientError(status) ? ErrorCode.INVALID_REQUEST : ErrorCode.INTERNAL;
     }
     return new KittenException(code, detail);

@@ -17,7 +17,7 @@ interface PageSource {
   /**
    * Asks the leader of a group for its keys after a key. Failures complete the future.
    *
-   * @param wanted the most keys that are of use
+   * @param wanted the most keys that the caller needs
    */
   CompletableFuture<ListingPage> page(int group, Optional<Key> after, int wanted);
 
@@ -26,6 +26,6 @@ interface PageSource {
     return listed.slot();
   }
 
-  /** Updates the map, after pages that do not fit together. */
+  /** Refreshes the map. Called when the pages do not cover every slot. */
   void refresh();
 }

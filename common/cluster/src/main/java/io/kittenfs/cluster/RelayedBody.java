@@ -7,7 +7,10 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Optional;
 
-/** A body on its way to a leader, of which a member in this process keeps the bytes. */
+/**
+ * A body that is forwarded to a leader, while a member of the same group in this process keeps a
+ * copy of its bytes.
+ */
 public final class RelayedBody extends ReplayableBody implements AutoCloseable {
   private final ReplayableBody body;
   private final ValueSource.Relayed source;
@@ -17,8 +20,8 @@ public final class RelayedBody extends ReplayableBody implements AutoCloseable {
   private boolean wasWritten;
 
   /**
-   * @param member takes each byte before the leader does
-   * @param release lets it drop them, unless the leader has asked for them
+   * @param member receives each byte before the leader does
+   * @param release lets the member drop the bytes, unless the leader has asked for them
    */
   public RelayedBody(
       ReplayableBody body, ValueSource.Relayed source, Checksum.Sink member, Runnable release) {

@@ -16,12 +16,12 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.eclipse.jetty.client.Request;
 
-/** Sends changes of the rules to a master. Safe for use by many threads. */
+/** Sends changes of bucket settings and accounts to a master. Safe for use by many threads. */
 public final class RemoteRules implements RuleChanges {
   /** The route on masters. */
   public static final String PATH = "/local/rules/buckets";
 
-  /** The same route under the name to which nodes of 1.2.0 send some changes. */
+  /** An alias of {@link #PATH}, to which nodes of 1.2.0 send some changes. */
   public static final String PATH_OF_FORMAT_6 = "/local/rules/6";
 
   private static final int MAX_BODY_BYTES = 200_000;
@@ -36,7 +36,7 @@ public final class RemoteRules implements RuleChanges {
       Endpoint.of("POST /local/accounts")
           .taking(AccountChange.class, MAX_BODY_BYTES, "Only nodes use this route.");
 
-  /** Enough for a takeover, and for all nodes to learn of the change. */
+  /** Long enough for a standby master to take over, and for all nodes to learn of the change. */
   private static final Duration DEADLINE = Duration.ofSeconds(30);
 
   private final NodeHttp http;
@@ -44,7 +44,7 @@ public final class RemoteRules implements RuleChanges {
   private final BiConsumer<Request, Duration> sender;
 
   /**
-   * @param master the one to ask now; empty if there is none
+   * @param master supplies the master to ask now; empty if there is none
    */
   public RemoteRules(NodeHttp http, Supplier<Optional<NodeUrl>> master) {
     this(http, master, http::call);
@@ -70,7 +70,7 @@ public final class RemoteRules implements RuleChanges {
     send(ACCOUNTS, change);
   }
 
-  /** Sends a change of either kind to its route. */
+  /** Sends a change to {@link #SETTINGS} or {@link #ACCOUNTS} on the master. */
   public <B> void send(Endpoint<B, Void> endpoint, B change) {
     NodeUrl url = master.get().orElseThrow(() -> unavailable("This node has no master."));
     try {

@@ -40,7 +40,7 @@ final class ReplicaSelector {
     return next(of, member -> false);
   }
 
-  /** The same, with a member that is asked before all others. */
+  /** As {@link #next(int)}, but prefers a member that matches {@code isFirst} to all others. */
   Optional<GroupMember> next(int of, Predicate<GroupMember> isFirst) {
     if (of != group) {
       group = of;
@@ -68,10 +68,10 @@ final class ReplicaSelector {
   private enum Rank {
     FIRST,
     LEADER,
-    /** Costs nothing, and it may know the leader. */
+    /** A member in this process: asking it needs no network, and it may know the leader. */
     THIS_NODE,
     OTHER,
-    /** The leader, where others may answer as well. */
+    /** The leader, when any member may answer. It is asked late, to keep load off it. */
     SPARED,
     SILENT
   }
@@ -94,8 +94,8 @@ final class ReplicaSelector {
   }
 
   /**
-   * Skips a member that does not lead the group. If it names a leader that was unknown, that one is
-   * asked, even if it was asked before.
+   * Skips a member that does not lead the group. If the refusal names a leader that was unknown,
+   * that leader is asked in this round, even if it was asked before.
    *
    * @return whether the leader was unknown
    */
@@ -124,7 +124,10 @@ final class ReplicaSelector {
     return missing > 0 && 2 * missing > known.maps().members(group).size();
   }
 
-  /** The members and, after a round, why none of them answered for the group. */
+  /**
+   * Describes for a message the members of the group and, after a round, why none of them answered
+   * as leader.
+   */
   String text() {
     List<Integer> members =
         known.maps().members(group).stream().map(GroupMember::worker).sorted().toList();

@@ -17,8 +17,8 @@ import java.util.concurrent.Future;
 import java.util.function.Function;
 
 /**
- * Reads a value from this machine and, if that fails, the rest of the same version from its owner.
- * If that fails, too, it throws UNAVAILABLE. Used by one thread at a time.
+ * Reads a value from this machine and, if the local read fails, the rest of the same version from
+ * the key's owner. Throws UNAVAILABLE if the owner fails, too. Used by one thread at a time.
  */
 final class ResumingChannel implements ReadableByteChannel, NonBlockingChannel {
   private static final int PIECE_BYTES = 64 << 10;
@@ -33,7 +33,7 @@ final class ResumingChannel implements ReadableByteChannel, NonBlockingChannel {
   /** The next bytes from the owner; null while the local ones are good. */
   private CompletableFuture<ByteBuffer> piece;
 
-  /** Null until the owner has answered. */
+  /** The rest of the value, from the owner; null until the owner has answered. */
   private Value rest;
 
   ResumingChannel(

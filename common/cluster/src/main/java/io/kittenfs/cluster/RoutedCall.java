@@ -25,7 +25,10 @@ final class RoutedCall {
   /** Longer than the members of a group take to elect a leader. */
   private static final Duration ELECTION = Duration.ofSeconds(1);
 
-  /** With the pauses between them, up to a second: longer than a group takes to accept a slot. */
+  /**
+   * How often a request retries at a leader that does not own the slot yet. The pauses add up to
+   * about a second, which is longer than a group takes to accept a slot.
+   */
   private static final int MAX_WAITS_FOR_SLOT = 10;
 
   private final KnownCluster known;
@@ -40,14 +43,17 @@ final class RoutedCall {
   private Integer waitingFor;
 
   /**
-   * The reason that the leader of a replicated group gave for a refusal or, where any copy may
-   * answer, that of a copy; null if there was none.
+   * The reason for the last refusal by the leader of a replicated group or, if any copy may answer,
+   * by any member; null if there was none.
    */
   private String whyNot;
 
   private boolean leaderIsClosed;
 
-  /** Why the copy of some member is closed, which may be why none leads. */
+  /**
+   * The refusal of a member whose copy is closed. It is added to the message, since it may explain
+   * why the group has no leader.
+   */
   private String closedMember = "";
 
   /** Whether the slot is moving between two groups, which does not affect their other slots. */
@@ -100,7 +106,10 @@ final class RoutedCall {
     }
   }
 
-  /** A store in this process knows sooner than the map that it leads. */
+  /**
+   * Whether a member is in this process and leads the slot's group. Its store knows that sooner
+   * than the map does.
+   */
   private boolean answersLocally(GroupMember member) {
     return known.local().withIndex(member.worker()).filter(it -> it.answersFor(slot)).isPresent();
   }
@@ -127,8 +136,9 @@ final class RoutedCall {
   }
 
   /**
-   * The first attempt is brief if other members may answer. A second one means that they do not
-   * lead, so it gets the full time.
+   * Sends the request to a member. The first attempt has a short timeout if other members may
+   * answer. A member is asked a second time only when the others do not lead, so it then gets the
+   * full timeout.
    */
   private AttemptResult send(GroupMember member) {
     boolean isFirst = askedBefore.add(member.worker());
@@ -196,12 +206,12 @@ final class RoutedCall {
     } else if (member.leads()
         && refusal.successor().isEmpty()
         && waitsForSlot < MAX_WAITS_FOR_SLOT) {
-      // The leader gets a slot first. Its followers could only refuse, and at one that is silent,
-      // the outcome of a write would be unknown.
+      // The leader receives a new slot first, so the request waits for it. The followers could only
+      // refuse, and at a silent follower the outcome of a write would be unknown.
       waitsForSlot++;
       tryAgainOr(text);
     } else {
-      // Or it does not know yet that its group owns the slot.
+      // Either the slot is moving, or this member does not know yet that its group owns the slot.
       isBetweenGroups |= refusal.successor().isPresent();
       pass(member, text, false);
     }
@@ -221,7 +231,8 @@ final class RoutedCall {
     }
     requireReplayable();
     closedMember = " " + text;
-    // Another copy may be new enough by the next round: the leader is being asked meanwhile.
+    // A stale read keeps trying: a copy may be new enough by the next round, because the leader is
+    // being asked meanwhile.
     pass(member, text, !request.takesAnyReplica());
   }
 
@@ -253,7 +264,8 @@ final class RoutedCall {
   }
 
   private void afterFailure(GroupMember member, AttemptResult.Failed failed) {
-    // A worker that did not ask for a large body may be busy with others.
+    // A member of a replicated group that did not ask for a large body may only be busy with other
+    // uploads, so it is not marked as failing.
     if (member.isAlone() || failed.sent() != Sent.HEAD) {
       known.down().failed(member.worker(), member.address());
     }
@@ -287,7 +299,8 @@ final class RoutedCall {
   }
 
   /**
-   * Takes a place to wait for a worker, unless this request has one. Returns whether it has one.
+   * Takes one of the limited places for requests that wait for a failing worker, unless this
+   * request has one. Returns whether the request now has a place.
    */
   private boolean waitFor(GroupMember member) {
     if (waitingFor == null && known.down().enter(member.worker())) {

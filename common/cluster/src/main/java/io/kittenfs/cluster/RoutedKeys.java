@@ -92,8 +92,8 @@ public final class RoutedKeys implements ClusterKeys {
   }
 
   /**
-   * The value may be read after its request has left its thread, so {@link #beforeWaiting} does not
-   * apply.
+   * Opens the bytes that the owner has left out. The value may be read after the request has left
+   * its thread, so {@link #beforeWaiting} does not apply.
    */
   private CompletableFuture<Optional<Value>> openNearest(Key key, HttpFields answer) {
     return client.nearest().open(key, answer, beforeWaiting(() -> {}));
@@ -123,7 +123,7 @@ public final class RoutedKeys implements ClusterKeys {
   private Optional<RelayedBody> relay(Key key, PutOptions options, ReplayableBody body) {
     boolean isSmall =
         body.contentLength() >= 0 && body.contentLength() <= ReplayableBody.SMALL_BYTES;
-    // The value in such a form is not its body.
+    // The value in a multipart form differs from the body, so a relayed body would be of no use.
     boolean isEncoded =
         options.isForm()
             && options
@@ -194,7 +194,10 @@ public final class RoutedKeys implements ClusterKeys {
     return call(locally, request, response -> result.apply(OwnerResponse.read(response)));
   }
 
-  /** Runs an operation where the client finds the key, which may change between its attempts. */
+  /**
+   * Runs an operation on the key's owner, in this process or over HTTP. The owner may change
+   * between attempts.
+   */
   private <T> T call(
       Function<KeyOperations, T> locally, KvRequest request, Function<NodeStream, T> result) {
     Optional<LocalWorker> newOwner =
@@ -220,7 +223,10 @@ public final class RoutedKeys implements ClusterKeys {
     }
   }
 
-  /** The map learns of a slot that has just arrived only from the master, which may be down. */
+  /**
+   * Whether the map lists a worker in the group of the request's slot. The map learns of a slot
+   * that has just arrived only from the master, which may be down.
+   */
   private boolean isInMap(LocalWorker owner, KvRequest request) {
     MapCache maps = client.maps();
     return maps.members(maps.group(request.slot())).stream()
@@ -305,7 +311,8 @@ public final class RoutedKeys implements ClusterKeys {
   /**
    * Runs an operation that does not block.
    *
-   * @param needsThread the result if waiting, or another worker, may help
+   * @param needsThread the result after a temporary failure, which makes the caller retry on a
+   *     thread that may block
    */
   private static <T> CompletableFuture<T> tryLocally(
       Supplier<CompletableFuture<T>> operation, T needsThread) {

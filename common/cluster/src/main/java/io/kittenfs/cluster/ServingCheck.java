@@ -16,12 +16,12 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Finds out whether this node can serve keys, by reading from the leaders as a list does. Every
- * replicated group must answer. Of the workers with single copies one is enough: if one of them is
- * down, no other node could do better. Safe for use by many threads.
+ * Checks whether this node can serve keys, by reading from the leaders as a listing does. Every
+ * replicated group must answer. If there are only solo groups, one answer is enough: when a solo
+ * worker is down, no other node could serve its keys either. Safe for use by many threads.
  */
 public final class ServingCheck {
-  /** Anybody may ask, so a result is used for this long. */
+  /** How long a result is cached, because anybody may trigger the check. */
   private static final Duration RESULT_KEPT = Duration.ofSeconds(1);
 
   private static final Duration TIMEOUT = Duration.ofSeconds(3);

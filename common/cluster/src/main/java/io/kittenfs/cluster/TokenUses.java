@@ -18,8 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the master the days on which this node sees tokens: each token once a day, and again until
- * the master has taken it. Requests never wait for that. Safe for use by many threads.
+ * Reports to the master the days on which tokens are used at this node. Each token is reported once
+ * a day, with retries until the master accepts the report. Requests never wait for a report. Safe
+ * for use by many threads.
  */
 public final class TokenUses implements Closeable {
   /** Sends a report to a master. */
@@ -46,14 +47,14 @@ public final class TokenUses implements Closeable {
 
   /** The last days of use, in UTC, by the id of the token. */
   public record Report(Map<String, LocalDate> days) {
-    /** Checks what arrives from other nodes. */
+    /** Copies the map. This also rejects null entries in a report from another node. */
     public Report {
       days = Map.copyOf(days);
     }
   }
 
   /**
-   * @param master takes a report, or throws; may wait
+   * @param master sends a report to the master, or throws; may block
    */
   public TokenUses(Consumer<Report> master, InstantSource clock, Scheduler scheduler) {
     this.master = master;
@@ -100,14 +101,17 @@ public final class TokenUses implements Closeable {
     }
   }
 
-  /** Forgets what was reported, and returns the rest. If that is empty, reporting has ended. */
+  /**
+   * Forgets the reported days, and returns the unreported ones. An empty result ends the reporting
+   * task.
+   */
   private synchronized Report next(Map<String, LocalDate> reported) {
     reported.forEach(unreported::remove);
     isReporting = !isClosed && !unreported.isEmpty();
     return new Report(isReporting ? unreported : Map.of());
   }
 
-  /** Begins no further report. */
+  /** Stops further reports from starting. */
   @Override
   public synchronized void close() {
     isClosed = true;

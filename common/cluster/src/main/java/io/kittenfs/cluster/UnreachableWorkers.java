@@ -13,16 +13,22 @@ import java.util.concurrent.Semaphore;
 import java.util.function.IntFunction;
 
 /**
- * Tracks workers that do not answer. One that has just failed may soon be back, so requests wait
- * for it, but only a few, so that there is room for those to other workers. One that the master has
- * declared down, or that has failed here for longer than requests wait, is known to be down:
- * requests for it are refused at once, except for one a second that checks whether it is back. Its
- * first answer ends that, whatever the master reports. Safe for use by many threads.
+ * Tracks workers that do not answer. Safe for use by many threads.
+ *
+ * <p>A worker that has just failed may soon be back, so requests wait for it. Only a few may wait,
+ * to leave threads for requests to other workers.
+ *
+ * <p>A worker is known to be down once the master has declared it down, or once it has failed here
+ * for longer than requests wait. Requests for it are then refused at once, except for one probe a
+ * second. The worker's first answer ends this state, whatever the master reports.
  */
 public final class UnreachableWorkers {
   private static final Duration PROBE_INTERVAL = Duration.ofSeconds(1);
 
-  /** Within this time, the master reports a worker that stays away. */
+  /**
+   * How long a failure counts as recent. Within this time, the master reports a worker that stays
+   * down.
+   */
   private static final Duration RECENT = Duration.ofSeconds(10);
 
   private final InstantSource clock;
@@ -31,8 +37,8 @@ public final class UnreachableWorkers {
   private final Map<Integer, Failing> failing = new ConcurrentHashMap<>();
 
   /**
-   * When the master last heard from workers that it declared down, but that have answered here
-   * since.
+   * The workers that the master has declared down but that have answered here since, each with the
+   * time at which the master last heard from it.
    */
   private final Map<Integer, Instant> disproved = new ConcurrentHashMap<>();
 
@@ -45,7 +51,7 @@ public final class UnreachableWorkers {
    *
    * @param address where it was asked; another address gets a new chance
    * @param since the first failure since its last answer
-   * @param last the latest one
+   * @param last the latest failure
    */
   private record Failing(NodeAddress address, Instant since, Instant last) {}
 
@@ -53,7 +59,7 @@ public final class UnreachableWorkers {
    * @param givenUp when the master last heard from a worker that it has declared down; empty for
    *     others; called often
    * @param timeout the time after which a worker that keeps failing here is known to be down, and
-   *     for which that holds without another attempt
+   *     how long it stays so without another failure
    */
   public UnreachableWorkers(
       InstantSource clock, IntFunction<Optional<Instant>> givenUp, Duration timeout) {
@@ -85,12 +91,15 @@ public final class UnreachableWorkers {
             && looks.replace(worker, last, now));
   }
 
-  /** Whether the last request to it from here failed. */
+  /** Whether the last request from this node to the worker failed. */
   boolean isFailing(int worker) {
     return failing.containsKey(worker);
   }
 
-  /** The same, unless that request was so long ago that the worker has probably returned. */
+  /**
+   * As {@link #isFailing}, but false if the failure was so long ago that the worker has probably
+   * returned.
+   */
   boolean hasFailedRecently(int worker) {
     Failing known = failing.get(worker);
     return known != null && known.last().plus(RECENT).isAfter(clock.instant());
@@ -113,7 +122,10 @@ public final class UnreachableWorkers {
         .ifPresentOrElse(said -> disproved.put(worker, said), () -> disproved.remove(worker));
   }
 
-  /** Takes a place to wait for a worker; false when there is none. */
+  /**
+   * Takes one of the limited places for requests that wait for a worker. Returns false if none is
+   * free.
+   */
   boolean enter(int worker) {
     Semaphore one =
         places.computeIfAbsent(worker, index -> new Semaphore(ThreadBudget.UNREACHABLE_WORKER));
@@ -127,7 +139,7 @@ public final class UnreachableWorkers {
     return true;
   }
 
-  /** Gives a place back. */
+  /** Releases a place that {@link #enter} has taken. */
   void leave(int worker) {
     all.release();
     places.get(worker).release();

@@ -11,7 +11,7 @@ final class WorkerDownException extends KittenException {
   private final Instant since;
 
   /**
-   * @param worker its name in messages
+   * @param worker the name of the worker in messages
    * @param since when its last heartbeat arrived, or when it first did not answer
    */
   WorkerDownException(String worker, Instant since) {

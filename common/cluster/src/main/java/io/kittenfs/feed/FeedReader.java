@@ -26,8 +26,8 @@ import java.util.UUID;
  */
 public final class FeedReader {
   /**
-   * Read after so many changes of other keys, so that the cursor stays within the memory of the
-   * stores.
+   * After this many changes in the cluster, a subscription reads all groups even if its own keys
+   * are unchanged. This keeps its cursor among the changes that the stores remember.
    */
   public static final int MAX_UNREAD = 2_000;
 
@@ -37,7 +37,7 @@ public final class FeedReader {
   /**
    * A page, as clients get it.
    *
-   * @param more whether further changes are there now
+   * @param more whether further changes can be read at once
    * @param delayed why changes of some keys cannot be read now; omitted if all can
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -55,7 +55,10 @@ public final class FeedReader {
   private final Map<String, Instant> closedUntil;
   private final UUID cluster;
 
-  /** What precedes the positions in a cursor: digests of the cluster and of the question. */
+  /**
+   * The start of each cursor, before the positions: a digest of the cluster's id, and a digest of
+   * the prefix and the durable flag.
+   */
   private final String head;
 
   private FeedCursor cursor;
@@ -136,7 +139,10 @@ public final class FeedReader {
     return prefix;
   }
 
-  /** Whether all slots have a position. An earlier cursor would mean another "now" each time. */
+  /**
+   * Whether the cursor has a position in every slot. Until then it must not be given to a client,
+   * because "now" would mean another time at each use.
+   */
   public boolean hasBegun() {
     return cursor.slots().stream().noneMatch(FeedPosition::isNew);
   }
@@ -144,7 +150,7 @@ public final class FeedReader {
   /**
    * Reads the next page. Until {@link #hasBegun}, it has no changes.
    *
-   * @param only the groups that may have news; empty for all
+   * @param only the groups that may have changes; empty for all
    * @throws KittenException GONE when changes are no longer known
    */
   public Page next(Set<Integer> only) {
@@ -154,7 +160,8 @@ public final class FeedReader {
     BitSet served = new BitSet();
     boolean hasMore = false;
     Optional<String> failure = Optional.empty();
-    // One after the other: a slot that moves meanwhile must not be read at its former owner last.
+    // The groups are read in sequence, because a slot that moves meanwhile must not be read at its
+    // former owner after its new one.
     for (int group : groups) {
       FeedPage page;
       try {

@@ -13,25 +13,28 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 
 /**
- * Holds one long poll for each group while requests of this node wait, and tells them what may have
- * changed. Thread-safe.
+ * Keeps one long poll open to each group while requests on this node wait for changes, and notifies
+ * the listeners of keys that may have changed. Thread-safe.
  */
 public final class HintPolls {
   private static final Duration PAUSE = Duration.ofMillis(500);
 
-  /** Lets the changes of a busy group gather. */
+  /** A pause between polls, so that the changes of a busy group arrive in batches. */
   private static final Duration DEBOUNCE = Duration.ofMillis(10);
 
-  /** Clients that wait in a loop come back at once. */
+  /**
+   * How long polling continues after the last request has left, because clients that wait in a loop
+   * come back at once.
+   */
   private static final Duration LINGERING = Duration.ofSeconds(10);
 
-  /** Its methods must not block. */
+  /** Receives the hints of all groups. Its methods must not block. */
   public interface Listener {
     boolean isWaiting();
 
     void changed(int group, ChangeHints hints);
 
-    /** The group does not say what has changed. */
+    /** Called when the poll of a group has failed, so that any of its keys may have changed. */
     void unknown(int group);
   }
 
@@ -57,7 +60,10 @@ public final class HintPolls {
     listeners.add(listener);
   }
 
-  /** Call this after a request has begun to wait. A new poll begins with a gap. */
+  /**
+   * Starts polling, unless it is running. Call this after a request has begun to wait. The first
+   * hints of a new poll report a gap.
+   */
   public synchronized void start() {
     neededAt = scheduler.nanoTime();
     if (!isRunning) {

@@ -14,8 +14,8 @@ import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 
 /**
- * One request for changes. It reads a page only when the last one is sent, and holds no thread in
- * between. Thread-safe.
+ * One request for changes. It reads a page only after the previous page is sent, and holds no
+ * thread in between. Thread-safe.
  */
 final class Subscription {
 
@@ -33,10 +33,13 @@ final class Subscription {
   private final long begunAt;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
-  /** When the stream needs its next cursor, since the beginning. Used only by steps. */
+  /**
+   * When the stream must send its next cursor, measured from the start of the request. Used only by
+   * steps, which run one at a time.
+   */
   private Duration heartbeatAt = Duration.ZERO;
 
-  /** What the last cursor of the stream said. Likewise. */
+  /** Whether the last page sent had more changes to follow, or was delayed. Used only by steps. */
   private boolean wasBehind;
 
   private volatile boolean isInterrupted;
@@ -70,7 +73,7 @@ final class Subscription {
     }
   }
 
-  /** Asks all groups soon. */
+  /** Schedules a step that reads all groups. */
   synchronized void readAll() {
     areAllDue = true;
     stepSoon();
@@ -159,7 +162,7 @@ final class Subscription {
             });
   }
 
-  /** Plans the next step. */
+  /** Ends a step, and schedules the next one. */
   private synchronized void rest(FeedReader.Page last) {
     isBusy = false;
     wasDelayed = last.delayed() != null;

@@ -20,7 +20,10 @@ import java.util.concurrent.Future;
 public final class Subscriptions {
   private static final int PAGE_THREADS = 16;
 
-  /** A subscription may hold a page, which takes as much memory as so many waiting reads. */
+  /**
+   * The weight of a subscription in the limit on waiting requests. It may hold a page, which takes
+   * as much memory as this many waiting reads.
+   */
   private static final int READS_PER_SUBSCRIPTION = 32;
 
   private final GroupFeeds feeds;
@@ -29,7 +32,7 @@ public final class Subscriptions {
   private final Subscription.Node node;
   private final Set<Subscription> open = Collections.synchronizedSet(new LinkedHashSet<>());
 
-  /** Lets as many requests wait as there are places. */
+  /** The number of waiting requests is limited by {@code places}. */
   public Subscriptions(GroupFeeds feeds, WaitLimit places, Scheduler scheduler) {
     this.feeds = feeds;
     this.places = places;
@@ -51,7 +54,10 @@ public final class Subscriptions {
             List.copyOf(open).forEach(each -> each.changed(group, hints));
           }
 
-          /** They find out with their next heartbeat, and a gap follows when the group is back. */
+          /**
+           * Nothing to do: subscriptions notice the failure at their next heartbeat, and the group
+           * reports a gap when it is back.
+           */
           @Override
           public void unknown(int group) {}
         });

@@ -33,18 +33,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds, creates and deletes buckets, for all protocols. One exists while it has objects or
- * settings, while a flag names it, and from its creation to its deletion, for which there is a key
- * {@code .s3/buckets/NAME}. Safe for use by many threads.
+ * Finds, creates and deletes buckets, for all protocols. A bucket exists while it has objects or
+ * settings, while a command-line flag names it, or while it has the key {@code .s3/buckets/NAME},
+ * which marks it from its creation to its deletion. Safe for use by many threads.
  *
- * @param flagged those that the flags of this node name
+ * @param flagged the buckets that the flags of this node name
  */
 public record BucketDirectory(
     ClusterKeys keys,
     Collection<String> flagged,
     Supplier<PrefixRules> rules,
     RuleChanges changes) {
-  /** The date of a bucket that nobody created. */
+  /** The creation time shown for a bucket that was never explicitly created. */
   public static final Instant NO_DATE = Instant.EPOCH;
 
   private static final int FEW_UPLOADS = 8;
@@ -70,7 +70,9 @@ public record BucketDirectory(
     }
   }
 
-  /** The same for one request of a client. */
+  /**
+   * This directory for one request of a client, whose id then appears in the logs of other nodes.
+   */
   public BucketDirectory forRequest(String id) {
     return new BucketDirectory(keys.forRequest(id), flagged, rules, changes);
   }
@@ -79,13 +81,18 @@ public record BucketDirectory(
     return rules.get().ofBucket(name);
   }
 
-  /** The past of a bucket exists with that bucket. */
+  /**
+   * Whether a bucket exists. The name of a bucket at a past time exists if the bucket itself does.
+   */
   public boolean exists(String name) {
     return PastBucket.namedIn(name + "/").filter(past -> isReal(past.bucket())).isPresent()
         || isReal(name);
   }
 
-  /** The same without regard to the past. */
+  /**
+   * Whether a bucket of exactly this name exists. Names of buckets at a past time get no special
+   * treatment.
+   */
   public boolean isReal(String name) {
     return flagged.contains(name)
         || !settings(name).equals(BucketSettings.NONE)
@@ -94,8 +101,9 @@ public record BucketDirectory(
   }
 
   /**
-   * Whether undo keeps objects of a name that was never deleted as a bucket. A bucket that nobody
-   * has created vanishes with its last object, but only its deletion closes its history.
+   * Whether deleted objects are kept for undo under a bucket name for which no deletion is
+   * recorded. A bucket that was never explicitly created vanishes with its last object, but only
+   * deleting the bucket closes its history.
    */
   public boolean hasOpenHistory(String name) {
     return !rules.get().deletions().containsKey(name)
@@ -128,7 +136,10 @@ public record BucketDirectory(
     }
   }
 
-  /** An upload goes after its parts, so that this can be repeated after a failure. */
+  /**
+   * Deletes the parts of each upload before the upload itself, so that the abort can be repeated
+   * after a failure.
+   */
   private void abortUploads(Iterator<Key> all) {
     Iterators.partition(all, ClusterKeys.KEYS_PER_STEP)
         .forEachRemaining(
@@ -160,7 +171,7 @@ public record BucketDirectory(
    * The first buckets after a name, each with the time of its creation.
    *
    * @param allowed the prefixes of a token; empty for all keys
-   * @param prefix of their names
+   * @param prefix the start of the buckets' names
    */
   public NavigableMap<String, Instant> list(
       List<String> allowed, String prefix, String after, int count) throws IOException {
@@ -177,13 +188,12 @@ public record BucketDirectory(
           PutOptions.ofType(MediaTypes.BYTES).with(ChangeOptions.IF_ABSENT),
           ReplayableBody.of(new byte[0]));
     } catch (PreconditionFailedException e) {
-      // It exists, and keeps its date.
+      // The bucket exists already, and keeps its creation time.
     }
   }
 
   /**
-   * Deletes an empty bucket with its settings and unfinished uploads, or says why that is
-   * impossible.
+   * Deletes an empty bucket with its settings and unfinished uploads, or returns the obstacle.
    *
    * @param token of the sender, who may write all of the bucket; empty if it needs none
    * @throws KittenException FORBIDDEN if the token may not remove those settings
@@ -221,7 +231,8 @@ public record BucketDirectory(
     if (holds && uploads.hasNext()) {
       return Optional.of(Obstacle.HAS_UPLOADS);
     }
-    // These go first, so that a later bucket of this name never has them.
+    // The uploads and settings are removed first, so that a later bucket of this name never
+    // inherits them.
     abortUploads(uploads);
     boolean leavesHistory = keys.hasAny(scope.ofDeleted());
     if (hasSettings || leavesHistory) {

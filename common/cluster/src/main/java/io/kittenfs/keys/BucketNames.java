@@ -17,9 +17,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Lists the buckets of a {@link BucketDirectory}. A page reads only as many as it has.
+ * Lists the buckets of a {@link BucketDirectory}. A page reads only about as many buckets as it
+ * returns.
  *
- * @param declared those that exist without a key
+ * @param declared the buckets that exist through settings or flags, even without any key
  */
 record BucketNames(ClusterKeys keys, NavigableSet<String> declared) {
   /**
@@ -33,7 +34,10 @@ record BucketNames(ClusterKeys keys, NavigableSet<String> declared) {
       return name.startsWith(prefix) && name.compareTo(after) > 0;
     }
 
-    /** The start of a list of keys that are a place and a name. */
+    /**
+     * The key after which to start a listing whose keys are {@code place} followed by a bucket
+     * name.
+     */
     Optional<Key> startIn(String place) {
       String start = place + after;
       return after.isEmpty() || !Key.fits(start) ? Optional.empty() : Optional.of(Key.of(start));
@@ -53,7 +57,9 @@ record BucketNames(ClusterKeys keys, NavigableSet<String> declared) {
     return dates;
   }
 
-  /** Adds the buckets of the range that have keys with this prefix of a token. */
+  /**
+   * Adds the buckets of the range that one of a token's prefixes, {@code start}, gives access to.
+   */
   private void addAllowed(String start, Range range, Map<String, Instant> dates)
       throws IOException {
     int slash = start.indexOf('/');
@@ -68,7 +74,8 @@ record BucketNames(ClusterKeys keys, NavigableSet<String> declared) {
 
   private void addOne(String name, Range range, Map<String, Instant> dates) throws IOException {
     if (range.has(name) && BucketName.isValid(name)) {
-      // By a list, which has the milliseconds.
+      // The marker is read by a listing, because a listing has its time in milliseconds and a read
+      // only in seconds.
       Key mark = Key.of(InternalKeys.BUCKETS + name);
       Optional<ListedKey> first = keys.list(ListScope.of(mark.text()), Optional.empty(), 1).next();
       if (first.isPresent() && first.get().key().equals(mark)) {
@@ -108,7 +115,8 @@ record BucketNames(ClusterKeys keys, NavigableSet<String> declared) {
   /** At least the first buckets of a range that have objects, in any order. */
   private List<String> withObjects(Range range) {
     List<String> names = new ArrayList<>();
-    // One more for the bucket in the token, whose folder follows it.
+    // One extra entry, because the listing starts with the folder of the previous page's last
+    // bucket.
     KeyListing used =
         keys.list(new ListScope(range.prefix(), "/"), range.startIn(""), range.count() + 1);
     while (names.size() < range.count()) {

@@ -8,12 +8,12 @@ import io.kittenfs.model.Precondition;
 import java.util.Optional;
 
 /**
- * What every write can ask for.
+ * The options that any write can have.
  *
  * @param condition must hold, or nothing changes
  * @param idempotencyKey by which a repeated write is recognised, and gets its first result again
- * @param holds whether a value that it deletes or replaces is held: kept so that nothing displaces
- *     it. The write fails if that is impossible
+ * @param holds whether a value that the write deletes or replaces is held, that is, kept so that
+ *     nothing displaces it. The write fails if the value cannot be held
  * @param author names the token that the write comes from, in at most {@link #MAX_AUTHOR_LENGTH}
  *     characters of ASCII; empty if there is none
  * @param event the type of the event, if the write stores a value
@@ -24,7 +24,7 @@ public record ChangeOptions(
     boolean holds,
     String author,
     EventType event) {
-  /** A name has up to 64 characters, and a root user may have a longer one. */
+  /** The name of a token has up to 64 characters, but a root user may have a longer name. */
   public static final int MAX_AUTHOR_LENGTH = 128;
 
   /** A write that always applies. */
@@ -37,14 +37,20 @@ public record ChangeOptions(
   /** A write that only creates a key. */
   public static final ChangeOptions IF_ABSENT = NONE.when(new Precondition.Absent());
 
-  /** Makes the author fit into a header and a record. */
+  /**
+   * Replaces unprintable characters in the author and truncates it, so that it fits into a header
+   * and a stored record.
+   */
   public ChangeOptions {
     author =
         Ascii.truncate(
             CharMatcher.inRange(' ', '~').negate().replaceFrom(author, '?'), MAX_AUTHOR_LENGTH, "");
   }
 
-  /** Those of a write that is neither a copy, a form nor the end of an upload. */
+  /**
+   * The options of an ordinary write: not a copy, a form upload or the completion of a multipart
+   * upload.
+   */
   public ChangeOptions(
       Precondition condition,
       Optional<IdempotencyKey> idempotencyKey,
@@ -53,7 +59,7 @@ public record ChangeOptions(
     this(condition, idempotencyKey, holds, author, EventType.PUT);
   }
 
-  /** Those of a write by no token. */
+  /** The options of an ordinary write without an author. */
   public ChangeOptions(
       Precondition condition, Optional<IdempotencyKey> idempotencyKey, boolean holds) {
     this(condition, idempotencyKey, holds, "");

@@ -29,15 +29,15 @@ public interface ClusterKeys extends KeyOperations {
   /**
    * Lists keys in order.
    *
-   * @param after only keys after this one; if it stands for all keys with that beginning, only keys
-   *     after all of those
+   * @param after the listing starts after this key; if it is a common prefix, after all keys with
+   *     that prefix
    * @param atMost roughly how many keys are wanted, so that no more are fetched
    */
   KeyListing list(ListScope scope, Optional<Key> after, int atMost);
 
   /**
-   * What buckets hold, by the counters of all groups. Slots whose group does not answer within five
-   * seconds are missing from the page.
+   * The usage of buckets, added up from the counters of all groups. Slots whose group does not
+   * answer within five seconds are missing from the page.
    *
    * @param from the first name that is wanted
    * @param limit how many buckets each group names at most
@@ -45,8 +45,8 @@ public interface ClusterKeys extends KeyOperations {
   UsagePage usage(String from, int limit);
 
   /**
-   * What the histories of the keys with a prefix lack, in all groups. Gaps only grow, so the answer
-   * covers every list that was read before.
+   * The gaps in the histories of the keys with a prefix, over all groups. Gaps only grow, so the
+   * answer covers every list that was read before.
    *
    * @throws io.kittenfs.error.KittenException UNAVAILABLE if a group does not answer
    */
@@ -56,19 +56,20 @@ public interface ClusterKeys extends KeyOperations {
   boolean areDisksEncrypted();
 
   /**
-   * The same keys for one request of a client, whose id then appears in the logs of other nodes.
+   * A view of these keys for one request of a client, whose id then appears in the logs of other
+   * nodes.
    */
   ClusterKeys forRequest(String requestId);
 
   /**
-   * The same keys, with an action that runs whenever an operation on a key is about to wait for
+   * A view of these keys that runs an action whenever an operation on a key is about to wait for
    * another node.
    *
    * @param action throws to refuse the operation
    */
   ClusterKeys beforeWaiting(Runnable action);
 
-  /** Whether a list would have an entry. */
+  /** Whether a listing of this scope has any entry. */
   default boolean hasAny(ListScope scope) {
     return list(scope, Optional.empty(), 1).next().isPresent();
   }

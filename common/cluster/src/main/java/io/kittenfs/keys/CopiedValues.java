@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Stored values, one after the other, as the body of a copy. They are read anew each time it is
- * sent, and must still be those that were chosen. Used by one thread.
+ * The body of a copy, which concatenates stored values. They are read again each time the body is
+ * sent, and must still have the ETags with which they were added. Used by one thread.
  */
 public final class CopiedValues extends ReplayableBody {
   private final KeyOperations keys;
@@ -23,7 +23,7 @@ public final class CopiedValues extends ReplayableBody {
 
   private record Source(Key key, ReadOptions options) {}
 
-  /** Begins without values. */
+  /** Creates an empty body. */
   public CopiedValues(KeyOperations keys) {
     this.keys = keys;
   }
@@ -33,18 +33,24 @@ public final class CopiedValues extends ReplayableBody {
     return add(key, etag, ReadOptions.NONE, size);
   }
 
-  /** Says which version of its key each value is that is added from now on. */
+  /** Sets which version of their keys is read for the values that are added from now on. */
   public CopiedValues from(ReadSource which) {
     source = which;
     return this;
   }
 
-  /** The same, where machines that have the value need not be sent it. */
+  /**
+   * Adds a whole value, and remembers its digest so that machines that already have the bytes need
+   * not receive them.
+   */
   public CopiedValues add(Key key, ValueInfo value) {
     return add(key, value.etag(), value.size()).from(key, value, 0);
   }
 
-  /** The same for a part of a value. */
+  /**
+   * Adds a part of a value, and remembers the value's digest so that machines that already have the
+   * bytes need not receive them.
+   */
   public CopiedValues add(Key key, ValueInfo value, ByteRange.Part part) {
     return add(key, value.etag(), ReadOptions.NONE.withRange(part), part.length())
         .from(key, value, part.first());

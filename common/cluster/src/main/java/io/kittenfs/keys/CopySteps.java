@@ -8,9 +8,9 @@ import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
 import java.util.Optional;
 
-/** The steps that copies of keys have in all protocols. */
+/** The steps of copying a key that all protocols share. */
 public final class CopySteps {
-  /** No value has the version 0. */
+  /** A condition that never holds, because no value has the ETag "0". */
   private static final Precondition NEVER = Precondition.matching("\"0\"");
 
   private CopySteps() {}
@@ -18,7 +18,7 @@ public final class CopySteps {
   /**
    * Describes the source of a copy.
    *
-   * @throws KittenException NOT_FOUND or PRECONDITION_FAILED, which name it
+   * @throws KittenException NOT_FOUND or PRECONDITION_FAILED, with a message that names the source
    */
   public static ValueInfo source(KeyOperations keys, Key key, ReadOptions conditions) {
     try (Value value = openSource(keys, key, conditions.withoutContent())) {
@@ -26,7 +26,10 @@ public final class CopySteps {
     }
   }
 
-  /** Its failures must not look like those of the target. */
+  /**
+   * Opens the source of a copy. Failures are reworded to name the source, so that they are not
+   * mistaken for failures of the target.
+   */
   static Value openSource(KeyOperations keys, Key key, ReadOptions options) {
     Optional<Value> found;
     try {
@@ -66,10 +69,11 @@ public final class CopySteps {
   }
 
   /**
-   * The result of an earlier attempt of a copy, whose source has changed since. Stores nothing: it
-   * repeats the write under a condition that never holds.
+   * Returns the result of an earlier attempt at a copy whose source has changed since. Stores
+   * nothing: it repeats the write with the same idempotency key, under a condition that never
+   * holds.
    *
-   * @param failure of this attempt; thrown unless an earlier one succeeded
+   * @param failure the failure of this attempt, which is thrown unless an earlier attempt succeeded
    */
   public static WriteResult earlierResult(
       KeyOperations keys, Key target, ChangeOptions change, KittenException failure) {

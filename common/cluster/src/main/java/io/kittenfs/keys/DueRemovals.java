@@ -23,24 +23,27 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Finds what a lifecycle rule removes at some time.
+ * Finds the objects, versions and delete markers that a lifecycle rule removes at a given time.
  *
- * @param keepDeleted for so long a version stays that a token with the right safe_write has deleted
- *     or replaced
+ * @param keepDeleted how long a version is kept after a token with the right safe_write has deleted
+ *     or replaced it
  */
 public record DueRemovals(
     ClusterKeys keys, PrefixRules.Expiry rule, Instant now, Duration keepDeleted) {
   /**
-   * A removal.
+   * A removal that is due, with the value that it removes.
    *
    * @param value null for a delete marker
    */
   public record Due(KeyCall call, ListingEntry value) {}
 
-  /** Goes through a list. Used by one thread. */
+  /** Steps through a listing, one entry at a time. Used by one thread. */
   @FunctionalInterface
   public interface Steps {
-    /** Adds what is due of the next entry, and returns false at the end of the list. */
+    /**
+     * Reads the next entry and adds the removals that are due for it. Returns false at the end of
+     * the listing.
+     */
     boolean addNext(List<Due> due) throws IOException;
   }
 
@@ -70,7 +73,7 @@ public record DueRemovals(
     return sizes;
   }
 
-  /** The present values that are deleted. */
+  /** The deletions of current values that are due. */
   public Steps ofKeys() {
     KeyListing listing =
         keys.list(ListScope.of(rule.prefix()), Optional.empty(), Integer.MAX_VALUE);
@@ -79,7 +82,7 @@ public record DueRemovals(
       if (key.isPresent()) {
         ListingEntry value = key.get().entry();
         if (!now.isBefore(rule.dueFor(value.modifiedAt()))) {
-          // Unless it is stored again meanwhile.
+          // The condition spares a key that is stored again meanwhile.
           due.add(
               new Due(
                   new KeyCall.Delete(
@@ -93,7 +96,7 @@ public record DueRemovals(
     };
   }
 
-  /** The old versions and delete markers that go for good. */
+  /** The permanent removals of old versions and delete markers that are due. */
   public Steps ofVersions() {
     return new OldVersions(
         new VersionListing(keys, ListScope.of(rule.prefix()).as(ListScope.Kind.VERSIONS))
@@ -104,10 +107,13 @@ public record DueRemovals(
   private final class OldVersions implements Steps {
     private final PeekingIterator<VersionEntry> entries;
 
-    /** The entry before the next one, if that is of the same key. */
+    /** The previous entry, if it belongs to the same key as the next entry. */
     private Optional<VersionEntry> newer = Optional.empty();
 
-    /** The marker at the top of this key, as long as no version below it stays. */
+    /**
+     * The delete marker that is the newest entry of the current key, as long as all versions below
+     * it are due.
+     */
     private Optional<VersionEntry> marker = Optional.empty();
 
     private int oldOnes;
@@ -144,7 +150,8 @@ public record DueRemovals(
       Instant ended = old.kind() == VersionEntry.Kind.MARKER ? successor.storedAt() : old.endedAt();
       return rule.noncurrentDays() > 0
           && !now.isBefore(rule.dueForOld(ended))
-          // The owner of the key decides, by a more cautious clock. This only saves the calls.
+          // The owner of the key enforces locks and holds, by a more cautious clock. Checking them
+          // here only saves calls.
           && !ListedKey.lockOf(old).isHeld()
           && ListedKey.lockOf(old).periodAt(now).isEmpty()
           && !(old.held() && now.isBefore(ended.plus(keepDeleted)));

@@ -7,8 +7,8 @@ import java.time.Instant;
 import java.util.Iterator;
 
 /**
- * The lists of one folder, from which {@link FolderPlans} are made. Each is in the order of its
- * keys, and is read as it is followed.
+ * The listings of one folder, from which {@link FolderPlans} are made. Each is sorted by key, and
+ * is fetched lazily.
  */
 public interface FolderLists {
   /** The present, the deleted or the kept values. */
@@ -17,6 +17,6 @@ public interface FolderLists {
   /** The entries of the histories, those of each key with the newest first. */
   Iterator<VersionEntry> history(ListScope.Kind kind);
 
-  /** The entry of each key that had a value at a time. */
+  /** For each key that had a value at the given time, the entry of that value. */
   Iterator<VersionEntry> at(Instant time);
 }

@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 
 /**
  * Finds what a change of a folder does to each of its keys, for the server, the commands and the
- * console. A plan reads its lists as it is followed. Used by one thread.
+ * console. A plan reads its listings lazily, as it is iterated. Used by one thread.
  */
 public record FolderPlans(FolderLists lists) {
 
@@ -47,12 +47,15 @@ public record FolderPlans(FolderLists lists) {
                 Note.NONE));
   }
 
-  /** Notes the keys of a deletion that have a present value, and hold an earlier one. */
+  /** Marks the steps of a deletion whose key has a present value and also holds an earlier one. */
   public Iterator<FolderStep> notingHeld(Iterator<FolderStep> plan) {
     return noting(plan, Note.NOT_KEPT, entry -> entry.latest() && entry.value() != null);
   }
 
-  /** Notes the keys whose history has a held value below an entry of some kind. */
+  /**
+   * Adds a note to the steps whose key has a held value that is older than an entry matching {@code
+   * isAbove}.
+   */
   private Iterator<FolderStep> noting(
       Iterator<FolderStep> plan, Note note, Predicate<VersionEntry> isAbove) {
     PeekingIterator<VersionEntry> entries =
@@ -80,14 +83,18 @@ public record FolderPlans(FolderLists lists) {
     return false;
   }
 
-  /** Removes the versions that are not present. The owner of each keeps those that are locked. */
+  /**
+   * Removes all versions except the present values. The owner of each key keeps the versions that
+   * are locked.
+   */
   public Iterator<FolderStep> removeOldVersions(Instant now) {
     PeekingIterator<VersionEntry> entries =
         Iterators.peekingIterator(
             Iterators.filter(
                 lists.history(ListScope.Kind.VERSIONS),
                 entry -> !entry.latest() || entry.value() == null));
-    // The newest marker of a key can go only after the versions below it, so a lock keeps it.
+    // A key's newest delete marker can be removed only after the versions below it, so it stays if
+    // one of them is locked.
     Deque<VersionEntry> marker = new ArrayDeque<>();
     return iterate(
         () -> {
@@ -146,8 +153,8 @@ public record FolderPlans(FolderLists lists) {
   }
 
   /**
-   * Removes the values that were stored since a time for good: all, or the held ones. Notes the
-   * keys for which a lock forbids that.
+   * Permanently removes the values that were stored since a time: all of them, or only the held
+   * ones. Marks the keys for which a lock forbids the removal.
    */
   public Iterator<FolderStep> destroy(boolean isOnlyHeld, Instant since, Instant now) {
     PeekingIterator<VersionEntry> entries =
@@ -189,10 +196,12 @@ public record FolderPlans(FolderLists lists) {
   }
 
   /**
-   * Brings back deleted keys and, if asked, replaced values. Following it twice reverts nothing.
+   * Brings back deleted keys and, if asked, replaced values. Running the plan a second time does
+   * not revert the first run.
    *
    * <p>With a {@linkplain FolderUndo#time time}, each key gets the value that it had then. A key
-   * that had none gets its last former value if that is dated earlier, as those from a backup are.
+   * that had none gets its last former value if that value is dated earlier, as values restored
+   * from a backup are.
    */
   public Iterator<FolderStep> undo(FolderUndo undo) {
     if (undo.time().isEmpty()) {
@@ -207,7 +216,7 @@ public record FolderPlans(FolderLists lists) {
         restore(time, newer -> Optional.empty()), undoLast(undo, key -> !skipsTo(then, key)));
   }
 
-  /** Passes the entries before a key, and returns whether the next one is of that key. */
+  /** Skips the entries before a key, and returns whether the next entry belongs to that key. */
   private static boolean skipsTo(PeekingIterator<VersionEntry> entries, Key key) {
     while (entries.hasNext() && Key.of(entries.peek().key()).compareTo(key) < 0) {
       entries.next();
@@ -242,7 +251,8 @@ public record FolderPlans(FolderLists lists) {
   /**
    * Gives each key the value that it had at a time, and deletes those that had none.
    *
-   * @param isInGap whether a key without an entry of that time may have had a value; then it stays
+   * @param isInGap whether a gap in the history may hide a value that the key had at that time;
+   *     such a key is left unchanged
    */
   public Iterator<FolderStep> putBack(Instant time, Predicate<String> isInGap) {
     return restore(

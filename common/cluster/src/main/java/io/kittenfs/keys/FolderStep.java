@@ -13,8 +13,8 @@ import java.util.Optional;
  * @param etag of the present value; null if there is none
  * @param version the entry that is restored or destroyed, or the newest of several; may be null
  * @param since entries that were stored before this are not destroyed
- * @param bytes of the values that it concerns
- * @param ifUnchanged counts if the step changes nothing
+ * @param bytes the size of the values that the step concerns
+ * @param ifUnchanged the note that is counted if running the step changes nothing
  */
 public record FolderStep(
     String key,
@@ -30,9 +30,9 @@ public record FolderStep(
   public enum Action {
     STAY,
     DELETE,
-    /** Deletes it so that even a full disk keeps its value. */
+    /** Deletes the key and holds its value, which is then kept even on a full disk. */
     DELETE_AND_HOLD,
-    /** Removes its value and its history for good. */
+    /** Permanently removes the value and the history of the key. */
     DESTROY,
     DESTROY_HELD,
     DESTROY_VERSION,
@@ -40,13 +40,15 @@ public record FolderStep(
     LOCK
   }
 
-  /** What is counted beside the changes. */
+  /**
+   * Why a key stays unchanged, or needs attention. The totals count these notes beside the changes.
+   */
   public enum Note {
     NONE,
     NOT_OLDER,
     /** The key had a value that is no longer kept. */
     LOST,
-    /** The key may have had a value. */
+    /** The key may have had a value at the requested time, but its history has a gap. */
     UNKNOWN,
     OVERTAKEN,
     LOCKED,
@@ -60,7 +62,7 @@ public record FolderStep(
     return new FolderStep(key, Action.STAY, null, null, Instant.EPOCH, 0, why, Note.NONE);
   }
 
-  /** Deletes a value that did not exist at the time to which its folder goes back. */
+  /** Deletes a value that did not exist at the time to which its folder is restored. */
   public static FolderStep deletingNewer(ListingEntry value) {
     return changing(value.key(), Action.DELETE_AND_HOLD, value.etag(), null, value.size());
   }
@@ -89,7 +91,7 @@ public record FolderStep(
     return new FolderStep(key, action, etag, version, since, bytes, other, ifUnchanged);
   }
 
-  /** Whether the key does not stay as it is. */
+  /** Whether this step is meant to change the key. */
   public boolean changes() {
     return action != Action.STAY;
   }
@@ -97,7 +99,8 @@ public record FolderStep(
   /**
    * This step as a line of {@code /kv:batch}.
    *
-   * @param isConfirmed whether somebody has seen it counted; then it spares a newer value
+   * @param isConfirmed whether the user has seen this step in a dry run; if so, the line leaves a
+   *     newer value alone
    */
   public Map<String, Object> line(boolean isConfirmed) {
     Map<String, Object> line = new LinkedHashMap<>();

@@ -15,7 +15,7 @@ public interface GroupFeeds {
   /** The groups that own slots, as far as is known. */
   Set<Integer> groups();
 
-  /** The group that owns a key, likewise. */
+  /** The group that owns a key, as far as is known. */
   int groupOf(Key key);
 
   /** The id of the cluster, if it is known. */
@@ -24,15 +24,22 @@ public interface GroupFeeds {
   /** Updates the map, because a slot was not where it should be. */
   void refresh();
 
-  /** The next changes of the slots of a group. Throws a KittenException without an answer. */
+  /**
+   * The next changes of the slots of a group. Throws a KittenException if the group does not
+   * answer.
+   */
   FeedPage page(int group, FeedRequest request);
 
-  /** Removes and reads events that wait in a group. Throws a KittenException without an answer. */
+  /**
+   * Removes the finished events of a group, and reads those that still wait. Throws a
+   * KittenException if the group does not answer.
+   */
   EventPage events(int group, EventRequest request);
 
   /**
-   * Waits briefly for a command after this index of a group's log; with a negative one, not at all.
-   * Throws a KittenException without an answer.
+   * Waits briefly for a command after this index of a group's log, and returns the changed keys.
+   * With a negative index it returns at once. Throws a KittenException if the group does not
+   * answer.
    */
   ChangeHints hints(int group, long after);
 }

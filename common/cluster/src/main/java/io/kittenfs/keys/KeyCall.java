@@ -10,12 +10,12 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * An operation on one key as a value, which can be sent to the key's owner or run together with
+ * An operation on one key, as an object that can be sent to the key's owner or run together with
  * others. Immutable; bytes must not be changed.
  */
 public sealed interface KeyCall {
 
-  /** The key that it reads or changes. */
+  /** The key that this call reads or changes. */
   Key key();
 
   /** Runs this call by itself. A failure is thrown, not returned. */
@@ -26,7 +26,10 @@ public sealed interface KeyCall {
     return new Read(key, 0);
   }
 
-  /** As {@link KeyOperations#get}. The outcome has the bytes only if there are at most so many. */
+  /**
+   * As {@link KeyOperations#get}. The outcome includes the bytes only if there are at most {@code
+   * maxBytes}.
+   */
   record Read(Key key, int maxBytes) implements KeyCall {
 
     @Override
@@ -108,7 +111,7 @@ public sealed interface KeyCall {
   /** As {@link KeyOperations#lock}. */
   record Lock(Key key, Optional<VersionId> id, ObjectLock change, boolean bypasses)
       implements Change {
-    /** For the present value. */
+    /** Changes the lock of the present value, without bypassing governance. */
     public Lock(Key key, ObjectLock change) {
       this(key, Optional.empty(), change, false);
     }

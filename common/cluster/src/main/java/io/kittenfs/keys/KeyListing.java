@@ -4,7 +4,10 @@ import io.kittenfs.wire.ListedKey;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Keys in order. One that exists all the time is returned exactly once. Used by one thread. */
+/**
+ * A listing of keys in order. A key that exists throughout the listing is returned exactly once.
+ * Used by one thread.
+ */
 @FunctionalInterface
 public interface KeyListing {
   /**
@@ -15,7 +18,7 @@ public interface KeyListing {
    */
   Optional<ListedKey> next();
 
-  /** All that are left. Each is fetched when it is needed. */
+  /** The remaining keys and prefixes, fetched lazily. */
   default Stream<ListedKey> stream() {
     return Stream.generate(this::next).takeWhile(Optional::isPresent).map(Optional::orElseThrow);
   }

@@ -34,14 +34,17 @@ public interface KeyOperations {
     return head(key, ReadOptions.NONE);
   }
 
-  /** The same under the conditions of {@link #get}. */
+  /** Describes the value of a key, checking the conditions as {@link #get} does. */
   default Optional<ValueInfo> head(Key key, ReadOptions options) {
     Optional<Value> found = get(key, options.withoutContent());
     found.ifPresent(Value::close);
     return found.map(Value::info);
   }
 
-  /** Opens a version, or a part of it, at the key's owner; empty if the key has another one now. */
+  /**
+   * Opens a known version, or a part of it, at the key's owner; empty if the key no longer has that
+   * value.
+   */
   default Optional<Value> getAgain(Key key, ValueInfo version, Optional<ByteRange.Part> part) {
     ReadOptions same =
         ReadOptions.NONE
@@ -58,7 +61,8 @@ public interface KeyOperations {
   WriteResult put(Key key, PutOptions options, ReplayableBody body);
 
   /**
-   * Stores values of the key's slot, one after the other, as one value.
+   * Concatenates stored values, which must be in the key's slot, and stores the result under the
+   * key.
    *
    * @param options with a content type
    * @throws KittenException UNAVAILABLE when a part has changed or is gone
@@ -76,7 +80,7 @@ public interface KeyOperations {
   /**
    * Deletes a key, and returns whether there was one.
    *
-   * @param forever whether its history goes, too
+   * @param forever whether the key's history is removed, too
    */
   default boolean delete(Key key, ChangeOptions options, boolean forever) {
     return run(new KeyCall.Delete(key, options, forever)).hasChanged();
@@ -91,7 +95,7 @@ public interface KeyOperations {
     return run(new KeyCall.Undo(key, options, id)).written();
   }
 
-  /** The same for the newest former value. */
+  /** As {@link #restore}, for the newest former value. */
   default Optional<WriteResult> undo(Key key, ChangeOptions options) {
     return restore(key, options, Optional.empty());
   }
@@ -107,10 +111,10 @@ public interface KeyOperations {
   }
 
   /**
-   * Changes the period or the legal hold of a version. Returns it as {@link #tag} does.
+   * Changes the period or the legal hold of a version. Returns the version as {@link #tag} does.
    *
    * @param change as {@link ObjectLock#changedBy} takes it
-   * @throws KittenException FORBIDDEN if that would weaken its lock
+   * @throws KittenException FORBIDDEN if the change would weaken the lock
    */
   default Optional<VersionTag> lock(
       Key key, Optional<VersionId> id, ObjectLock change, boolean bypassesGovernance) {
@@ -135,15 +139,15 @@ public interface KeyOperations {
    * As {@link #get}, without blocking.
    *
    * @return completes with true once the receiver has the result, or with false if the caller must
-   *     use {@link #get}. Fails as that does, or as the receiver does
+   *     use {@link #get}. Fails with the exceptions of that method, or of the receiver
    */
   CompletableFuture<Boolean> tryGet(Key key, ReadOptions options, ValueReceiver receiver);
 
   /**
-   * As {@link #put}, without blocking. What follows the result must not block either.
+   * As {@link #put}, without blocking. Callbacks on the result must not block either.
    *
-   * @return completes empty if nothing happened, and the caller must use {@link #put}. Fails as
-   *     that does
+   * @return completes empty if nothing happened, and the caller must use {@link #put}. Fails with
+   *     the exceptions of that method
    */
   CompletableFuture<Optional<WriteReceipt>> tryPut(Key key, PutOptions options, byte[] value);
 }

@@ -8,7 +8,7 @@ import io.kittenfs.model.VersionTag;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** What became of a {@link KeyCall}. Immutable; bytes must not be changed. */
+/** The outcome of a {@link KeyCall}. Immutable; bytes must not be changed. */
 public sealed interface KeyOutcome {
 
   /** There was nothing to read, delete or bring back. */
@@ -38,14 +38,14 @@ public sealed interface KeyOutcome {
   /**
    * A value was read.
    *
-   * @param bytes empty if it has more than the call takes
+   * @param bytes empty if the value is larger than the call's limit
    */
   record Found(ValueInfo info, Optional<byte[]> bytes) implements KeyOutcome {}
 
-  /** The call has failed, as it would have by itself. */
+  /** The call has failed, with the exception that it would have thrown if run alone. */
   record Failed(KittenException failure) implements KeyOutcome {}
 
-  /** That of a put or an undo. */
+  /** The outcome of a put or an undo. */
   static KeyOutcome of(Optional<WriteResult> result) {
     return result
         .<KeyOutcome>map(it -> new Written(it.isNew(), it.etag(), result))
@@ -70,7 +70,7 @@ public sealed interface KeyOutcome {
     return this;
   }
 
-  /** This outcome, with a condition that does not hold taken as nothing to do. */
+  /** This outcome, with a failed precondition turned into {@link Missing}. */
   default KeyOutcome ignoringUnmet() {
     return this instanceof Failed failed && failed.failure() instanceof PreconditionFailedException
         ? new Missing()
@@ -83,12 +83,18 @@ public sealed interface KeyOutcome {
         && !(this instanceof Amended amended && amended.version().isMarker());
   }
 
-  /** This outcome as the kind that its call has; empty if it is missing. A failure is thrown. */
+  /**
+   * This outcome cast to the type that its call returns; empty if it is {@link Missing}. A failure
+   * is thrown.
+   */
   default <T extends KeyOutcome> Optional<T> as(Class<T> kind) {
     return orThrow() instanceof Missing ? Optional.empty() : Optional.of(kind.cast(this));
   }
 
-  /** The result of a write that ran by itself; empty if it is missing. A failure is thrown. */
+  /**
+   * The result of a write that ran alone; empty if the outcome is {@link Missing}. A failure is
+   * thrown.
+   */
   default Optional<WriteResult> written() {
     return as(Written.class).map(it -> it.ifAlone().orElseThrow());
   }

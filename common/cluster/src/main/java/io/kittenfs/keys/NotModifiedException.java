@@ -12,7 +12,7 @@ public final class NotModifiedException extends RuntimeException {
     this.validators = validators;
   }
 
-  /** Those of the value. */
+  /** The ETag and caching fields of the value, for the 304 response. */
   public Validators validators() {
     return validators;
   }

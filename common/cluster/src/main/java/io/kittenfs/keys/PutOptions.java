@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param fields stored with the value; without a type, the owner guesses one from key and content
  * @param wantsMd5 whether to store the MD5 of the value with it
  * @param ttl the time after which the key expires; empty for never
- * @param digests those that the body and the value must have
+ * @param digests the digests that the body and the value must have
  * @param isForm whether the body is a form of the type in the fields, which contains the value
  */
 public record PutOptions(
@@ -24,7 +24,8 @@ public record PutOptions(
     DigestClaims digests,
     boolean isForm) {
   /**
-   * For a value with these fields. If they have an MD5, it is computed anew.
+   * The options for a value with these fields. If the fields have an MD5, it is dropped and
+   * computed again from the value.
    *
    * @throws io.kittenfs.error.KittenException as {@link RepresentationFields#checked}
    */
@@ -39,7 +40,7 @@ public record PutOptions(
         false);
   }
 
-  /** For a value with only a type. */
+  /** The options for a value whose only field is its content type. */
   public static PutOptions ofType(String contentType) {
     return of(RepresentationFields.ofType(contentType));
   }
@@ -49,7 +50,7 @@ public record PutOptions(
     return new PutOptions(other, fields, wantsMd5, ttl, times, digests, isForm);
   }
 
-  /** These options, with this type if they have none. */
+  /** These options with the given content type, unless they have one already. */
   public PutOptions withDefaultType(String contentType) {
     return fields.contentType().isPresent()
         ? this

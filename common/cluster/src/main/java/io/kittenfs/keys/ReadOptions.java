@@ -26,21 +26,21 @@ public record ReadOptions(
     Optional<String> ifRange,
     boolean wantsContent,
     ReadSource source) {
-  /** The whole value, whichever it is. */
+  /** Reads the whole current value, without conditions. */
   public static final ReadOptions NONE = of(name -> List.of());
 
   /** The result of checking the conditions against a value. */
   public enum Verdict {
     /** Answer with the value. */
     SEND,
-    /** The client has it: 304. */
+    /** The client already has the value: 304. */
     NOT_MODIFIED,
     /** A condition does not hold: 412. */
     FAILED
   }
 
   /**
-   * Those of a GET.
+   * Reads the options from the headers of a GET.
    *
    * @throws KittenException INVALID_REQUEST when a list of entity tags is malformed
    */
@@ -91,7 +91,7 @@ public record ReadOptions(
         ifMatch, ifNoneMatch, ifModifiedSince, ifUnmodifiedSince, range, ifRange, false, source);
   }
 
-  /** These options for another value of the key. */
+  /** These options with another source, such as an older version of the key. */
   public ReadOptions from(ReadSource other) {
     return new ReadOptions(
         ifMatch,

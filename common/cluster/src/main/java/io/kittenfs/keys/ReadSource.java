@@ -12,13 +12,18 @@ public sealed interface ReadSource {
   /** The newest value that the key holds for undo. */
   ReadSource HELD = new Held();
 
-  /** The value that the owner of the key names. The constants say where its bytes come from. */
+  /**
+   * The current value, as the owner of the key reports it. The constants say where its bytes come
+   * from.
+   */
   enum Current implements ReadSource {
-    /** From the disk of this machine, if they are there. */
+    /** From the disk of this machine if it has the bytes, and otherwise from the owner. */
     NEAREST,
     /** From the owner. */
     FROM_OWNER,
-    /** Between nodes: from the owner if the value is small, and else not at all. */
+    /**
+     * Used between nodes: the owner sends a small value, and leaves out the bytes of a large one.
+     */
     UNLESS_LARGE
   }
 
@@ -30,7 +35,7 @@ public sealed interface ReadSource {
    * @param withUndo whether it may also be a value that is kept or held
    */
   record Version(Optional<VersionId> id, boolean withUndo) implements ReadSource {
-    /** One of the versions that S3 knows. */
+    /** The version with this id among those that S3 shows, which excludes values kept for undo. */
     public static Version of(VersionId id) {
       return new Version(Optional.of(id), false);
     }

@@ -23,40 +23,40 @@ public abstract class ReplayableBody {
    */
   public static final int SMALL_BYTES = 64 << 10;
 
-  /** How many bytes it has, or -1 when that is not known. */
+  /** The length of the body in bytes, or -1 if it is unknown. */
   public abstract long contentLength();
 
   /**
-   * Its SHA-256, if {@link #writeTo} fails unless the bytes have it. The receiver need not compute
-   * it then.
+   * The SHA-256 of the body, if {@link #writeTo} verifies it and fails on a mismatch. The receiver
+   * then need not compute it.
    */
   public Optional<HashCode> checkedSha256() {
     return Optional.empty();
   }
 
-  /** The same for its MD5. */
+  /** The MD5 of the body, if {@link #writeTo} verifies it and fails on a mismatch. */
   public Optional<HashCode> checkedMd5() {
     return Optional.empty();
   }
 
-  /** Where other machines may have its bytes already. */
+  /** Where other machines may already have the bytes of the body. */
   public Optional<ValueSource> source() {
     return Optional.empty();
   }
 
-  /** Whether it can be written only once. */
+  /** Whether the body can be written only once. */
   public boolean isOneShot() {
     return false;
   }
 
-  /** Whether it is sent only when the owner asks for it. */
+  /** Whether the body is sent only after the owner answers 100 Continue. */
   public boolean expectContinue() {
     return isOneShot() || contentLength() < 0 || contentLength() > SMALL_BYTES;
   }
 
   /**
-   * Whether it was written, at least in part, and cannot be written again, as happens to one-shot
-   * bodies.
+   * Whether the body was written, at least in part, and cannot be written again. This happens to
+   * one-shot bodies.
    */
   public boolean isConsumed() {
     return false;
@@ -78,19 +78,22 @@ public abstract class ReplayableBody {
   }
 
   /**
-   * Writes all of it.
+   * Writes the whole body.
    *
-   * @throws KittenException when it breaks off before its end
+   * @throws KittenException when the body breaks off before its end
    * @throws IOException when the receiver fails
    */
   public abstract void writeTo(OutputStream out) throws IOException;
 
-  /** Opens it for the parser of a form. Only a client's body can be one, and be large. */
+  /**
+   * Opens the body for the parser of a form. This default reads it into memory, since only a
+   * client's body can be a large form.
+   */
   public InputStream stream() throws IOException {
     return new ByteArrayInputStream(bytes());
   }
 
-  /** All of it, for one that is small. */
+  /** The whole body in memory. Use this only for a small body. */
   public final byte[] bytes() {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try {

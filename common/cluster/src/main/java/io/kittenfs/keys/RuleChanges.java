@@ -5,7 +5,7 @@ import io.kittenfs.model.SettingsChange;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Changes the rules for prefixes. Safe for use by many threads. */
+/** Changes the settings of buckets and prefixes, and accounts. Safe for use by many threads. */
 @FunctionalInterface
 public interface RuleChanges {
   /**
@@ -14,12 +14,18 @@ public interface RuleChanges {
    */
   void apply(SettingsChange change);
 
-  /** Changes users and policies in the same way. Only masters offer that. */
+  /**
+   * Applies changes of users and policies, as {@link #apply} does for settings. Present only on
+   * masters.
+   */
   default Optional<Consumer<AccountChange>> accounts() {
     return Optional.empty();
   }
 
-  /** Stores a person who signs on, which workers offer, too. */
+  /**
+   * Stores the account of a person who signs on. Unlike {@link #accounts}, this also works on
+   * workers.
+   */
   default void signOn(AccountChange change) {
     accounts().orElseThrow().accept(change);
   }

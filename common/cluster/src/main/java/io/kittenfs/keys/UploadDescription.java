@@ -18,9 +18,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * An unfinished upload, as read from its own key: for what the index lacks or has cut.
+ * An unfinished upload, as read from its own key. Needed when the index of uploads is not ready, or
+ * has truncated the target.
  *
- * @param target the key that it will store
+ * @param target the key that the upload will store
  */
 public record UploadDescription(Key key, String target, Instant initiated) {
   /** Reads the uploads of all buckets without the index, as after a {@link NoIndexException}. */
@@ -48,9 +49,9 @@ public record UploadDescription(Key key, String target, Instant initiated) {
   }
 
   /**
-   * Leaves out those that have ended.
+   * Reads the given uploads, and leaves out those that have ended.
    *
-   * @param initiated when each began, by its key
+   * @param initiated when each upload began, by the upload's own key
    */
   public static Stream<UploadDescription> read(ClusterKeys keys, Map<Key, Instant> initiated) {
     List<KeyCall.Read> reads =

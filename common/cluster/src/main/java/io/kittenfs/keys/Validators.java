@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What a reader who has a value already learns of it (RFC 9110, section 15.4.5); see {@link
- * ValueInfo}.
+ * The fields of a value that a 304 response repeats to a client that already has the value (RFC
+ * 9110, section 15.4.5); see {@link ValueInfo}.
  */
 public record Validators(
     String etag,

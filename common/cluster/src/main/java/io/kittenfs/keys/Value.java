@@ -72,7 +72,7 @@ public record Value(
   }
 
   /**
-   * Sends the content as the body of a response. Closes this, now or when all is sent.
+   * Sends the content as the body of a response. Closes this value, now or when all is sent.
    *
    * @param head sets the status and the header fields
    */
@@ -110,7 +110,7 @@ public record Value(
     try {
       content.close();
     } catch (IOException e) {
-      // It was only read, so nothing is lost.
+      // The content was only read, so a failure to close it loses nothing.
     }
   }
 }

@@ -19,12 +19,12 @@ import org.eclipse.jetty.http.HttpDateTime;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 
-/** The header fields that describe a value in the response to a read: written, and read back. */
+/** Writes and parses the header fields that describe a value in the response to a read. */
 public final class ValueHeaders {
   /** The field with the SHA-256 of a value (RFC 9530). */
   public static final String DIGEST = "Repr-Digest";
 
-  /** Marks a Cache-Control that looks like the default, but was stored. */
+  /** The header that marks a Cache-Control as stored with the value, when it equals the default. */
   public static final String STORED = "Kitten-Stored";
 
   /** The Cache-Control of a value that was stored without one. */
@@ -38,7 +38,10 @@ public final class ValueHeaders {
       "sandbox allow-downloads allow-popups allow-popups-to-escape-sandbox allow-same-origin;"
           + " connect-src 'none'";
 
-  /** Characters without a byte in ISO 8859-1, which only the fields of the oldest stores have. */
+  /**
+   * Characters outside ISO 8859-1, which a header cannot carry. Only fields written by the oldest
+   * releases have them.
+   */
   private static final CharMatcher NO_BYTE = CharMatcher.inRange((char) 0x100, Character.MAX_VALUE);
 
   private static final Pattern CONTENT_RANGE = Pattern.compile("bytes ([0-9]+)-[0-9]+/([0-9]+)");
@@ -99,7 +102,7 @@ public final class ValueHeaders {
     }
   }
 
-  /** Reads those fields. */
+  /** Reads the fields that name a version; empty if the response has none. */
   public static Optional<VersionTag> version(HttpFields response) {
     return optional(response, KvProtocol.VERSION_ID)
         .flatMap(VersionId::parse)

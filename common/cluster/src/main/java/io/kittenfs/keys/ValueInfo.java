@@ -25,7 +25,7 @@ public record ValueInfo(
     long size,
     Optional<HashCode> digest,
     Optional<VersionTag> version) {
-  /** That of a stored value. */
+  /** Describes a stored value. */
   public static ValueInfo of(Metadata stored) {
     return new ValueInfo(
         stored.etag(),
@@ -37,7 +37,7 @@ public record ValueInfo(
         stored.versionTag());
   }
 
-  /** Whether it is no value, but a delete marker. */
+  /** Whether this describes a delete marker rather than a value. */
   public boolean isMarker() {
     return version.filter(VersionTag::isMarker).isPresent();
   }
@@ -51,7 +51,7 @@ public record ValueInfo(
     return tag.equals(etag) || fields.isMd5Tag(tag);
   }
 
-  /** The part that caches need. */
+  /** The fields that caches need, as in a 304 response. */
   public Validators validators() {
     return new Validators(
         etag,

@@ -14,7 +14,7 @@ public interface ValueReceiver {
    *
    * @param range the part that the content has; empty for all
    * @param content must be read to its end
-   * @return completes once it is
+   * @return completes once the content has been read
    */
   CompletableFuture<?> found(
       ValueInfo info, Optional<ByteRange.Part> range, Content.Source content);
@@ -28,11 +28,14 @@ public interface ValueReceiver {
   /** Takes a value that is read from the disk of this machine, and closes it in the end. */
   void foundOnDisk(Value value) throws IOException;
 
-  /** Whether it takes a result after the read has returned. If not, no other node is asked. */
+  /**
+   * Whether this receiver accepts a result after the read has returned. If not, no other node is
+   * asked.
+   */
   default boolean canWait() {
     return true;
   }
 
-  /** Learns that the key does not exist. */
+  /** Called if the key does not exist. */
   CompletableFuture<?> missing();
 }

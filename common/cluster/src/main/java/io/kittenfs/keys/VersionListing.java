@@ -26,7 +26,7 @@ public final class VersionListing {
   private final Supplier<KeyListing> listing;
   private final Deque<Item> entries = new ArrayDeque<>();
 
-  /** The key whose older entries are still to be fetched, and the id below which they are. */
+  /** The scope of the current key's older entries, if some are still to be fetched. */
   private Optional<ListScope> rest = Optional.empty();
 
   /**
@@ -63,13 +63,13 @@ public final class VersionListing {
             .flatMap(key -> afterVersion.map(id -> scope.below(key, id.value())));
   }
 
-  /** All of a scope. */
+  /** Lists all entries of a scope. */
   public VersionListing(ClusterKeys keys, ListScope scope) {
     this(keys, scope, Optional.empty(), Optional.empty(), Integer.MAX_VALUE);
   }
 
   /**
-   * The next one, or empty at the end.
+   * The next item, or empty at the end.
    *
    * @throws io.kittenfs.error.KittenException as {@link KeyListing#next}
    */
@@ -90,12 +90,15 @@ public final class VersionListing {
     return Optional.of(entries.remove());
   }
 
-  /** All that are left. Each is fetched when it is needed. */
+  /** The remaining items, fetched lazily. */
   public Stream<Item> stream() {
     return Stream.generate(this::next).takeWhile(Optional::isPresent).map(Optional::orElseThrow);
   }
 
-  /** The same for a scope without a delimiter. */
+  /**
+   * The remaining entries, fetched lazily. Only for a scope without a delimiter, which has no
+   * prefixes.
+   */
   public Stream<VersionEntry> entries() {
     return stream().map(item -> item.entry().orElseThrow());
   }

@@ -20,7 +20,7 @@ public record WriteResult(
     Optional<Instant> expires,
     Optional<VersionTag> version)
     implements WriteReceipt {
-  /** That of a stored value. */
+  /** The result of a write that has stored this value. */
   public static WriteResult of(Metadata stored, boolean isNew) {
     return new WriteResult(
         isNew,
