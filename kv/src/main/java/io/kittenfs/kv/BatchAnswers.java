@@ -20,7 +20,7 @@ final class BatchAnswers {
   /**
    * The answer to a line that has run.
    *
-   * @throws KittenException as the same request by itself would fail
+   * @throws KittenException the failure that the line would have as a request of its own
    */
   static byte[] of(BatchLine line, KeyOutcome outcome) {
     if (outcome.orThrow() instanceof KeyOutcome.Missing) {

@@ -42,7 +42,7 @@ import java.util.stream.Stream;
  * One parsed line of a batch, such as {@code {"put": "mood", "value": "happy", "ttl": "10m"}}.
  * Immutable; the bytes must not be changed.
  *
- * @param method that of the same request by itself: GET, PUT, DELETE, or POST for an undo
+ * @param method the HTTP method of the equivalent request: GET, PUT, DELETE, or POST for an undo
  * @param key the key
  * @param ttl as in {@code ?ttl=}
  * @param headers header fields of the request; the case of their names does not matter
@@ -166,7 +166,7 @@ record BatchLine(
         : KeyActions.WRITE;
   }
 
-  /** Whether it names a former value. */
+  /** Whether this line refers to a former value of its key. */
   boolean usesHistory() {
     return isUndo() || version.isPresent();
   }
@@ -176,10 +176,10 @@ record BatchLine(
   }
 
   /**
-   * What this line does.
+   * The call that runs this line.
    *
-   * @param maxBytes of the value that a get takes
-   * @throws KittenException as the same request by itself would be refused
+   * @param maxBytes the size of the largest value that a get returns
+   * @throws KittenException the refusal that the line would get as a request of its own
    */
   KeyCall call(ChangeOptions change, int maxBytes, PrefixRules rules) {
     if (change.holds() && (!removal.equals(Removal.PRESENT) || isUndo() || holds)) {
@@ -241,7 +241,8 @@ record BatchLine(
   }
 
   /**
-   * The value of a header field for a request to another node, so it must not contain a line end.
+   * Reads a member that becomes a header field. The field may be sent to another node, so it must
+   * not contain a line end.
    */
   private static String field(JsonNode line, String name) {
     String value = text(line, name).strip();

@@ -49,13 +49,13 @@ final class BatchRun {
     private final BatchLine line;
     private final ChangeOptions change;
 
-    /** Takes its status for the access log. */
+    /** Receives the status of the line for the access log. */
     private final IntConsumer logged;
 
-    /** The memory that its value gets, if that has turned out not to be small. */
+    /** The bytes reserved for the line's value once it has turned out to be large; 0 until then. */
     private int largeBytes;
 
-    /** Null until it has run. */
+    /** The response line; null until the line has run. */
     private byte[] answer;
 
     Pending(BatchLine line, ChangeOptions change, IntConsumer logged) {
@@ -102,7 +102,10 @@ final class BatchRun {
     }
   }
 
-  /** It always has the first line, which frees the memory of those that wait for it. */
+  /**
+   * Chooses the lines to run next. The first pending line is always included, because the answers
+   * after it keep their memory until it is written.
+   */
   private List<Pending> nextRound() {
     long used =
         pending.stream().filter(it -> it.answer != null).mapToLong(it -> it.largeBytes).sum();

@@ -82,7 +82,7 @@ record BucketRoutes(
             LOCK);
   }
 
-  /** Each of these asks all groups. */
+  /** Runs a route under the limit for listings, because each of these routes asks all groups. */
   private Route limited(Route route) {
     return exchange -> lists.run(() -> route.handle(exchange));
   }
@@ -172,7 +172,7 @@ record BucketRoutes(
               + name
               + " exists already. kittenfs bucket set changes it. Nothing was changed.");
     }
-    // First, so that the bucket is never there without them.
+    // The settings are applied first, so that the bucket never exists without them.
     if (settings.needsBucket()) {
       buckets.changes().apply(settings);
     }
@@ -193,7 +193,8 @@ record BucketRoutes(
     SettingsChange settings = settings(exchange, name);
     Optional<String> model = exchange.query().get(LIKE).map(BucketName::require);
     if (model.isEmpty()) {
-      // A new bucket has no old versions that such a rule could take by surprise.
+      // By default, old versions are kept as long as the lock lasts. This is safe because a new
+      // bucket has no old versions that the rule could remove unexpectedly.
       settings
           .newLock()
           .filter(any -> exchange.query().get(DAYS).isEmpty())
@@ -211,7 +212,10 @@ record BucketRoutes(
     return SettingsChange.copying(model.get(), buckets.settings(model.get()), name);
   }
 
-  /** Versions that are held count, too: they go when their hold ends. */
+  /**
+   * Counts what a lifecycle rule would remove. Held versions are included, since they are removed
+   * when their hold ends.
+   */
   private void countDue(Exchange exchange) throws IOException {
     String name = name(exchange);
     Query query = exchange.query();
@@ -286,7 +290,7 @@ record BucketRoutes(
                     "The ?" + VERSIONING + "= is enabled or suspended. Nothing was changed."));
   }
 
-  /** Null if the request leaves it as it is. */
+  /** The quota in a parameter; null if the request leaves that quota unchanged. */
   private static Long limit(Exchange exchange, String parameter) {
     return exchange
         .query()

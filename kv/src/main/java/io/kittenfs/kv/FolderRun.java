@@ -33,8 +33,7 @@ import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
 /**
- * Follows one of the {@link FolderPlans} in steps, and reports its totals. Used once, by one
- * thread.
+ * Runs one of the {@link FolderPlans} in batches, and reports its totals. Used once, by one thread.
  */
 final class FolderRun {
   /** What a request does to its keys. */
@@ -53,7 +52,8 @@ final class FolderRun {
   private long bytes;
 
   /**
-   * @param gaps is asked again for each line, since entries may be removed meanwhile
+   * @param gaps supplies the gaps in the history; called again for each line of totals, since
+   *     entries may be removed meanwhile
    */
   FolderRun(Kind kind, Iterator<FolderStep> plan, Supplier<List<Gap>> gaps) {
     this.kind = kind;
@@ -79,7 +79,8 @@ final class FolderRun {
 
   private void note(FolderStep step) {
     found += step.changes() ? 1 : 0;
-    // The bytes of an undo are those that come back.
+    // For an undo, only the restored bytes are counted, not those of the newer values that it
+    // deletes.
     bytes += step.action() == FolderStep.Action.DELETE_AND_HOLD ? 0 : step.bytes();
     notes.add(step.note());
   }
@@ -88,7 +89,8 @@ final class FolderRun {
    * A step as a dry run shows it.
    *
    * @param note why the key stays, or may stay
-   * @param line runs it in a batch, unless the key has changed; null if the key stays
+   * @param line the line that runs this step in a batch, unless the key has changed; null if the
+   *     key stays
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   private record Shown(
@@ -140,7 +142,7 @@ final class FolderRun {
         done.apply(Kind.LOCKED));
   }
 
-  /** Changes the keys, and writes a line after each step. */
+  /** Changes the keys, and writes a line with the totals after each batch. */
   void change(ClusterKeys keys, Function<FolderStep, KeyCall> callOf, Exchange exchange)
       throws IOException {
     try {
@@ -195,7 +197,8 @@ final class FolderRun {
       }
     }
     if (!failures.isEmpty()) {
-      // "Nothing was stored" about one key must not hide that another may have changed.
+      // Prefers a failure that may have written: "Nothing was stored" about one key must not hide
+      // that another key may have changed.
       throw Collections.max(failures, Comparator.comparing(it -> it.code().mayHaveWritten()));
     }
   }

@@ -96,7 +96,10 @@ public record ForwardedPuts(KeyOperations keys) {
       }
     }
 
-    /** The other node may have an intact source. */
+    /**
+     * Turns a failed read into NOT_FOUND, so that the other node sends the bytes: its source may be
+     * intact.
+     */
     private int read(byte[] buffer) {
       try {
         return bytes.read(buffer);

@@ -19,8 +19,9 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Answers {@code PUT /kv:held}: stores a value, and deletes it as the right safe_write does. It is
- * one request, so that a client that ends leaves no key behind. Safe for use by many threads.
+ * Answers {@code PUT /kv:held}: stores a value and then deletes it as a token with the right
+ * safe_write would, so that the value is held. Both happen in one request, so that an interrupted
+ * client leaves no key behind. Safe for use by many threads.
  */
 record HeldValueUpload(ClusterKeys keys, Bulkhead bulkhead) {
   void put(Exchange exchange, Key key) throws IOException {

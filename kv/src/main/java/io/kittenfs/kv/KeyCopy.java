@@ -140,7 +140,10 @@ final class KeyCopy {
     }
   }
 
-  /** Browsers add this to requests with conditions; it does not describe the value. */
+  /**
+   * Whether a header is the Cache-Control that browsers add to conditional requests, which does not
+   * describe the value.
+   */
   private static boolean isOfBrowser(Exchange exchange, String name) {
     return name.equals("Cache-Control")
         && exchange.header(name).filter(BROWSER_CACHE_CONTROLS::contains).isPresent();

@@ -54,8 +54,8 @@ final class KeyLocks {
   private record Held(byte[] document, String id, String etag) {}
 
   /**
-   * Locks a key: 200, also when the sender already holds the lock, or 423 with the lock of another
-   * holder.
+   * Locks a key. Answers 200, also when the sender already holds the lock, or 423 with the lock of
+   * another holder.
    */
   void lock(Exchange exchange, Key key, AccessControl control) throws IOException {
     byte[] document = JsonBodies.body(exchange, MAX_BYTES, EXPECTED);
@@ -125,7 +125,10 @@ final class KeyLocks {
         ErrorCode.UNAVAILABLE, "Other clients keep locking and unlocking this key. Try again.");
   }
 
-  /** The lock is a stored value like any other, so only a sender who may read it gets it. */
+  /**
+   * Answers 423. The lock is a stored value like any other, so the response includes it only if the
+   * sender may read it.
+   */
   private static void refuse(Exchange exchange, Key key, Held held, AccessControl control)
       throws IOException {
     if (!control.mayRead(exchange, lockOf(key).text())) {

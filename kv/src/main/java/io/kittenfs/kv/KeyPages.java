@@ -74,8 +74,8 @@ final class KeyPages {
   }
 
   /**
-   * The same for one key. Only keys that end in a slash have a page. A signed URL gets none, since
-   * it must not show other keys.
+   * Whether the client asks for the HTML page of one key. Only keys that end in a slash have a
+   * page. A signed URL gets none, since it must not show other keys.
    */
   static boolean areAskedFor(Exchange exchange, Key key) {
     return key.text().endsWith("/")

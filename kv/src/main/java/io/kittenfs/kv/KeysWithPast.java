@@ -49,7 +49,9 @@ record KeysWithPast(
     return key;
   }
 
-  /** Whether {@link #names} need not be asked. */
+  /**
+   * Whether a key cannot belong to a {@link PastBucket}, so that {@link #names} need not be asked.
+   */
   private static boolean isPlain(Key key) {
     return PastNames.createdBy(key.text()).isEmpty();
   }
@@ -105,7 +107,7 @@ record KeysWithPast(
 
   @Override
   public KeyOutcome run(KeyCall.Change call) {
-    // A deletion cannot create a bucket, so it is refused only for a key of the past.
+    // A deletion cannot create a bucket, so it is refused only for a key in a PastBucket.
     if (!(call instanceof KeyCall.Delete) || names.of(call.key().text()).isPresent()) {
       names.requireWritable(call.key().text());
     }

@@ -46,8 +46,8 @@ final class KvBatch {
         () ->
             lists.run(
                 () -> {
-                  // The whole body first: many clients read nothing before they have sent
-                  // everything.
+                  // Reads the whole body first, because many clients read no response before they
+                  // have sent everything.
                   List<BatchLine> lines = lines(exchange);
                   exchange.begin(200, KvList.LINES);
                   new BatchRun(exchange, keys.forRequest(exchange.requestId()), control, lines)

@@ -21,7 +21,10 @@ final class KvList {
   static final String LINES = "application/x-ndjson";
   private static final int DEFAULT_LIMIT = 100;
 
-  /** How many characters are sent together: each piece of a response costs extra. */
+  /**
+   * How many characters are buffered before they are sent, since each chunk of a response has an
+   * overhead.
+   */
   private static final int CHUNK_CHARS = 16 << 10;
 
   /** A page ends early when its prefixes have this many characters. */
@@ -73,7 +76,7 @@ final class KvList {
     out.writeStartObject();
     out.writeArrayFieldStart("keys");
     String last = null;
-    // They follow in a separate array.
+    // Prefixes are collected, because they follow the keys in a separate array.
     List<String> prefixes = new ArrayList<>();
     int prefixChars = 0;
     for (int told = 0; entry.isPresent() && told < limit && prefixChars < MAX_PREFIXES; told++) {
@@ -107,7 +110,7 @@ final class KvList {
         exchange.output().write(lines.toString().getBytes(StandardCharsets.UTF_8));
         lines.setLength(0);
         if (entry.isPresent()) {
-          // The reader sets the pace, so its permission may have ended.
+          // A slow client can keep the listing open for long, so its permission is checked again.
           requireAccess.run();
         }
       }

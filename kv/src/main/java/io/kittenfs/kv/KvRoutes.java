@@ -276,14 +276,20 @@ public final class KvRoutes {
     void with(ValueHandler values) throws IOException;
   }
 
-  /** Answers on this thread, which counts as forwarding once it waits for another node. */
+  /**
+   * Answers on this thread. The request counts against the limit for forwarding only once it waits
+   * for another node.
+   */
   private void answer(Exchange exchange, Answer answer) throws IOException {
     try (Bulkhead.Place place = limits.forwarding().place()) {
       answer.with(new ValueHandler(keysFor(exchange).beforeWaiting(place::take)));
     }
   }
 
-  /** Reads without an id of their own are alike, which lets their owner answer them faster. */
+  /**
+   * Adds the id of the request, except to a GET for which the client sent none. Forwarded reads
+   * without an id are identical, which lets the owner answer them faster.
+   */
   private ClusterKeys keysFor(Exchange exchange) {
     return exchange.method().equals("GET") && exchange.header(RequestId.HEADER).isEmpty()
         ? keys

@@ -22,7 +22,7 @@ import java.util.Set;
  * threads.
  */
 final class KvSign {
-  /** Room for a key with each byte escaped as in JSON, and for the rest. */
+  /** Room for a key in which every byte is escaped for JSON, and for the other fields. */
   private static final int BODY_LIMIT = 8 << 10;
 
   private static final Set<String> FIELDS = Set.of("key", "method", "ttl");

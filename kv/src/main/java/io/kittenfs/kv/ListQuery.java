@@ -72,7 +72,10 @@ public final class ListQuery {
     return after;
   }
 
-  /** The maximum number of keys to list, if the request has no limit. */
+  /**
+   * The maximum number of keys to list: {@code ?limit=}, or {@code missing} if the request has
+   * none.
+   */
   public int limit(int missing) {
     return query.number("limit", missing, 1, MAX_LIMIT);
   }

@@ -20,11 +20,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * Tells the names of {@link PastBucket}s from those of real buckets, which earlier releases could
- * create. Thread-safe.
+ * Distinguishes the names of {@link PastBucket}s from real buckets with such names, which earlier
+ * releases could create. Thread-safe.
  */
 final class PastNames {
-  /** Only an operator can bring such a bucket into being. */
+  /**
+   * How long a name is cached as free. Caching is safe because only an operator can create a real
+   * bucket with such a name.
+   */
   private static final Duration REMEMBERED = Duration.ofMinutes(1);
 
   private static final int MAX_REMEMBERED = 1_000;
@@ -33,7 +36,8 @@ final class PastNames {
   private final Cache<PastBucket, Boolean> free;
 
   /**
-   * They never become the past on this node: a request may have been admitted for the real bucket.
+   * The names that real buckets have. On this node they never turn into past buckets, because a
+   * request may have been authorised for the real bucket.
    */
   private final Set<PastBucket> taken = ConcurrentHashMap.newKeySet();
 
@@ -53,7 +57,10 @@ final class PastNames {
             .build();
   }
 
-  /** The past that a key or a prefix is in. Waits only if it has such a name. */
+  /**
+   * The past bucket that contains a key or a prefix. Blocks only if the bucket's name has the form
+   * of a past bucket.
+   */
   Optional<PastBucket> of(String start) {
     return PastBucket.namedIn(start).filter(this::isFree);
   }
@@ -86,7 +93,10 @@ final class PastNames {
             });
   }
 
-  /** The name that a key is in, or marks as that of a bucket. */
+  /**
+   * The name of the past bucket that a write of this key would create: as an object in that bucket,
+   * or as its marker key.
+   */
   static Optional<PastBucket> createdBy(String start) {
     return PastBucket.namedIn(
         start.startsWith(InternalKeys.BUCKETS)
@@ -94,7 +104,9 @@ final class PastNames {
             : start);
   }
 
-  /** The same changes, after that check. */
+  /**
+   * Wraps {@code changes} so that each change of settings first passes {@link #requireWritable}.
+   */
   RuleChanges guarding(RuleChanges changes) {
     return new RuleChanges() {
       @Override

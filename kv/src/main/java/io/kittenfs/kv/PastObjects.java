@@ -26,8 +26,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Reads a bucket as it was. What its history no longer has is refused with GONE, and never left
- * out. Thread-safe.
+ * Reads a bucket as it was at a past time. An object that its history no longer has causes the
+ * error GONE, and is never silently left out. Thread-safe.
  */
 record PastObjects(ClusterKeys keys, PastBucket past, Supplier<PrefixRules> rules) {
   private static final int MAX_UNCHECKED = 1_001;
@@ -47,7 +47,8 @@ record PastObjects(ClusterKeys keys, PastBucket past, Supplier<PrefixRules> rule
       requireNoGap(key.text(), gap -> gap.concerns(key.text()));
       return Optional.empty();
     }
-    // Only for such a bucket has the access check asked for the right to read what undo keeps.
+    // Values kept for undo are read only in a bucket without versioning, because only there has the
+    // access check required the right to read them.
     boolean withUndo = rules.get().ofBucket(past.bucket()).versioning() == Versioning.OFF;
     Value value =
         keys.get(
@@ -79,7 +80,10 @@ record PastObjects(ClusterKeys keys, PastBucket past, Supplier<PrefixRules> rule
             value.isRemote()));
   }
 
-  /** Gaps are read after the entries that they vouch for, so no removal in between is missed. */
+  /**
+   * Lists the objects of that time. The history is checked for gaps after each batch of entries is
+   * read, so that a removal in between is not missed.
+   */
   KeyListing list(ListScope scope, Optional<Key> after, int atMost) {
     if (scope.kind() != ListScope.Kind.PRESENT) {
       throw past.readOnly();

@@ -122,7 +122,8 @@ final class PrefixOperations {
           ErrorCode.CONFLICT,
           "This bucket gives its objects no lock. Set one with `kittenfs bucket set BUCKET --lock DAYS`. Nothing was changed.");
     }
-    // The clock of an owner may be behind, and the longest period must pass there.
+    // A renewing lock starts a minute early. The owner's clock may be behind, and the owner would
+    // otherwise refuse a period of the maximum length.
     Instant now = clock.instant().minus(Duration.ofMinutes(rule.renews() ? 1 : 0));
     answer(
         exchange,
@@ -169,7 +170,10 @@ final class PrefixOperations {
     return new FolderPlans(new ClusterLists(keys, scope));
   }
 
-  /** The steps name former values, as a list of versions does. */
+  /**
+   * Requires the right to read histories if the request asks for {@code ?steps=}, because steps
+   * name former values as a list of versions does.
+   */
   private void requireHistoryForSteps(Exchange exchange) {
     if (exchange.query().flag(STEPS)) {
       String prefix = exchange.query().get("prefix").orElse("");

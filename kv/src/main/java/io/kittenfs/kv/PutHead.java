@@ -47,7 +47,10 @@ final class PutHead {
     return options;
   }
 
-  /** The same for a request whose body is the value, with any type. */
+  /**
+   * Reads the options of a request whose body is the value itself, even if its content type is that
+   * of a form.
+   */
   static PutOptions ofRaw(Exchange exchange) {
     return of(exchange, true).withDefaultType(MediaTypes.BYTES);
   }

@@ -17,14 +17,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Answers a browser that asks for a missing page of a public folder as a web server would: with the
- * address of the folder of that name, or with {@code 404.html}. Both show only what anybody may
- * read. Safe for use by many threads.
+ * address of the folder of that name, or with {@code 404.html}. Both answers show only what anybody
+ * may read. Safe for use by many threads.
  */
 record Sites(ClusterKeys keys, KeyPages pages, AccessControl control, Bulkhead forwarding) {
   private static final String NOT_FOUND_PAGE = "404.html";
 
   /**
-   * The other fields of that page, such as its ETag, do not describe the address that was asked.
+   * The header fields that are sent with {@code 404.html}. Its other fields, such as its ETag, do
+   * not describe the requested address.
    */
   private static final Set<String> FIELDS_OF_NOT_FOUND =
       Set.of(
@@ -35,7 +36,7 @@ record Sites(ClusterKeys keys, KeyPages pages, AccessControl control, Bulkhead f
           "Content-Security-Policy",
           "X-Content-Type-Options");
 
-  /** The public folder of which a request asks for a page; empty for any other request. */
+  /** The public folder in which a browser requests a page; empty for any other request. */
   Optional<String> folderOf(Exchange exchange, Key key) {
     if (exchange.header("Accept").filter(types -> types.contains("html")).isEmpty()
         || !KeyPages.areAskedFor(exchange)
@@ -47,7 +48,10 @@ record Sites(ClusterKeys keys, KeyPages pages, AccessControl control, Bulkhead f
     return control.rules().of(key.text()).open().folderOf(key.text());
   }
 
-  /** Returns whether it has answered. If not, the key has its usual answer. */
+  /**
+   * Answers with a redirect or {@code 404.html} if the key is missing, and returns whether it has
+   * answered. If not, the caller answers as usual.
+   */
   boolean answerIfMissing(Exchange exchange, Key key, String folder) throws IOException {
     AtomicBoolean hasAnswered = new AtomicBoolean();
     forwarding.run(

@@ -14,10 +14,13 @@ import java.util.Optional;
 /**
  * Turns the steps of a plan into calls.
  *
- * @param options those of each change, without a condition
+ * @param options the options of each change, without a condition
  */
 record StepCalls(ChangeOptions options, PrefixRules rules) {
-  /** The options of a deletion whose value must outlast a full disk, as a version does anyway. */
+  /**
+   * The options of a deletion whose value must be kept even on a full disk. The value is held,
+   * unless versioning is enabled and keeps it anyway.
+   */
   static ChangeOptions holding(ChangeOptions options, Key key, PrefixRules rules) {
     return new ChangeOptions(
         options.condition(),
@@ -43,7 +46,7 @@ record StepCalls(ChangeOptions options, PrefixRules rules) {
     };
   }
 
-  /** A key that has changed since it was listed stays as it is. */
+  /** The options with a condition that spares a key which has changed since it was listed. */
   private ChangeOptions unchanged(FolderStep step) {
     return options.when(
         step.etag() == null ? new Precondition.Absent() : Precondition.matching(step.etag()));

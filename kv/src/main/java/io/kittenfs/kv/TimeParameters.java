@@ -70,9 +70,9 @@ public final class TimeParameters {
   }
 
   /**
-   * The deletion of one key.
+   * The kind of removal that the parameters of a DELETE for one key ask for.
    *
-   * @param since the time from which on values go for good
+   * @param since only values stored since this time are removed permanently
    */
   static Removal removal(boolean isForever, boolean isOnlyHeld, Optional<String> since) {
     if (since.isPresent() && !isForever && !isOnlyHeld) {
@@ -102,7 +102,7 @@ public final class TimeParameters {
         .or(() -> TimeToLive.parse(exchange, name).map(clock.instant()::minus));
   }
 
-  /** These parameters and the time to live as they were sent. */
+  /** The parameters for the times of a value, including its time to live, as they were sent. */
   static Map<String, String> sent(Exchange exchange) {
     Map<String, String> sent = new TreeMap<>();
     ALL.forEach(name -> exchange.query().get(name).ifPresent(text -> sent.put(name, text)));

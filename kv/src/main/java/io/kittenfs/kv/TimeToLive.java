@@ -12,7 +12,6 @@ import java.util.Optional;
 public final class TimeToLive {
   private static final String NAME = "ttl";
 
-  /** Ten years. */
   private static final Duration MAX_TTL = Duration.ofDays(3650);
 
   private TimeToLive() {}
@@ -26,7 +25,9 @@ public final class TimeToLive {
     return of(exchange.query().get(NAME));
   }
 
-  /** The same from the text of the parameter. */
+  /**
+   * Parses the time to live of a new value from the text of its parameter; empty if there is none.
+   */
   static Optional<Duration> of(Optional<String> parameter) {
     Optional<Duration> ttl = parameter.map(text -> parse(NAME, text));
     if (ttl.filter(Duration::isZero).isPresent()) {

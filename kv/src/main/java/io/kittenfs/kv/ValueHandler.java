@@ -31,7 +31,7 @@ import java.util.function.BiPredicate;
  * for {@code /kv}, {@code /local/kv} and node-local keys. Safe for use by many threads.
  */
 public record ValueHandler(KeyOperations keys, BiPredicate<Exchange, String> showsTags) {
-  /** One for changes, and for the reads of nodes, which get all tags. */
+  /** A handler that shows all tags: for changes, and for reads by other nodes. */
   public ValueHandler(KeyOperations keys) {
     this(keys, (exchange, key) -> true);
   }
@@ -41,7 +41,7 @@ public record ValueHandler(KeyOperations keys, BiPredicate<Exchange, String> sho
     get(exchange, key, ReadSource.CURRENT);
   }
 
-  /** The same with any value of the key. */
+  /** Answers GET and HEAD with the value that {@code source} selects, or a part of it. */
   public void get(Exchange exchange, Key key, ReadSource source) throws IOException {
     ValueResponse response =
         new ValueResponse(exchange, source, () -> showsTags.test(exchange, key.text()));
@@ -141,7 +141,7 @@ public record ValueHandler(KeyOperations keys, BiPredicate<Exchange, String> sho
         TimeParameters.removal(isForever, false, exchange.query().get(PrefixOperations.SINCE)));
   }
 
-  /** The same for any kind of deletion. */
+  /** Runs any kind of deletion: 204, or 404 when there is nothing to remove. */
   public void remove(Exchange exchange, Key key, Removal removal) {
     remove(exchange, key, WriteHeaders.ofChange(exchange), removal);
   }
@@ -192,7 +192,9 @@ public record ValueHandler(KeyOperations keys, BiPredicate<Exchange, String> sho
     KvResponses.written(exchange, key, restore(exchange, key));
   }
 
-  /** As {@link #undo}, but also reports a held value that it has passed over. */
+  /**
+   * As {@link #undo}, but also reports in a header whether the key still has an older held value.
+   */
   void undoForClient(Exchange exchange, Key key) throws IOException {
     WriteResult restored = restore(exchange, key);
     try {
@@ -201,7 +203,8 @@ public record ValueHandler(KeyOperations keys, BiPredicate<Exchange, String> sho
         exchange.header(KvProtocol.OLDER_HELD, "true");
       }
     } catch (KittenException e) {
-      // The undo is done, and a client that repeated it would revert it.
+      // The undo has succeeded. Reporting a failure could make the client repeat it, which would
+      // revert it.
       exchange.header(KvProtocol.OLDER_HELD, "unknown");
     }
     KvResponses.written(exchange, key, restored);

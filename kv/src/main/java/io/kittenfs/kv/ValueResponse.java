@@ -33,7 +33,7 @@ record ValueResponse(Exchange exchange, ReadSource source, BooleanSupplier shows
   /** Up to this size a value is sent at once, and no thread waits until the client has it. */
   private static final int SMALL_BYTES = 32 << 10;
 
-  /** Closes the value, now or when all of it is sent. */
+  /** Sends a value, and closes it: at once, or when all of it is sent. */
   void send(Value value) throws IOException {
     if (value.info().isMarker() && !exchange.rawPath().startsWith("/local/")) {
       value.close();
@@ -121,7 +121,10 @@ record ValueResponse(Exchange exchange, ReadSource source, BooleanSupplier shows
         .write(exchange);
   }
 
-  /** Answers with 304, 412 or 416 if that is what a read has thrown. Returns whether it is. */
+  /**
+   * Answers with 304, 412 or 416 if the failure of a read stands for one of them. Returns whether
+   * it has answered.
+   */
   boolean sendUnmet(Throwable failure) throws IOException {
     if (failure instanceof NotModifiedException known) {
       exchange.status(304);

@@ -43,8 +43,8 @@ record VersionRoutes(
   private static final int MAX_LIMIT = 1_000;
 
   /**
-   * A route of its own: {@code /kv} ignores a {@code ?version=} that a web page adds, and may be
-   * public.
+   * Adds the routes. Versions have their own path, because {@code /kv} may be public and must
+   * ignore a {@code ?version=} that a web page adds to a link.
    */
   void addTo(Routes routes) {
     routes
@@ -62,7 +62,10 @@ record VersionRoutes(
                 .toArray(String[]::new));
   }
 
-  /** A reader sees what undo keeps only if it is an admin: a deleted value is meant to be gone. */
+  /**
+   * The source for reading a version. Only an admin may read values that are kept for undo, because
+   * a deleted value is meant to be gone.
+   */
   static ReadSource source(Exchange exchange, VersionId id, AccessControl control) {
     return new ReadSource.Version(Optional.of(id), control.isAdmin(exchange));
   }

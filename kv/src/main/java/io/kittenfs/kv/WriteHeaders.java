@@ -12,12 +12,14 @@ import io.kittenfs.model.Precondition;
 import io.kittenfs.wire.KvProtocol;
 import java.util.Optional;
 
-/** Reads the condition of a write, and the key by which its repetition is recognised. */
+/**
+ * Reads the options of a write from its headers: the condition, the idempotency key and the author.
+ */
 public final class WriteHeaders {
   private WriteHeaders() {}
 
   /**
-   * The key of a request, if it has one.
+   * The idempotency key of a request, if it has one.
    *
    * @throws KittenException INVALID_REQUEST when it is malformed
    */
@@ -26,17 +28,17 @@ public final class WriteHeaders {
         .map(key -> new IdempotencyKey(key.text(), exchange.header(KvProtocol.FINGERPRINT)));
   }
 
-  /** That key, and the condition of a request that may create a key. */
+  /** The options of a request that may create a key. */
   public static ChangeOptions ofPut(Exchange exchange) {
     return of(exchange, Conditions.ofPut(exchange));
   }
 
-  /** The same for a request that changes an existing key. */
+  /** The options of a request that changes an existing key. */
   public static ChangeOptions ofChange(Exchange exchange) {
     return of(exchange, Conditions.ofChange(exchange));
   }
 
-  /** The same with this condition. */
+  /** The options of a request, with the given condition. */
   static ChangeOptions of(Exchange exchange, Precondition condition) {
     return new ChangeOptions(
         condition,

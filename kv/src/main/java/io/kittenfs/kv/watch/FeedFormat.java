@@ -35,7 +35,7 @@ enum FeedFormat {
         .orElse(PAGE);
   }
 
-  /** Sets the head of the response, unless that was sent. */
+  /** Sets the status and headers of the response, unless they have been sent. */
   void begin(Exchange exchange) {
     if (!exchange.committed()) {
       exchange.begin(200, type);
@@ -54,7 +54,10 @@ enum FeedFormat {
         .getBytes(StandardCharsets.UTF_8);
   }
 
-  /** Ends a stream with a failure. The result fails instead if the status should report it. */
+  /**
+   * Ends a stream with a failure. If the failure should be reported by the HTTP status instead, the
+   * returned future fails with it.
+   */
   CompletableFuture<?> fail(AsyncExchange exchange, Throwable failure) {
     if (!exchange.committed() && !needsEvent(failure)) {
       return CompletableFuture.failedFuture(failure);
@@ -71,8 +74,9 @@ enum FeedFormat {
   }
 
   /**
-   * Any status but 200 closes an {@code EventSource} for good, and its page does not learn why.
-   * That suits only a request that is wrong or not allowed.
+   * Whether a failure must be sent as an event. Any status but 200 closes an {@code EventSource}
+   * permanently, without telling the page why, which suits only a request that is invalid or
+   * forbidden.
    */
   private boolean needsEvent(Throwable failure) {
     return this == EVENTS

@@ -22,8 +22,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
 /**
- * Holds reads back until their key exists or has changed. All that wait for one key share each look
- * at it. Thread-safe.
+ * Holds reads back until their key exists or has changed. All requests that wait for the same key
+ * share each read of its state. Thread-safe.
  */
 final class KeyWaiters implements HintPolls.Listener {
   private static final int THREADS_PER_GROUP = 4;
@@ -34,10 +34,10 @@ final class KeyWaiters implements HintPolls.Listener {
   private final HintPolls polls;
   private final Scheduler scheduler;
 
-  /** Separate, so that a group without an answer delays only its own keys. */
+  /** The threads, by group, so that a group that does not answer delays only its own keys. */
   private final Map<Integer, Executor> threads = new ConcurrentHashMap<>();
 
-  /** Guarded by this, with all in it. */
+  /** The watched keys. This map and its entries are guarded by this. */
   private final Map<String, Watched> watched = new HashMap<>();
 
   private static final class Watched {
@@ -60,7 +60,10 @@ final class KeyWaiters implements HintPolls.Listener {
       this.answer = answer;
     }
 
-    /** A client with a validator has a value, so its removal is news. */
+    /**
+     * Whether the key's state ends the wait. A client that sent a validator has a value, so for
+     * that client a missing key is a change.
+     */
     boolean isNews(Optional<ValueInfo> now) {
       return now.map(value -> options.check(value) != ReadOptions.Verdict.NOT_MODIFIED)
           .orElse(options.ifNoneMatch().isPresent() || options.ifModifiedSince().isPresent());
@@ -75,11 +78,11 @@ final class KeyWaiters implements HintPolls.Listener {
   }
 
   /**
-   * Does not block.
+   * Registers a waiting read. Does not block.
    *
-   * @param answer runs once, when there is news or the time is over, on a thread that may wait
-   *     briefly
-   * @return ends the wait early
+   * @param answer runs once, when the key has changed or the time is over, on a thread that may
+   *     wait briefly
+   * @return an action that ends the wait early
    */
   synchronized Runnable await(Key key, ReadOptions options, Duration atMost, Runnable answer) {
     Watched entry = watched.computeIfAbsent(key.text(), unused -> new Watched(key));
@@ -112,7 +115,8 @@ final class KeyWaiters implements HintPolls.Listener {
     List<Waiter> waiters;
     synchronized (this) {
       entry.isDue = false;
-      // Later ones may know a newer value than this look finds.
+      // Waiters that arrive later are left out: they may already have a newer value than this read
+      // finds.
       waiters = List.copyOf(entry.waiters);
     }
     if (waiters.isEmpty()) {
@@ -145,7 +149,7 @@ final class KeyWaiters implements HintPolls.Listener {
     }
   }
 
-  /** Answers all now. */
+  /** Answers all waiting reads now. */
   synchronized void stop() {
     for (Watched entry : List.copyOf(watched.values())) {
       List.copyOf(entry.waiters).forEach(waiter -> answerSoon(entry, waiter));

@@ -30,8 +30,8 @@ public final class WatchRoutes {
   private static final Duration MAX_WAIT = Duration.ofMinutes(5);
 
   /**
-   * So that thousands of waiters do not ask the owner at once, while a slow client delays no other
-   * for long.
+   * How long a thread waits for one response before it wakes the next waiter. This keeps thousands
+   * of waiters from asking the owner at once, while a slow client delays the others only briefly.
    */
   private static final Duration MAX_TURN = Duration.ofMillis(50);
 
@@ -49,7 +49,10 @@ public final class WatchRoutes {
     subscriptions.polls().add(waiters);
   }
 
-  /** Adds the feed. It shows the names of deleted keys, so no folder opens it to the public. */
+  /**
+   * Adds the feed. It shows the names of deleted keys, so it needs a token even for a public
+   * folder.
+   */
   public void addTo(Routes routes) {
     routes
         .openTo(Access.PER_FEED)
@@ -124,7 +127,8 @@ public final class WatchRoutes {
     try {
       place = subscriptions.enter(1, control.isAnonymous(exchange));
     } catch (KittenException e) {
-      // Otherwise the refused clients would hold the connections that the limit keeps free.
+      // Closes the connection, because refused clients would otherwise hold the connections that
+      // the limit keeps free.
       Problem.of(e).withHeader("Connection", "close").write(exchange);
       return NonBlockingRoute.ANSWERED;
     }

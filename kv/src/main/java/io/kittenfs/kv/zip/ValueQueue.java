@@ -15,8 +15,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads the values of keys, and passes them on in order. Small ones are read together, before their
- * turn. A key that has been deleted meanwhile is left out, as a later list would. Not thread-safe.
+ * Reads the values of keys, and passes them on in order. Small values are read ahead in batches. A
+ * key that has been deleted meanwhile is left out, as it would be in a later listing. Not
+ * thread-safe.
  */
 final class ValueQueue {
 
@@ -55,7 +56,7 @@ final class ValueQueue {
     }
   }
 
-  /** Passes on all that were added. */
+  /** Reads the queued small values, and passes them to the receiver. */
   void flush() throws IOException {
     List<KeyOutcome> outcomes = keys.runAll(small);
     for (int i = 0; i < small.size(); i++) {
@@ -66,7 +67,7 @@ final class ValueQueue {
     bytes = 0;
   }
 
-  /** A value that has grown is read again. */
+  /** Opens a value that was read ahead. A value that has outgrown its listed size is read again. */
   private Optional<Value> open(Key key, KeyOutcome.Found found) {
     return found
         .bytes()

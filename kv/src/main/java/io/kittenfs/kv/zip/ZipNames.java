@@ -9,14 +9,18 @@ import java.util.regex.Pattern;
  * system. Different keys get different names. Used by one thread, with the keys in their order.
  */
 final class ZipNames {
-  /** What a system may read as a path, and a percent sign that looks like the escape of one. */
+  /**
+   * Characters that some system may read as part of a path, and a percent sign that looks like the
+   * escape of such a character.
+   */
   private static final Pattern UNSAFE =
       Pattern.compile("[\\\\:\\p{Cntrl}]|\\A\\.(?=[. ]*\\z)|%(?=[01][0-9A-F]|2[5EF]|3A|5C|7F)");
 
   private static final String SLASH = "%2F";
 
   /**
-   * The files with whose key the latest one begins, longest first. Only those can be in the way.
+   * The earlier files whose keys are prefixes of the latest key, longest first. Only these files
+   * can have the same name as a later folder.
    */
   private final Deque<String> files = new ArrayDeque<>();
 
@@ -30,7 +34,10 @@ final class ZipNames {
     return name;
   }
 
-  /** The name of a path up to its last slash. A folder gives way to a file of the same name. */
+  /**
+   * The escaped name of a path up to its last slash. A folder that has the same name as a file gets
+   * the suffix {@code %2F}.
+   */
   String folders(String path) {
     while (!files.isEmpty() && !path.startsWith(files.peek())) {
       files.pop();

@@ -99,7 +99,10 @@ public record ZipRoute(
     return path.isEmpty() || path.endsWith("/");
   }
 
-  /** Returns what is known of the selected files, in their order. */
+  /**
+   * Returns the descriptions of the selected files, in order. Throws NOT_FOUND if a selected file
+   * or folder is missing.
+   */
   private List<KeyOutcome> requirePresent(List<String> selection) {
     List<KeyOutcome> files =
         keys.runAll(
@@ -135,8 +138,8 @@ public record ZipRoute(
           new ValueQueue(
               keys,
               (key, value) -> {
-                // The reader sets the pace, so the token, the link or the public access may have
-                // ended.
+                // A slow client can keep the download open for long, so access is checked again:
+                // the token, the link or the public access may have ended.
                 control.require(exchange, Access.PER_FOLDER, folder);
                 add(zip, names, key.text().substring(folder.length()), value);
               });

@@ -53,7 +53,10 @@ final class ZipWriter implements Closeable {
   private static final int MAX_16 = 0xffff;
   private static final int BUFFER_BYTES = 64 << 10;
 
-  /** Leaves room for what deflating adds, since the header must announce ZIP64. */
+  /**
+   * The largest entry that is written without ZIP64. It leaves room for the bytes that deflating
+   * adds, since the header must announce ZIP64 in advance.
+   */
   private static final long MAX_SMALL_ENTRY = MAX_32 - (16 << 20);
 
   private static final Instant FIRST_TIME = Instant.parse("1980-01-01T00:00:00Z");
@@ -74,7 +77,7 @@ final class ZipWriter implements Closeable {
   private long entries;
 
   /**
-   * @param temporary the directory for the central directory
+   * @param temporary the directory for the temporary file that holds the central directory
    */
   ZipWriter(OutputStream target, Path temporary) throws IOException {
     counted = new CountingOutputStream(new BufferedOutputStream(target, BUFFER_BYTES));
@@ -176,7 +179,7 @@ final class ZipWriter implements Closeable {
       longs(to, zip64);
     }
     shorts(to, TIME_EXTRA, TIME_EXTRA_BYTES - 4);
-    // Only the time of the last change follows.
+    // The flags of the extra field: only the modification time follows.
     to.writeByte(1);
     ints(to, entry.time().getEpochSecond());
   }
@@ -227,7 +230,7 @@ final class ZipWriter implements Closeable {
     }
   }
 
-  /** Leaves the target open. */
+  /** Releases the deflater and the temporary file, but leaves the target stream open. */
   @Override
   public void close() throws IOException {
     deflater.end();
