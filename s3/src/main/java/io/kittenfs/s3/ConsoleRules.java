@@ -13,8 +13,8 @@ import io.kittenfs.s3.protocol.Signer;
 import io.kittenfs.s3.protocol.Target;
 
 /**
- * The documents of S3 for lifecycle rules and events, for admins in the console. As with {@link
- * ConsoleUploads}, it cannot use S3 itself. Thread-safe.
+ * Offers S3's documents for lifecycle rules and events to admins in the console, which cannot use
+ * S3 itself; see {@link ConsoleUploads}. Thread-safe.
  */
 record ConsoleRules(
     Handlers handlers, AccessControl control, Permissions permissions, Bulkhead forwarding) {
@@ -33,7 +33,7 @@ record ConsoleRules(
   private Route routeOf(Operation operation) {
     return exchange -> {
       Target bucket = new Target(BucketName.require(exchange.pathParameter("name")), "", false);
-      // The handlers would take a HEAD for a change.
+      // A HEAD is refused, because the handlers treat every method but GET as a change.
       if (!exchange.method().equals(operation.method())) {
         Problem.methodNotAllowed(exchange.method(), "GET, PUT").write(exchange);
         return;

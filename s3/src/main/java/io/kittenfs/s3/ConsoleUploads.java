@@ -31,7 +31,10 @@ record ConsoleUploads(
   private static final String PART = "partNumber";
   private static final String SIZE = "x-amz-mp-object-size";
 
-  /** The allowed headers. One for a copy or a lock would bypass the checks of S3. */
+  /**
+   * The allowed {@code x-amz-} headers. A header for a copy or a lock would bypass the checks of
+   * the S3 routes.
+   */
   private static final Set<String> AWS_HEADERS = Set.of("x-amz-content-sha256", SIZE);
 
   void addTo(Routes routes) {

@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What pages of other sites may do (CORS): what the rules of the bucket allow. For a bucket without
- * rules, that depends on the secret. With one they may use signed URLs and forms: the signature
- * gives the right, not the visitor's browser. Without one, any signature is accepted, so they may
- * not change anything or read a response.
+ * Decides what pages of other sites may do (CORS). If the bucket has CORS rules, those decide.
+ *
+ * <p>For a bucket without rules, it depends on whether the cluster has a secret. With a secret,
+ * pages may use signed URLs and forms, since the signature grants the right and not the visitor's
+ * browser. Without a secret any signature is accepted, so pages may neither change anything nor
+ * read a response.
  */
 record Cors(AccessControl control, HostNames names) {
   /** Lets a page read the response, or refuses its request. */
@@ -64,13 +66,16 @@ record Cors(AccessControl control, HostNames names) {
           "Pages of other sites can use only a cluster with a secret, or a bucket with CORS rules.");
     } else {
       exchange.header(HttpHeaders.ACCESS_CONTROL_ALLOW_METHODS, "*");
-      // The star does not cover Authorization.
+      // The wildcard does not cover the Authorization header.
       exchange.header(HttpHeaders.ACCESS_CONTROL_ALLOW_HEADERS, "*, Authorization");
     }
     exchange.status(200);
   }
 
-  /** Pages may send the visitor's credentials, as at AWS: S3 uses none but signatures. */
+  /**
+   * Applies the matching rule, and returns whether there is one. As at AWS, pages may send the
+   * visitor's credentials, which is safe because S3 accepts only signatures.
+   */
   private static boolean apply(Exchange exchange, List<CorsRule> rules) {
     Optional<CorsRule> rule = CrossOrigin.apply(exchange, rules);
     if (rule.filter(it -> !it.origins().contains("*")).isPresent()) {

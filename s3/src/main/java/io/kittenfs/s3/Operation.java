@@ -75,7 +75,10 @@ public enum Operation {
       "GET", BUCKET, "notification", Action.GET_BUCKET_NOTIFICATION, on -> on.rules::events),
   PUT_BUCKET_NOTIFICATION(
       "PUT", BUCKET, "notification", Action.PUT_BUCKET_NOTIFICATION, on -> on.rules::events),
-  /** {@link S3Routes} answers it without a thread. Its handler gets only a name with escapes. */
+  /**
+   * {@link S3Routes} answers this operation asynchronously. The handler here, which refuses, is
+   * reached only if the name of the parameter is percent-encoded.
+   */
   LISTEN_BUCKET_NOTIFICATION(
       "GET",
       BUCKET,
@@ -150,7 +153,7 @@ public enum Operation {
           .filter(name -> !name.isEmpty())
           .collect(ImmutableSet.toImmutableSet());
 
-  /** By method. Those with a parameter come first. */
+  /** The operations by HTTP method. Those that a parameter selects come first. */
   private static final ImmutableListMultimap<String, Operation> BY_METHOD =
       Multimaps.index(
           Stream.of(values()).sorted(Comparator.comparing(it -> it.parameter.isEmpty())).toList(),
@@ -158,11 +161,11 @@ public enum Operation {
 
   /** What the token of a request must allow for its target. A bucket stands for all its keys. */
   enum Need {
-    /** Nothing: the handler checks the token. */
+    /** No particular right: the handler checks the token itself. */
     TOKEN,
-    /** Reading any keys. */
+    /** The right to read at least some keys. */
     ANY_READ,
-    /** Anything with any key of the bucket. */
+    /** Some right to some key of the bucket. */
     ANY_KEY,
     /** The {@link Operation#action}. */
     ACTION,
@@ -223,12 +226,12 @@ public enum Operation {
     return level;
   }
 
-  /** The parameter that chooses it; empty for none. */
+  /** The query parameter that selects this operation; empty for none. */
   public String parameter() {
     return parameter;
   }
 
-  /** Null unless that is what it needs. */
+  /** The action that the token must allow; null if the operation has another kind of need. */
   public Action action() {
     return action;
   }
@@ -295,7 +298,7 @@ public enum Operation {
             .orElse("this " + request.method()));
   }
 
-  /** Whether its fields describe a new object. */
+  /** Whether the header fields of the request describe a new object. */
   boolean describesObject() {
     return this == PUT_OBJECT || this == COPY_OBJECT || this == CREATE_MULTIPART_UPLOAD;
   }
@@ -304,12 +307,12 @@ public enum Operation {
     return this == GET_OBJECT || this == HEAD_OBJECT;
   }
 
-  /** Whether it may name one version of an object. */
+  /** Whether a request for this operation may name one version of an object. */
   public boolean takesVersion() {
     return level == OBJECT && !describesObject() && !parameter.equals(LIST_PARTS.parameter);
   }
 
-  /** Whether it lists keys of all workers. */
+  /** Whether this operation lists keys on all workers. */
   boolean isList() {
     return listsKeys() || this == LIST_BUCKETS || this == DELETE_BUCKET;
   }

@@ -49,7 +49,8 @@ final class Permissions {
         && (request.isChange() || operation == Operation.LISTEN_BUCKET_NOTIFICATION)) {
       throw past.get().readOnly();
     }
-    // Who may only list objects must not see their metadata.
+    // Permission to list objects does not include their metadata, which also needs permission to
+    // read them.
     if (isPublic(operation, target, start)
         && !isDenied(request, operation, start)
         && !objects.mayBeOld(target, parameters.text(Versions.PARAMETER))
@@ -88,7 +89,10 @@ final class Permissions {
     }
   }
 
-  /** Otherwise anybody could present a public picture as a page or a program. MinIO allows it. */
+  /**
+   * Refuses the parameters {@code response-*} in an unsigned request, except in MinIO mode, since
+   * MinIO allows them. With them, anybody could present a public picture as a page or a program.
+   */
   private void refuseChosenFields(Parameters parameters) {
     if (!settings.likeMinio() && ObjectFields.areReplacedBy(parameters)) {
       throw new S3Error(
@@ -122,7 +126,10 @@ final class Permissions {
     };
   }
 
-  /** As in MinIO, a request without a prefix meets no condition on it, not even {@code *}. */
+  /**
+   * The token as it applies to this request. As in MinIO, a request without a prefix meets no
+   * policy condition on the prefix, not even {@code *}.
+   */
   private static AccessToken forRequest(AccessToken token, S3Request request, Operation operation) {
     boolean lacksPrefix =
         operation == Operation.HEAD_BUCKET
@@ -164,7 +171,10 @@ final class Permissions {
     }
   }
 
-  /** Refuses the changes that hold nothing, and so cannot be undone. */
+  /**
+   * Refuses the changes that a token with the right safe_write must not make, because they hold no
+   * former state and cannot be undone.
+   */
   private static void requireSafe(AccessToken token, Operation operation, Parameters parameters) {
     if (Set.of("tagging", "cors").contains(operation.parameter())) {
       throw S3Error.denied(

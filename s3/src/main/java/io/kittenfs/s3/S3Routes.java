@@ -198,7 +198,7 @@ public final class S3Routes {
     }
   }
 
-  /** A request that its sender may send. */
+  /** A request that has passed the check of permissions. */
   private record Admitted(Operation operation, Target target) {}
 
   private void begin(Exchange exchange) {
@@ -280,7 +280,7 @@ public final class S3Routes {
   private void answer(S3Request request, Admitted admitted) throws IOException {
     Target target = admitted.target();
     Operation operation = admitted.operation();
-    // Any token gets this far with some operations, and must not learn of other buckets.
+    // Some operations admit any token, which must not learn whether other buckets exist.
     boolean mayKnow =
         operation.need() != Operation.Need.TOKEN
             || request

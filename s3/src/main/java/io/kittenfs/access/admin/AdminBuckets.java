@@ -36,7 +36,7 @@ record AdminBuckets(BucketDirectory buckets, InstantSource clock, Instant starte
         bytes == null ? Map.of() : Map.of("quota", bytes, "size", bytes, "quotatype", "hard"));
   }
 
-  /** Shows the store as one server. It fails while any keys are unavailable. */
+  /** Describes the store as one server. Fails while any keys are unavailable. */
   void info(AdminCall call) throws IOException {
     Usage total = Usage.ZERO;
     for (String from = ""; from != null; ) {

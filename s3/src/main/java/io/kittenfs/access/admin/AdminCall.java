@@ -30,7 +30,7 @@ final class AdminCall {
   private final AccessControl control;
   private final Consumer<AccountChange> changes;
 
-  /** Null until it is read. It is kept for a further attempt. */
+  /** The parsed body; null until it is read. It is kept in case the call is retried. */
   private JsonNode body;
 
   AdminCall(
@@ -71,8 +71,8 @@ final class AdminCall {
   }
 
   /**
-   * A user or a person may manage itself and its children. A child may not, or it could give itself
-   * more.
+   * Requires an admin, or the named user itself. A user or a person may manage their own account
+   * and its service accounts. A service account may not, or it could give itself more rights.
    */
   void requireAdminOr(String user) {
     if (!sender().ownsKeys() || !sender().accessKey().equals(user)) {
@@ -80,7 +80,7 @@ final class AdminCall {
     }
   }
 
-  /** As they are stored, by access key. */
+  /** The stored tokens, sorted by access key. */
   Stream<AccessToken> tokens() {
     return control.storedTokens().stream().sorted(Comparator.comparing(AccessToken::accessKey));
   }
@@ -115,7 +115,10 @@ final class AdminCall {
     send(change);
   }
 
-  /** The same for a change of a key, which a person may make for their own with a session. */
+  /**
+   * Applies a change to an access key. Unlike other changes, a person may make this one with a
+   * session, if the key is their own.
+   */
   void applyToKey(AccessToken key, AccountChange change) {
     if (sender().id().equals(key.account().parent())) {
       sender().requireMayChangeKeys();

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 final class AdminPolicies {
   private AdminPolicies() {}
 
-  /** Returns a document that compiles, and refuses any other. */
+  /** Returns the policy document if it is valid and small enough, and throws otherwise. */
   static String checked(String document, int maxBytes) {
     try {
       if (Utf8.encodedLength(document) > maxBytes) {
@@ -103,7 +103,8 @@ final class AdminPolicies {
     Set<String> before = Set.copyOf(user.account().policies());
     Set<String> after = attaches ? Sets.union(before, named) : Sets.difference(before, named);
     store(call, user, after);
-    if (after.equals(before)) { // Some scripts look for the last three words.
+    if (after.equals(before)) {
+      // Some scripts look for the words "already in effect".
       throw new S3Error(
           400, "XMinioAdminPolicyChangeAlreadyApplied", "This policy change is already in effect.");
     }

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 
 /** Answers {@code mc admin user}. Thread-safe. */
 record AdminUsers(InstantSource clock, RandomGenerator random) {
-  /** A token without any rights, of which only these keys are ever shown. */
+  /** Creates a token without any rights. Clients only ever see its access key and secret key. */
   AccessToken newToken(ChosenKeys keys) {
     return AccessToken.ofKeys(keys, clock.instant(), random);
   }

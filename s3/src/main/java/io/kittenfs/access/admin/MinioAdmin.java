@@ -30,7 +30,10 @@ import java.util.regex.Pattern;
 public final class MinioAdmin {
   private static final Pattern PATH = Pattern.compile("admin/v[0-9]+/(.*)");
 
-  /** Scripts that run at once change the same users. */
+  /**
+   * How often a call is tried when its precondition fails, as happens when scripts change the same
+   * user concurrently.
+   */
   private static final int ATTEMPTS = 20;
 
   private static final Duration PAUSE = Duration.ofMillis(100);
@@ -40,7 +43,7 @@ public final class MinioAdmin {
   private final SealedBodies bodies;
   private final Scheduler scheduler;
 
-  /** By method and name. */
+  /** The handlers, by HTTP method and name of the call. */
   private final Map<String, Handler> handlers = new HashMap<>();
 
   private interface Handler {
@@ -60,7 +63,8 @@ public final class MinioAdmin {
     AdminUsers users = new AdminUsers(clock, random);
     ServiceAccounts children = new ServiceAccounts(users);
     AdminBuckets buckets = new AdminBuckets(directory, clock, clock.instant());
-    // A user may do these for itself, which their handlers check.
+    // Users may make these calls for their own account, so the handlers check the rights
+    // themselves.
     handlers.put("PUT add-user", users::add);
     handlers.put("GET user-info", users::info);
     handlers.put("PUT add-service-account", children::add);
@@ -97,8 +101,8 @@ public final class MinioAdmin {
   }
 
   /**
-   * The name of the call, if a request is one. Without mc, a bucket minio that has other objects
-   * keeps them.
+   * The name of the admin call that a request makes, if any. An unknown name counts only if the
+   * client is mc, so that other clients can still use such objects in a bucket named minio.
    */
   public Optional<String> callIn(S3Request request, Target target) {
     return Optional.of(target)
@@ -112,7 +116,7 @@ public final class MinioAdmin {
                     || request.header("User-Agent").orElse("").contains("madmin"));
   }
 
-  /** Answers a call, and refuses in JSON. */
+  /** Answers a call. Errors are sent as JSON, not as the XML of S3. */
   public void answer(S3Request request, String name, Supplier<Signer> signer) throws IOException {
     try {
       request.notes().about("ADMIN", "minio/admin/" + name);

@@ -35,10 +35,10 @@ final class SealedBodies {
   private static final int ARGON_KIB = 64 << 10;
   private static final int PBKDF2_ROUNDS = 8192;
 
-  /** Argon2's memory, and that of a node at rest. */
+  /** The heap that Argon2 and an idle node need together. */
   private static final long MIN_HEAP_BYTES = 110 << 20;
 
-  /** In the order of their numbers. */
+  /** The cipher suites, in the order of their numbers on the wire. */
   private enum Suite {
     ARGON_AES,
     ARGON_CHACHA,
@@ -55,7 +55,7 @@ final class SealedBodies {
     this.argon = Bulkhead.forPasswordHashes(scheduler);
   }
 
-  /** Uses the suite that needs no memory. */
+  /** Encrypts a body with the PBKDF2 suite, which avoids the 64 MiB of memory that Argon2 needs. */
   byte[] seal(byte[] plain, String secret) {
     byte[] head = new byte[HEAD_BYTES];
     random.nextBytes(head);
@@ -78,8 +78,8 @@ final class SealedBodies {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try {
       byte[] key = key(suite, Arrays.copyOf(head, SALT_BYTES), secret);
-      // Each fragment is bound to the tag of an empty one with the number 0, and says if it is the
-      // last.
+      // Each fragment authenticates a flag that marks the last fragment, and the tag of an empty
+      // fragment with the number 0.
       byte[] first = cipher(Cipher.ENCRYPT_MODE, suite, key, head, 0).doFinal();
       for (int from = 0; from < input.length; from += step) {
         Cipher cipher = cipher(mode, suite, key, head, from / step + 1);

@@ -23,15 +23,16 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
- * Answers {@code mc admin user svcacct} and {@code accesskey}. Each is a token with a parent.
- * Thread-safe.
+ * Answers {@code mc admin user svcacct} and {@code accesskey}. A service account is a token with a
+ * parent. Thread-safe.
  */
 record ServiceAccounts(AdminUsers users) {
   private static final int MAX_POLICY_BYTES = 4 << 10;
   private static final int MAX_NOTE_LENGTH = 256;
   private static final List<String> NOTES = List.of("name", "description", "comment");
 
-  void add(AdminCall call) throws IOException { // Before the body, which is costly to open.
+  void add(AdminCall call) throws IOException {
+    // The sender is checked before the body is read, because decrypting the body is costly.
     call.requireAdminOr(call.sender().accessKey());
     AccessToken parent = owner(call, call.field("targetUser").orElse(""));
     ChosenKeys keys =
@@ -73,13 +74,14 @@ record ServiceAccounts(AdminUsers users) {
     return BaseEncoding.base32().encode(bytes).substring(0, length);
   }
 
-  /** The year 1970 stands for never. */
+  /** The expiry of a token. In MinIO's format, the start of 1970 stands for never. */
   private static Instant end(AccessToken token) {
     return Objects.requireNonNullElse(token.expiresAt(), Instant.EPOCH);
   }
 
   /**
-   * @param name for the sender also empty text, or the access key of its session
+   * @param name the owner's access key; empty text, or the access key of the sender's session,
+   *     means the sender
    */
   private static AccessToken owner(AdminCall call, String name) {
     Session.Keys session = call.sender().session();
@@ -92,7 +94,7 @@ record ServiceAccounts(AdminUsers users) {
   }
 
   /**
-   * @param field gives the name of a field in this request
+   * @param field maps the name of a field to its name in this request, such as policy to newPolicy
    */
   private AccessToken edited(AdminCall call, AccessToken token, UnaryOperator<String> field)
       throws IOException {
@@ -123,7 +125,8 @@ record ServiceAccounts(AdminUsers users) {
       if (!end.isAfter(Instant.EPOCH) || end.isAfter(users.clock().instant())) {
         return end;
       }
-    } catch (DateTimeParseException e) { // It is refused below.
+    } catch (DateTimeParseException e) {
+      // A malformed time is refused below.
     }
     throw AdminCall.invalid("The expiry must be a time in the future.");
   }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** What the identity provider says of somebody, after all checks of its token. */
+/** The claims of the identity provider about a person, from a token that has passed all checks. */
 record Claims(Map<String, Object> all, Instant issuedAt) {
   String subject() {
     return String.valueOf(all.get("sub"));

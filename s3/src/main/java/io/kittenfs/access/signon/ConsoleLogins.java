@@ -35,17 +35,17 @@ record ConsoleLogins(
   private static final int MAX_BODY_BYTES = 16 << 10;
   private static final String ONLY_CONSOLE = "Only the console uses this route.";
 
-  /** Enough for the requests of one form. */
+  /** How long the proof of a password is valid: enough for the requests of one form. */
   private static final Duration PROOF_LENGTH = Duration.ofMinutes(1);
 
-  /** What a user has typed. */
+  /** The name and password that a user has typed. */
   record Typed(String name, String password) {}
 
   /**
-   * A login through the provider. Its beginning has only the first field.
+   * A login through the provider. The request that begins it has only {@code back}.
    *
    * @param back the address of the console
-   * @param answer the query with which the provider has sent the browser there
+   * @param answer the query with which the provider has sent the browser back
    */
   record Login(String back, String verifier, String answer) {}
 
@@ -83,8 +83,9 @@ record ConsoleLogins(
   }
 
   /**
-   * Answers a password that only logs in with a proof, which other routes check without a slow
-   * hash. Anything else gets 204, and the console sends it as ordinary credentials.
+   * Checks a password that is valid only for logins, and answers with a short-lived proof that
+   * other routes can check without a slow hash. Any other input gets 204, and the console then
+   * sends it as ordinary credentials.
    */
   private void checkPassword(Exchange exchange) throws IOException {
     Typed typed = JsonBodies.read(exchange, Typed.class, MAX_BODY_BYTES, ONLY_CONSOLE);
@@ -106,7 +107,10 @@ record ConsoleLogins(
     }
   }
 
-  /** Takes the place only if the address may still guess. */
+  /**
+   * Returns the check of a password. It takes a place for hashing only when it runs, which happens
+   * only if the client's address may still try passwords.
+   */
   private static Supplier<Optional<AccessToken>> matching(
       AccessToken user, String password, Bulkhead.Place place) {
     return () -> {
@@ -135,7 +139,10 @@ record ConsoleLogins(
     }
   }
 
-  /** The server has already refused the Origin of any other site. */
+  /**
+   * Parses the address to which a login returns, and requires it to be the console at the request's
+   * Origin. The server has already refused the Origin of any other site.
+   */
   private static URI ownAddress(Exchange exchange, String back) {
     if (exchange
         .header("Origin")
@@ -144,7 +151,7 @@ record ConsoleLogins(
       try {
         return new URI(back);
       } catch (URISyntaxException e) {
-        // It is refused below.
+        // A malformed address is refused below.
       }
     }
     throw new KittenException(

@@ -65,8 +65,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The OpenID provider, which is first asked at a login. A node keeps nothing of a login: the
- * browser keeps the verifier of PKCE, and state and nonce are hashes of that. Thread-safe.
+ * The client of the OpenID provider, which is not contacted before the first login. A node keeps
+ * nothing of a login: the browser keeps the verifier of PKCE, and state and nonce are hashes of the
+ * verifier. Thread-safe.
  *
  * <p>Methods refuse with FORBIDDEN, or with UNAVAILABLE while the provider fails.
  */
@@ -75,7 +76,10 @@ final class IdentityProvider {
   private static final int TIMEOUT_MILLIS = 5_000;
   private static final int MAX_BYTES = 1 << 20;
 
-  /** A token with an unknown key fetches the keys again, at most twice in this time. */
+  /**
+   * A token that is signed with an unknown key makes this node fetch the provider's keys again, at
+   * most twice in this time.
+   */
   private static final int KEYS_INTERVAL_MILLIS = 1_000;
 
   private static final ImmutableSet<JWSAlgorithm> ALGORITHMS =
@@ -157,8 +161,8 @@ final class IdentityProvider {
   }
 
   /**
-   * Whether a browser can log in. That is assumed while the provider fails, so that people learn
-   * why.
+   * Whether a browser can log in. Returns true while the provider fails, so that people try to log
+   * in and see the reason.
    */
   boolean hasLoginPage() {
     try {
@@ -335,7 +339,7 @@ final class IdentityProvider {
                 + ". KittenFS supports tokens that are not encrypted, and are signed with RSA or ECDSA, such as RS256.");
       }
       for (String time : List.of("nbf", "exp", "iat")) {
-        // The library would overflow, and take such a time for the past.
+        // The library would overflow on such a large time, and treat it as past.
         if (Objects.requireNonNullElse(signed.getPayload().toJSONObject(), Map.of()).get(time)
                 instanceof Number seconds
             && Math.abs(seconds.doubleValue()) > Long.MAX_VALUE / 2_000.0) {

@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Answers AssumeRole and AssumeRoleWithWebIdentity. There are no roles: a session gets the rights
- * of who asks. Thread-safe.
+ * of the caller. Thread-safe.
  */
 public final class SecurityTokenService {
   private static final String NAMESPACE = "https://sts.amazonaws.com/doc/2011-06-15/";
@@ -44,7 +44,10 @@ public final class SecurityTokenService {
   private static final int MIN_SECONDS = 900;
   private static final int DEFAULT_SECONDS = 3600;
 
-  /** Any other parameter might ask for a limit. */
+  /**
+   * The accepted parameters. Any other parameter is refused, because it might ask for a restriction
+   * that would be ignored.
+   */
   private static final Pattern PARAMETERS =
       Pattern.compile(
           "Action|Version|Policy|DurationSeconds|WebIdentity(Access|Refresh)?Token|Role(Arn|SessionName)|ExternalId|SourceIdentity|(Tags|TransitiveTagKeys)\\..*");
@@ -107,7 +110,7 @@ public final class SecurityTokenService {
                 .startsWith("application/x-www-form-urlencoded"));
   }
 
-  /** Also refuses in the format of STS. */
+  /** Answers a call of STS. Errors are sent in the format of STS, too. */
   public void answer(S3Request request) throws IOException {
     try {
       unknownSenders.run(() -> assume(request));
@@ -147,7 +150,8 @@ public final class SecurityTokenService {
           "STS in a store without tokens. Start it with --minio or --plain-http");
     }
     boolean isSignOn = !action.equals("AssumeRole");
-    // Before the sign-on, which stores the person. MinIO's clients may send an empty policy.
+    // The policy is checked before the sign-on, which stores the person. MinIO's clients may send
+    // an empty policy.
     String policy =
         fields.containsKey("Policy") && !(isSignOn && fields.get("Policy").isEmpty())
             ? policy(fields.get("Policy"))

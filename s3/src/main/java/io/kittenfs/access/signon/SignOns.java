@@ -23,8 +23,8 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * Stores what the provider has said of a person, whose keys then follow it. It asks the master only
- * if something is new. Thread-safe.
+ * Stores the provider's claims about a person, which then determine the rights of that person's
+ * keys. The master is contacted only if the claims have changed. Thread-safe.
  */
 record SignOns(
     AccessControl control,
@@ -32,13 +32,17 @@ record SignOns(
     InstantSource clock,
     Scheduler scheduler,
     RandomGenerator random) {
-  /** Jobs that start together sign on as the same person. */
+  /**
+   * How often storing a person is tried. Jobs that start together sign on as the same person, so
+   * their changes can conflict.
+   */
   private static final int ATTEMPTS = 20;
 
   private static final Duration PAUSE = Duration.ofMillis(100);
 
   /**
-   * Returns the parent for a session. A person who is refused loses the rights of earlier logins.
+   * Signs a person on, and returns the owner for a new session. A person who is refused loses the
+   * rights of earlier logins.
    */
   Session.Owner signOn(Claims claims, OpenIdSettings settings) {
     String name = Person.tokenName(claims.name());
@@ -74,7 +78,10 @@ record SignOns(
     return Session.Owner.of(stored.get());
   }
 
-  /** It does not tell which groups count, since a user might be able to create one of them. */
+  /**
+   * The message for a person without a policy. It does not name the groups that give rights, since
+   * a user might be able to create one of them.
+   */
   private static String noPolicy(String name, List<String> values, OpenIdSettings settings) {
     return "%s has no policy here: the claim \"%s\" has %s. %s"
         .formatted(
@@ -86,7 +93,10 @@ record SignOns(
                 : "An admin can add this person to a group that KITTEN_OIDC_GROUPS names, or add a group there.");
   }
 
-  /** Why these policies cannot be obeyed together. None is left out, because it may have a Deny. */
+  /**
+   * The reason why these policies cannot be applied together, if any. A missing policy is an error
+   * and is not skipped, because it may have a Deny.
+   */
   private Optional<String> conflict(String name, Set<String> policies, Set<String> known) {
     Set<String> missing = Sets.difference(policies, known);
     if (!missing.isEmpty()) {
@@ -112,8 +122,8 @@ record SignOns(
   }
 
   /**
-   * Returns when this node knows the result. Empty for a stranger without a policy, who is not
-   * stored.
+   * Stores a person, and returns once this node sees the result. Empty for an unknown person
+   * without a policy, who is not stored.
    */
   private Optional<AccessToken> store(Person person, String name, Set<String> policies) {
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
@@ -140,7 +150,8 @@ record SignOns(
                 + name
                 + " since it issued this token. Get a new one.");
       }
-      // Earlier sessions end, so that none gets more than its own login gave it.
+      // A change of policies ends the earlier sessions, so that no session gets more rights than
+      // its own login gave it.
       send(
           (hasSameRights ? before : before.renewed(random))
               .named(name)

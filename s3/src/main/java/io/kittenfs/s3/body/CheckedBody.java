@@ -29,7 +29,7 @@ public final class CheckedBody extends ReplayableBody {
   private final long length;
   private boolean isConsumed;
 
-  /** All of a small value; null for another one. */
+  /** The whole value if it is small; otherwise null. */
   private byte[] kept;
 
   private CheckedBody(S3Request request, Checks checks) {
@@ -53,7 +53,7 @@ public final class CheckedBody extends ReplayableBody {
   }
 
   /**
-   * A body that is the document of a setting.
+   * Reads and checks a body that is the document of a setting.
    *
    * @throws S3Error when it is too long, or damaged
    */
@@ -61,7 +61,10 @@ public final class CheckedBody extends ReplayableBody {
     return document(request, Checks.ofValue(request), XmlBody.MAX_TREE_BYTES);
   }
 
-  /** A body that lists objects or parts, and may be longer. */
+  /**
+   * Reads and checks a body that lists objects or parts, which may be longer than the document of a
+   * setting.
+   */
   public static byte[] list(S3Request request, Checks checks) throws IOException {
     return document(request, checks, MAX_DOCUMENT_BYTES);
   }
@@ -101,7 +104,10 @@ public final class CheckedBody extends ReplayableBody {
     return length;
   }
 
-  /** Whether the body is in chunks of its own, below those of HTTP. */
+  /**
+   * Whether the body has the {@code aws-chunked} encoding, which is separate from the chunks of
+   * HTTP.
+   */
   private static boolean isChunked(S3Request request) {
     return request.header(Checks.SHA256).filter(it -> it.startsWith(Checks.STREAMING)).isPresent()
         || request.header(DECODED_LENGTH).isPresent();
@@ -156,7 +162,10 @@ public final class CheckedBody extends ReplayableBody {
         isChunked(request) ? new ChunkedBody(body, request.signer(), isSigned, checks) : body);
   }
 
-  /** Holds the last bytes back, because another node knows the end by the length. */
+  /**
+   * Holds the last bytes back until all checks have passed, because the receiving node treats the
+   * value as complete once it has the announced length.
+   */
   @Override
   public void writeTo(OutputStream out) throws IOException {
     if (kept != null) {

@@ -33,28 +33,36 @@ public final class Checks {
   /** Fields with that prefix that hold no checksum. */
   private static final Set<String> SETTINGS = Set.of("type", "algorithm", "mode");
 
-  /** By algorithm. */
+  /** The running checksums of the body, by algorithm. */
   private final Map<String, Checksum> sums = new HashMap<>();
 
-  /** The expected checksums by algorithm; those after the body come later. */
+  /** The expected checksums, by algorithm. Those in trailers are added after the body is read. */
   private final Map<String, byte[]> expected = new HashMap<>();
 
   /** The fields with checksums that the client has sent. The answer repeats them. */
   private final Map<String, String> repeated = new HashMap<>();
 
-  /** The algorithms of those fields, and of those that are announced for after the body. */
+  /**
+   * The algorithms of the checksum fields that the client has sent, or has announced as trailers.
+   */
   private final SortedSet<String> named = new TreeSet<>();
 
   private Checks() {}
 
-  /** Checks a body to which all checksums of the request belong. */
+  /**
+   * The checks for a body that is the value itself, so that all checksums of the request apply to
+   * it.
+   */
   public static Checks ofValue(S3Request request) {
     Checks checks = ofBody(request);
     checks.addOfValue(request);
     return checks;
   }
 
-  /** Checks a body that describes something else, to which other checksums may belong. */
+  /**
+   * The checks for a body that only describes a value, such as a list of parts. The fields {@code
+   * x-amz-checksum-…} are ignored, since they may refer to that value.
+   */
   public static Checks ofBody(S3Request request) {
     Checks checks = new Checks();
     RequestFields fields = request.fields();
@@ -81,7 +89,10 @@ public final class Checks {
     expect("md5", md5);
   }
 
-  /** Not from a URL: there the SDKs of AWS put the checksum of an empty body. */
+  /**
+   * Adds the checksums in headers and announced trailers. Those in the URL are ignored, because the
+   * SDKs of AWS put the checksum of an empty body there.
+   */
   private void addOfValue(S3Request request) {
     for (String name : request.headerNames()) {
       request.header(name).filter(value -> !value.isBlank()).ifPresent(value -> add(name, value));
@@ -108,7 +119,7 @@ public final class Checks {
             });
   }
 
-  /** Adds a field of the request, or one after the body, if it has a checksum. */
+  /** Adds a header or a trailer, if it holds a checksum. */
   void add(String field, String value) {
     algorithm(field)
         .ifPresent(
@@ -140,7 +151,7 @@ public final class Checks {
   }
 
   /**
-   * Compares, at the end of the body, and repeats the checksums in the answer.
+   * Compares the checksums at the end of the body, and repeats them in the response.
    *
    * @throws S3Error when a checksum is missing or differs
    */
@@ -169,7 +180,10 @@ public final class Checks {
         .map(HashCode::fromBytes);
   }
 
-  /** Those of the fields {@code x-amz-checksum-…} by algorithm, once they are verified. */
+  /**
+   * The checksums of the fields {@code x-amz-checksum-…}, by algorithm. Call this after they are
+   * verified.
+   */
   Map<String, HashCode> verified() {
     return Maps.transformValues(
         Maps.filterKeys(expected, algorithm -> repeated.containsKey(PREFIX + algorithm)),

@@ -11,8 +11,8 @@ import java.nio.charset.StandardCharsets;
 
 /**
  * The content of a body in chunks, as AWS signs them ({@code Content-Encoding: aws-chunked}).
- * Checks the signature of each chunk at its end, and that of the fields after the last one before
- * it reports the end of the content. Used by one thread.
+ * Checks the signature of each chunk at its end, and the signature of the trailers before it
+ * reports the end of the content. Used by one thread.
  */
 final class ChunkedBody extends BulkInput {
   private static final int MAX_LINE_BYTES = 1_024;
@@ -31,7 +31,7 @@ final class ChunkedBody extends BulkInput {
 
   /**
    * @param isSigned whether each chunk has a signature
-   * @param checks get the checksums after the last chunk
+   * @param checks receives the checksums in the trailers
    */
   ChunkedBody(InputStream in, Signer signer, boolean isSigned, Checks checks) {
     this.in = new BufferedInputStream(in);

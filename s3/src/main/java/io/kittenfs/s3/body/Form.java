@@ -28,7 +28,7 @@ public final class Form {
 
   private static final int BUFFER_BYTES = 32 << 10;
 
-  /** Of everything before the file. */
+  /** The most bytes that a form may have before its file. */
   private static final int MAX_HEAD_BYTES = 64 << 10;
 
   private final InputStream body;
@@ -74,7 +74,7 @@ public final class Form {
     }
   }
 
-  /** Returns how many bytes it has read. */
+  /** Reads and parses more of the body, and returns the number of bytes read. */
   private int parseMore() throws IOException {
     int read = body.read(buffer);
     parser.parse(

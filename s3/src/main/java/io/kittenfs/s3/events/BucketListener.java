@@ -28,12 +28,12 @@ import java.util.stream.Collectors;
 
 /** A request for ListenBucketNotification. Used by one thread at a time. */
 public final class BucketListener implements Subscriber {
-  /** The parameter that asks for it. */
+  /** The query parameter that selects this operation. */
   public static final String EVENTS = "events";
 
   private static final Pattern QUERY = Pattern.compile("(^|&)" + EVENTS + "(=|&|$)");
 
-  /** Clients fail on an empty line. */
+  /** The keep-alive line. It is a JSON object, because clients fail on an empty line. */
   private static final String PING = "{\"Records\":null}\n";
 
   private static final int DEFAULT_PING_SECONDS = 10;
@@ -60,7 +60,8 @@ public final class BucketListener implements Subscriber {
         .query()
         .forEach(
             (name, value) -> {
-              // mc mirror asks for those of buckets, too, but uses them only for a whole server.
+              // mc mirror also asks for events about buckets, but needs them only to mirror a whole
+              // server, so they are ignored.
               if (name.equals(EVENTS) && !value.matches("s3:Bucket(Created|Removed):\\*")) {
                 events.add(value);
               }
@@ -87,7 +88,7 @@ public final class BucketListener implements Subscriber {
                 parameters.number("ping", DEFAULT_PING_SECONDS, 1, Integer.MAX_VALUE)));
   }
 
-  /** Whether a request looks like one. Does not wait, and throws nothing. */
+  /** Whether a request looks like ListenBucketNotification. Does not wait, and throws nothing. */
   public static boolean isAskedFor(Exchange exchange) {
     String query = exchange.query().raw();
     // The pattern alone would be slow on the long query of each presigned URL.

@@ -20,8 +20,8 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * A change of an object, with the fields that MinIO sends. Those about its request are empty, since
- * no write stores them.
+ * A change of an object, with the fields that MinIO sends. The fields about the request are empty,
+ * since no write stores them.
  */
 public record S3Event(EventType type, ObjectChange change) {
   private static final DateTimeFormatter TIME =
@@ -29,8 +29,8 @@ public record S3Event(EventType type, ObjectChange change) {
           .withZone(ZoneOffset.UTC);
 
   /**
-   * The events of a page of the feed, the oldest first. The feed has only states, so a copy or a
-   * form counts as the upload that it looks like.
+   * The events of a page of the feed, the oldest first. The feed records only the resulting states,
+   * so a copy or a form upload is reported as an ordinary or multipart upload.
    */
   public static Stream<S3Event> of(FeedReader.Page page) {
     return page.changes().stream()
@@ -51,7 +51,8 @@ public record S3Event(EventType type, ObjectChange change) {
   }
 
   /**
-   * Whether a filter wants this event of the feed. Any upload there may have been a copy or a form.
+   * Whether a filter may match this event of the feed. The feed does not tell uploads from copies
+   * and forms, so filters for those match, too.
    */
   public boolean mayBeWantedBy(EventFilter filter) {
     return filter.matches(type, change.key())
@@ -66,7 +67,7 @@ public record S3Event(EventType type, ObjectChange change) {
             .objectNode()
             .put("EventName", type.s3Name())
             .put("Key", change.key());
-    // As Go escapes a query.
+    // Escapes the key as Go escapes a query, to match MinIO.
     String key =
         URLEncoder.encode(object(), StandardCharsets.UTF_8).replace("*", "%2A").replace("%7E", "~");
     describe(body.putArray("Records").addObject(), key, true, true);

@@ -32,7 +32,7 @@ public final class Buckets {
   private static final ImmutableBiMap<Versioning, String> STATES =
       ImmutableBiMap.of(Versioning.ENABLED, "Enabled", Versioning.SUSPENDED, "Suspended");
 
-  /** The programs that set buckets up, as they name themselves. */
+  /** Matches the User-Agent of programs that provision buckets. */
   private static final Pattern PROVISIONER = Pattern.compile("terraform-provider-aws/|Ansible/");
 
   private static final String WITH_LOCK = "x-amz-bucket-object-lock-enabled";
@@ -51,8 +51,9 @@ public final class Buckets {
   }
 
   /**
-   * Whether a request can use only a bucket that exists. With a bucket in an unknown host name, a
-   * folder would be taken for one.
+   * Whether the bucket of a request must exist. This holds with strict buckets, and when an unknown
+   * host name may contain the bucket: the first folder in the path would then be mistaken for the
+   * bucket.
    */
   public boolean mustExist(S3Request request) {
     return settings.strictBuckets() || mayBeInHost(request);
@@ -99,7 +100,7 @@ public final class Buckets {
     if (request.fields().header(WITH_LOCK).filter("true"::equalsIgnoreCase).isPresent()
         && !directory.settings(bucket.bucket()).lock().enabled()) {
       request.signer().token().ifPresent(token -> control.requireAdmin(request, token));
-      // First, so that the bucket is never there without it.
+      // The lock is set first, so that the bucket never exists without it.
       directory.changes().apply(SettingsChange.of(bucket.bucket()).lock(LockRule.ON));
     }
     if (!tags.isEmpty()) {
@@ -119,14 +120,18 @@ public final class Buckets {
         && !(request.signer().token().orElseThrow().isForAnyOf(bucket.text())
             && !request.signer().token().orElseThrow().followsPolicies()
             && directory.exists(bucket.bucket()))) {
-      // Only then: programs create their bucket even with a token for a part of it.
+      // Refused only in this case, because programs try to create their bucket even with a token
+      // for only a part of it.
       throw S3Error.denied("Creating a bucket needs the write right for all of it.");
     }
     request.header("Location", "/" + bucket.bucket());
     request.status(200);
   }
 
-  /** With its bucket in the host name, the upload of an object has the path of a bucket. */
+  /**
+   * Reads the body of CreateBucket, and refuses any other body. If the bucket is in a host name
+   * that this node does not know, the upload of an object looks like CreateBucket.
+   */
   private static byte[] configuration(S3Request request) throws IOException {
     byte[] body =
         CheckedBody.isSent(request)
@@ -143,7 +148,7 @@ public final class Buckets {
     return body;
   }
 
-  /** Any region will do, as in signatures. */
+  /** The tags in the body of CreateBucket. Any region is accepted, as in signatures. */
   private static Map<String, String> tagsIn(byte[] configuration) {
     if (configuration.length == 0) {
       return Map.of();
@@ -154,8 +159,9 @@ public final class Buckets {
   }
 
   /**
-   * Answers whether a bucket exists. Any does unless they must be created, which would mislead the
-   * programs that ask in order to create one.
+   * Answers HeadBucket. Unless buckets must be created first, every bucket appears to exist.
+   * Provisioning programs get the true answer, because they ask in order to create a missing
+   * bucket.
    */
   public void head(S3Request request, Target bucket) {
     if (request.header("User-Agent").filter(agent -> PROVISIONER.matcher(agent).find()).isPresent()
@@ -175,8 +181,9 @@ public final class Buckets {
   }
 
   /**
-   * The error for what the owner of a key has not found. Without versions, {@code null} is the
-   * object itself. Requests to the owner keep their id, since this node's setting may be outdated.
+   * The error for a key or version that the owner has not found. In a bucket without versions, the
+   * id {@code null} means the object itself. Requests to the owner still carry that id, since this
+   * node's setting may be outdated.
    */
   S3Error missing(Target target, Optional<VersionId> id) {
     return Versions.missing(id.filter(named -> !named.isNull() || hasVersions(target)));
@@ -205,7 +212,8 @@ public final class Buckets {
           "InvalidBucketState",
           "An Object Lock configuration is present on this bucket, so the versioning state cannot be changed.");
     }
-    // Programs ask for what they need at each start, also with a token that only writes.
+    // Programs set versioning at each start, even with a token that only writes, so only a real
+    // change needs an admin.
     Optional<AccessToken> lesser =
         request.signer().token().filter(token -> !token.has(Right.ADMIN));
     if ((wanted == Versioning.ENABLED) != (now == Versioning.ENABLED)) {
@@ -218,7 +226,10 @@ public final class Buckets {
     request.status(200);
   }
 
-  /** Deletes an empty bucket. One that nobody created may have gone with its last object. */
+  /**
+   * Deletes an empty bucket. A missing bucket is no error here, because a bucket that was never
+   * created vanishes with its last object.
+   */
   public void delete(S3Request request, Target bucket) {
     request.notes().administers();
     Optional<BucketDirectory.Obstacle> obstacle =

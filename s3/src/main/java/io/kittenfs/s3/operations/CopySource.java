@@ -17,7 +17,8 @@ import java.util.Optional;
  */
 public record CopySource(Target object, Optional<VersionId> version) {
   /**
-   * Describes it, if it meets the conditions of the request, and names its version in the response.
+   * Describes the source if it meets the conditions of the request, and names its version in the
+   * response.
    */
   public ValueInfo describe(S3Request request, KeyOperations keys) {
     ValueInfo value =
@@ -33,12 +34,12 @@ public record CopySource(Target object, Optional<VersionId> version) {
     return value;
   }
 
-  /** The body of a copy, to which the caller adds all of it or a part. */
+  /** An empty body for the copy, to which the caller adds the whole source or a part. */
   public CopiedValues body(KeyOperations keys) {
     return new CopiedValues(keys).from(Versions.source(version));
   }
 
-  /** Stands for it in the fingerprint of a request. */
+  /** The text that identifies the source in the fingerprint of a request. */
   String text() {
     return object.text() + version.filter(id -> !id.isNull()).map(id -> "?" + id).orElse("");
   }

@@ -45,7 +45,7 @@ public final class Deletions {
 
   private static final int MAX_DELETED = 1_000;
 
-  /** With this, MinIO deletes everything below a key. */
+  /** The header with which MinIO deletes everything below a key. It is refused here. */
   private static final String FORCE = "x-minio-force-delete";
 
   private final ClusterKeys keys;
@@ -56,7 +56,7 @@ public final class Deletions {
   /**
    * An object to delete.
    *
-   * @param size the one that it must have
+   * @param size the size that it must have
    * @param modified the Last-Modified that it must have
    */
   private record Wanted(
@@ -79,7 +79,10 @@ public final class Deletions {
       return keys.head(key, ReadOptions.NONE.from(Versions.source(version)));
     }
 
-    /** Whether it has conditions that the owner of the key cannot check. */
+    /**
+     * Whether the deletion has conditions that the owner of the key cannot check, so that the
+     * object must be read first.
+     */
     boolean needsRead() {
       return size.isPresent() || modified.isPresent();
     }
@@ -93,7 +96,7 @@ public final class Deletions {
     this.scheduler = scheduler;
   }
 
-  /** DELETE. */
+  /** Answers DeleteObject. */
   public void delete(S3Request request, Target target) {
     if (request.header(FORCE).filter("true"::equalsIgnoreCase).isPresent()) {
       throw S3Error.notImplemented(FORCE + ". Delete the objects one by one");
@@ -116,13 +119,19 @@ public final class Deletions {
     request.status(204);
   }
 
-  /** Some programs always ask for that. Without locks it changes nothing. */
+  /**
+   * Whether a deletion bypasses governance. Some programs always ask for the bypass, so it is
+   * ignored in a bucket without locks.
+   */
   private boolean bypasses(S3Request request, Target target) {
     return control.rules().ofBucket(target.bucket()).lock().enabled()
         && LockFields.bypassesGovernance(request);
   }
 
-  /** A list may name several versions of one key. Removing one by its id can be repeated anyway. */
+  /**
+   * The options of a deletion. The removal of a version by its id gets no idempotency key: one
+   * request may name several versions of a key, and such a removal is safe to repeat anyway.
+   */
   private static ChangeOptions change(
       S3Request request, Optional<VersionId> version, RequestHeaders conditions) {
     Optional<IdempotencyKey> once =
@@ -201,7 +210,10 @@ public final class Deletions {
     slow.end(answer);
   }
 
-  /** An element of the list, on its way. After a refusal, its further steps are skipped. */
+  /**
+   * The progress of one object in a DeleteObjects request. After a refusal, its further steps are
+   * skipped.
+   */
   private static final class Listed {
 
     private final Target named;

@@ -80,7 +80,8 @@ public final class Descriptions {
     if (!isPrivate) {
       String message =
           "The only ACL is private. Give access with a token, a signed URL or a bucket policy.";
-      // Applications catch the code of the server for which they were set up.
+      // The error code is that of MinIO or of AWS, because applications catch the code of the
+      // server for which they were set up.
       throw settings.likeMinio()
           ? new S3Error(501, "NotImplemented", message)
           : new S3Error(400, "AccessControlListNotSupported", message);

@@ -54,7 +54,7 @@ public final class Downloads {
     if (isHeadOfRange(request)) {
       return NonBlockingRoute.NEEDS_THREAD;
     }
-    // Reads without an id of their own are alike, which lets the owner answer them faster.
+    // Forwarded reads without a request id are identical, which lets the owner answer them faster.
     ClusterKeys cluster =
         request.header(RequestId.HEADER).isPresent() ? keys.forRequest(request.requestId()) : keys;
     ToClient client = new ToClient(exchange, request, target);
@@ -131,7 +131,10 @@ public final class Downloads {
     }
   }
 
-  /** Readers of a public folder must not learn what was deleted. */
+  /**
+   * Whether the response may reveal a delete marker. Readers of a public folder must not learn what
+   * was deleted.
+   */
   private boolean showsMarkers(S3Request request, Target target) {
     return buckets.hasVersions(target)
         && request

@@ -17,14 +17,17 @@ import java.util.Optional;
  * statement that all disks have it. Safe for use by many threads.
  */
 public record Encryption(ClusterKeys keys) {
-  /** The header field that asks for it, and confirms it. */
+  /** The header field with which a request asks for encryption, and a response confirms it. */
   public static final String HEADER = "x-amz-server-side-encryption";
 
   private static final String ALGORITHM = "AES256";
   private static final String ROOT = "ServerSideEncryptionConfiguration";
   private static final String DEFAULT = "ApplyServerSideEncryptionByDefault";
 
-  /** Refuses a request for any other, and confirms this one in the response. */
+  /**
+   * Refuses a request for encryption that the disks do not provide. If they are encrypted, confirms
+   * AES256 in the response.
+   */
   public void admit(S3Request request, Optional<String> asked) {
     asked.ifPresent(this::require);
     if (keys.areDisksEncrypted()) {
@@ -32,7 +35,10 @@ public record Encryption(ClusterKeys keys) {
     }
   }
 
-  /** The same for the fields of a request. */
+  /**
+   * Checks the encryption that the header fields of a request ask for, and confirms it in the
+   * response.
+   */
   public void admit(S3Request request) {
     admit(request, request.fields().nonEmpty(HEADER));
   }
@@ -49,7 +55,10 @@ public record Encryption(ClusterKeys keys) {
     }
   }
 
-  /** Reads the setting of a bucket, or accepts the one that all have. */
+  /**
+   * Reads the encryption setting of a bucket, or accepts a PUT of the fixed setting that all
+   * buckets have.
+   */
   public void ofBucket(S3Request request, Target bucket) throws IOException {
     if (request.method().equals("GET")) {
       if (!keys.areDisksEncrypted()) {

@@ -11,14 +11,14 @@ import java.io.IOException;
 import java.util.Map;
 
 /**
- * The settings of a bucket that are always as in a new bucket of AWS. A request may read one, or
- * ask for what it is already.
+ * The settings of a bucket that always have the defaults of a new bucket at AWS. A request may read
+ * such a setting, or set it to the value that it already has.
  */
 public final class FixedSettings {
   /** The document of a setting, with the texts of its elements. */
   private record Document(String root, Map<String, String> elements) {}
 
-  /** By parameter. */
+  /** The documents of the settings, by query parameter. */
   private static final Map<String, Document> DOCUMENTS =
       Map.of(
           "accelerate", new Document("AccelerateConfiguration", Map.of()),
@@ -26,7 +26,10 @@ public final class FixedSettings {
           "requestPayment",
               new Document("RequestPaymentConfiguration", Map.of("Payer", "BucketOwner")));
 
-  /** A bucket has none of these, so they can be deleted. With the refusal of a read. */
+  /**
+   * The settings that no bucket has, each with the error code for reading it. Deleting them
+   * succeeds.
+   */
   private static final Map<String, String> ABSENT =
       Map.of(
           "encryption",

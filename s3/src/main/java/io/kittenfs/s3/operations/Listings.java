@@ -51,7 +51,7 @@ public final class Listings {
     return answer.begin("Owner").add("ID", OWNER).add("DisplayName", OWNER).end("Owner");
   }
 
-  /** Lists the objects of a bucket, by either version of the request. */
+  /** Answers ListObjects and ListObjectsV2. */
   public void objects(S3Request request, Target bucket) throws IOException {
     Parameters parameters = request.parameters();
     boolean isSecond = parameters.text("list-type").equals("2");
@@ -173,7 +173,7 @@ public final class Listings {
 
   static void addMetadata(Xml answer, ValueInfo value, boolean showsTags) {
     answer.begin("UserMetadata");
-    // Other names cannot be those of elements.
+    // Names that are not valid for XML elements are left out.
     Maps.filterKeys(userMetadata(value.fields().values()), name -> name.matches("[\\w.-]+"))
         .forEach(answer::add);
     answer.end("UserMetadata");

@@ -18,12 +18,12 @@ import java.util.function.BiConsumer;
 
 /** Translates the lock of an object between S3's fields and the cluster. */
 final class LockFields {
-  /** By their names in S3. */
+  /** The modes of a lock, by their names in S3. */
   static final ImmutableBiMap<String, ObjectLock.Mode> MODES =
       ImmutableBiMap.of(
           "GOVERNANCE", ObjectLock.Mode.GOVERNANCE, "COMPLIANCE", ObjectLock.Mode.COMPLIANCE);
 
-  /** Likewise, whether a legal hold is on. */
+  /** Whether a legal hold is on, by the name of its status in S3. */
   static final ImmutableBiMap<String, Boolean> HOLDS = ImmutableBiMap.of("ON", true, "OFF", false);
 
   private static final String MODE = "x-amz-object-lock-mode";
@@ -32,7 +32,10 @@ final class LockFields {
   private static final DateTimeFormatter DATE =
       new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
 
-  /** Any later date is beyond every limit, and must not overflow a number. */
+  /**
+   * Later dates are reduced to this one, which is beyond every limit, so that they cannot overflow
+   * a number.
+   */
   private static final Instant LAST = Instant.parse("9999-01-01T00:00:00Z");
 
   private LockFields() {}
@@ -84,7 +87,10 @@ final class LockFields {
     lock.legalHold().ifPresent(isOn -> header.accept(HOLD, HOLDS.inverse().get(isOn)));
   }
 
-  /** Whether a request asks to bypass governance, and may. Then the log of the node names it. */
+  /**
+   * Whether a request asks to bypass governance and is allowed to. If so, the node logs the request
+   * as an administrative one.
+   */
   static boolean bypassesGovernance(S3Request request) {
     boolean bypasses =
         request

@@ -46,7 +46,7 @@ import java.util.stream.Collectors;
 
 /**
  * Translates header fields between S3 and the cluster. Clients take an ETag without a hyphen for
- * the MD5 of the value. If that is not known, the ETag is that of the cluster with {@code -1} at
+ * the MD5 of the value. If the MD5 is not known, the ETag is that of the cluster with {@code -1} at
  * its end.
  */
 public final class ObjectFields {
@@ -56,13 +56,13 @@ public final class ObjectFields {
   private static final PercentEscaper ESCAPER = new PercentEscaper("-._~/:@ ", false);
   private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9!#$%&'*+.^_`|~-]+");
 
-  /** Leaves room for the MD5. */
+  /** The most bytes of stored fields, less 32 for the MD5 that the store adds. */
   private static final int MAX_FIELD_BYTES = RepresentationFields.MAX_TOTAL_BYTES - 32;
 
   /** Fields with entity tags. */
   private static final Set<String> WITH_TAGS = Set.of("If-Match", "If-None-Match", "If-Range");
 
-  /** Fields that a URL can change for its answer. */
+  /** The response headers that a URL can override with the parameters {@code response-…}. */
   private static final List<String> REPLACEABLE =
       List.of(
           "Content-Type",
@@ -94,7 +94,7 @@ public final class ObjectFields {
    * The ETag of a value for S3.
    *
    * @param md5 in hex, or null
-   * @param etag that of the cluster, or null
+   * @param etag the ETag in the cluster, or null
    */
   public static String etag(String md5, String etag) {
     if (md5 != null) {
@@ -119,12 +119,18 @@ public final class ObjectFields {
     return etag(value.md5().orElse(null), value.etag());
   }
 
-  /** Whether the ETag of a value has a hyphen, so that clients ask for its parts. */
+  /**
+   * Whether a value is shown as a multipart object with one part. Its ETag has a hyphen, so clients
+   * ask for its parts.
+   */
   static boolean isOnePart(ValueInfo value) {
     return value.fields().md5().isEmpty();
   }
 
-  /** The ETags of the cluster in a condition of S3; clients may leave out the quotes. */
+  /**
+   * Converts the ETags in a condition of S3 to those of the cluster. Clients may leave out the
+   * quotes.
+   */
   private static String ofCluster(String etags) {
     return Splitter.on(',')
         .trimResults()
@@ -136,7 +142,8 @@ public final class ObjectFields {
 
   /**
    * The header fields of a request, with the cluster's ETags in its conditions. An empty condition
-   * is none, except for If-Match: an ETag that a client has lost must not let it change any object.
+   * is ignored, except for If-Match: a client that has lost its ETag must not change the object
+   * unconditionally.
    */
   static RequestHeaders conditions(RequestHeaders request) {
     return conditions(request, name -> !name.equals("If-Match"));
@@ -171,10 +178,11 @@ public final class ObjectFields {
         request.signer().author());
   }
 
-  /** The same for a copy. */
+  /** The condition and the idempotency key of a request that copies an object. */
   static ChangeOptions ofCopy(S3Request request, CopySource source) {
     Map<String, String> stored = storedFields(request);
-    // These two are part of the fingerprint in all releases.
+    // The MD5 marker and Kitten-Body stay in the fingerprint, so that all releases compute the same
+    // one.
     stored.put(RepresentationFields.MD5, "wanted");
     List<Object> fields = new ArrayList<>(stored.entrySet());
     fields.add("Kitten-Body=raw");
@@ -228,12 +236,18 @@ public final class ObjectFields {
     return fields;
   }
 
-  /** By this the owner of the key recognises a repeated request: SDKs send it with each attempt. */
+  /**
+   * The idempotency key, by which the owner recognises a repeated request. SDKs send the same
+   * invocation id with each attempt.
+   */
   static Optional<IdempotencyKey> idempotencyKey(S3Request request) {
     return IdempotencyKey.parse(request.headers("amz-sdk-invocation-id"));
   }
 
-  /** Chunks are a matter of the transfer. */
+  /**
+   * Removes {@code aws-chunked} from a Content-Encoding, since it describes the transfer and not
+   * the value.
+   */
   private static String withoutChunks(String encodings) {
     return Splitter.on(',')
         .trimResults()
@@ -303,7 +317,7 @@ public final class ObjectFields {
     writeMetadata(value.fields().values(), header);
   }
 
-  /** The same for its fields. */
+  /** Passes on the headers {@code x-amz-meta-…} that are stored in these fields. */
   static void writeMetadata(Map<String, String> fields, BiConsumer<String, String> header) {
     String metadata = fields.get(RepresentationFields.METADATA);
     if (metadata != null) {
@@ -311,7 +325,7 @@ public final class ObjectFields {
     }
   }
 
-  /** Answers a client that has the value. */
+  /** Answers with 304 a client that already has the value. */
   static void answerNotModified(S3Request request, Validators value, S3Settings settings) {
     request.status(304);
     ValueHeaders.write(value, untranslated(request));
@@ -321,7 +335,8 @@ public final class ObjectFields {
   private static void translate(
       S3Request request, Validators value, Parameters parameters, S3Settings settings) {
     request.header("ETag", etag(value));
-    // Without the field, browsers guess a lifetime and show replaced values. MinIO sends none.
+    // Without Cache-Control, browsers guess a lifetime and show replaced values. MinIO sends no
+    // default, so neither does MinIO mode.
     value
         .cacheControl()
         .or(
@@ -360,20 +375,23 @@ public final class ObjectFields {
     return parameters.get("response-" + field.toLowerCase(Locale.ROOT));
   }
 
-  /** Fields of other clients that are not part of S3 are left out. */
+  /**
+   * Passes on one stored pair of metadata as a header. A pair that is not valid in S3, as clients
+   * of {@code /kv} may store, is left out.
+   */
   private static void describe(String field, BiConsumer<String, String> header) {
     int equals = field.indexOf('=');
     try {
       String name = PercentDecoding.decode(field.substring(0, Math.max(0, equals)), "metadata");
       String value = PercentDecoding.decode(field.substring(equals + 1), "metadata");
       if (isHeader(name, value)) {
-        // Earlier releases have stored the metadata of URLs as text.
+        // Earlier releases stored metadata from URLs as text, not as bytes.
         header.accept(
             META + name,
             value.chars().anyMatch(it -> it > 0xff) ? RequestFields.asBytes(value) : value);
       }
     } catch (KittenException e) {
-      // Not from an S3 client.
+      // The pair is malformed, so it is not from an S3 client and is left out.
     }
   }
 }

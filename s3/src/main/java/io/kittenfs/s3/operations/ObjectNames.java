@@ -25,7 +25,7 @@ import java.util.function.Function;
  * them.
  */
 public record ObjectNames(ClusterKeys keys, S3Settings settings) {
-  /** It would be from 1970. */
+  /** Stands for an unknown id of MinIO. No version has this id, which would date from 1970. */
   private static final VersionId NO_VERSION = new VersionId(1);
 
   /** Whether {@link #resolve} has to ask the cluster. */
@@ -33,14 +33,17 @@ public record ObjectNames(ClusterKeys keys, S3Settings settings) {
     return settings.likeMinio() && target.object().startsWith("/");
   }
 
-  /** An object that is stored with such slashes keeps its name. Check permissions on the result. */
+  /**
+   * Drops the leading slashes of a key in MinIO mode, unless an object is stored with them. Check
+   * permissions on the result.
+   */
   public Target resolve(Target target) {
     return resolve(target, keys::head);
   }
 
   /**
-   * The same for the source of a copy. Any of its characters may be percent-encoded, also the slash
-   * before the bucket. AWS reads a plus as a space, and MinIO as a plus.
+   * Parses and resolves the source of a copy. Any of its characters may be percent-encoded, even
+   * the slash before the bucket. AWS reads a plus as a space, and MinIO as a plus.
    */
   CopySource source(String field) {
     List<String> parts =
@@ -57,7 +60,8 @@ public record ObjectNames(ClusterKeys keys, S3Settings settings) {
   }
 
   /**
-   * Reads the id of a version of an object. One that it had in MinIO costs a list of its versions.
+   * Parses the id of a version of an object. An id that the version had in MinIO is looked up by
+   * listing the object's versions.
    */
   public Optional<VersionId> version(Target object, String id) {
     if (!isOfMinio(id)) {

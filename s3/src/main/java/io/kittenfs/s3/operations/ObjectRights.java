@@ -17,9 +17,9 @@ import io.kittenfs.s3.protocol.Target;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks what a signer, or else anybody, may do to one object. Thread-safe. */
+/** Checks what a signer, or the public, may do to one object. Thread-safe. */
 public record ObjectRights(AccessControl control, S3Settings settings) {
-  /** Whether the policy of its bucket lets anybody do this. */
+  /** Whether the bucket policy lets anybody run this action on the object. */
   public boolean isPublic(Action action, Target object) {
     PublicPrefixes open = control.rules().ofBucket(object.bucket()).open();
     List<String> prefixes =
@@ -42,7 +42,9 @@ public record ObjectRights(AccessControl control, S3Settings settings) {
     }
   }
 
-  /** Also checks the action for old versions, if the id may be that of one. */
+  /**
+   * Checks an action, and also the matching action for versions if the id may name an old version.
+   */
   public void require(Signer signer, Action action, Target object, String versionId) {
     require(signer, action, object);
     if (mayBeOld(object, versionId) && (action == Action.DELETE_OBJECT || action.verb().reads())) {
@@ -87,7 +89,8 @@ public record ObjectRights(AccessControl control, S3Settings settings) {
   }
 
   /**
-   * Whether an id, which is empty text for none, may name an old version by this node's setting.
+   * Whether an id may name an old version, judged by this node's versioning setting. Empty text
+   * means no id.
    */
   public boolean mayBeOld(Target object, String id) {
     return !id.isEmpty()

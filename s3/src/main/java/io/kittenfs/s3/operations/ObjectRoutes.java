@@ -101,7 +101,7 @@ public final class ObjectRoutes {
     put(request, target, EventType.PUT);
   }
 
-  /** The same with another type of event. */
+  /** Stores the body of a PUT, and reports it as the given type of event. */
   public void put(S3Request request, Target target, EventType event) throws IOException {
     Key key = target.key();
     PutOptions options = options(request, event);
@@ -112,7 +112,7 @@ public final class ObjectRoutes {
     announceExpiry(request, key);
   }
 
-  /** Says when an object expires that is stored now. */
+  /** Sets {@code x-amz-expiration} for an object that is stored now. */
   public void announceExpiry(S3Request request, Key key) {
     new Expirations(control).announce(request, key, clock.instant());
   }
@@ -142,7 +142,9 @@ public final class ObjectRoutes {
     return source;
   }
 
-  /** PUT with a source: the value does not pass the client. */
+  /**
+   * Answers CopyObject. The value is copied inside the cluster, without passing through the client.
+   */
   public void copy(S3Request request, Target target) throws IOException {
     CopySource source = source(request);
     announceExpiry(request, target.key());
@@ -157,7 +159,10 @@ public final class ObjectRoutes {
     }
   }
 
-  /** The refusal of a copy, which names its source if that is missing, or its bucket. */
+  /**
+   * The error for a failed copy. If the source or its bucket is missing, the error names the
+   * source.
+   */
   public S3Error refusalOfCopy(S3Request request, RuntimeException failure, CopySource from) {
     Target source = from.object();
     S3Error refusal = S3Error.ofEither(failure);
@@ -181,7 +186,7 @@ public final class ObjectRoutes {
     try {
       ValueInfo value = source.describe(request, cluster);
       PutOptions fields = fieldsOfCopy(request, value.fields());
-      // An upload that arrives during a copy onto itself stays.
+      // A copy of an object onto itself must not overwrite an upload that arrives meanwhile.
       boolean needsGuard =
           source.object().key().equals(target.key())
               && change.condition() instanceof Precondition.None
@@ -195,7 +200,10 @@ public final class ObjectRoutes {
     }
   }
 
-  /** Asks the owner of the key, which may have versions before this node knows of the setting. */
+  /**
+   * Whether the source of a copy is the present value of its key. Asks the owner of the key, which
+   * may have versions before this node knows that versioning is on.
+   */
   private boolean meansPresentValue(CopySource source, ValueInfo value, ClusterKeys cluster) {
     return source.version().isEmpty()
         || (!buckets.hasVersions(source.object())

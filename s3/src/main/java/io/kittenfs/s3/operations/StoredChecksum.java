@@ -25,10 +25,15 @@ public record StoredChecksum(String algorithm, String text) {
   private static final String SHA256 = "sha256";
   private static final Pattern STORED = Pattern.compile("([a-z0-9]+)=([A-Za-z0-9+/=]+(-[0-9]+)?)");
 
-  /** For the longest checksum with its name, and for the MD5 that the store adds. */
+  /**
+   * The bytes needed for the longest checksum with its name, and for the MD5 that the store adds.
+   */
   private static final int ROOM_BYTES = 101 + 32;
 
-  /** That of an object; empty also if a client of {@code /kv} has stored something else there. */
+  /**
+   * The checksum in the fields of an object; empty if there is none, or if a client of {@code /kv}
+   * has stored something else in that field.
+   */
   public static Optional<StoredChecksum> of(RepresentationFields fields) {
     return Optional.ofNullable(fields.values().get(FIELD))
         .map(STORED::matcher)
@@ -36,7 +41,10 @@ public record StoredChecksum(String algorithm, String text) {
         .map(found -> new StoredChecksum(found.group(1), found.group(2)));
   }
 
-  /** That one, and the SHA-256 that every value has unless it would take its place. */
+  /**
+   * The stored checksum and the value's own SHA-256. A stored SHA-256 takes the place of the
+   * value's own.
+   */
   static List<StoredChecksum> allOf(ValueInfo value) {
     Map<String, StoredChecksum> all = new TreeMap<>();
     value.digest().ifPresent(digest -> all.put(SHA256, new StoredChecksum(SHA256, base64(digest))));
@@ -45,8 +53,9 @@ public record StoredChecksum(String algorithm, String text) {
   }
 
   /**
-   * Adds the checksum of an upload in one request. If it follows a body that is still to be read,
-   * the owner of the key computes it, since the fields go there first.
+   * Adds the checksum of an upload in one request. If the checksum is in a trailer that is still
+   * unread, only its algorithm is added and the owner of the key computes it, because the fields
+   * are sent before the body.
    */
   static RepresentationFields addTo(RepresentationFields fields, CheckedBody body) {
     return body.algorithms().stream()
@@ -68,7 +77,10 @@ public record StoredChecksum(String algorithm, String text) {
     answer.add("Checksum" + Ascii.toUpperCase(algorithm), text);
   }
 
-  /** SDKs add checksums unasked, so one must not make an upload fail. */
+  /**
+   * Adds the checksum only if it fits. SDKs send checksums unasked, so a checksum must not make an
+   * upload fail.
+   */
   private static RepresentationFields ifThereIsRoom(RepresentationFields fields, String field) {
     return fields.size() + ROOM_BYTES > RepresentationFields.MAX_TOTAL_BYTES
         ? fields

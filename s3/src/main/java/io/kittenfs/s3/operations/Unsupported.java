@@ -29,15 +29,21 @@ public final class Unsupported {
           "select",
           "torrent");
 
-  /** These choose some operations, and other reads ignore them. */
+  /** Parameters that select some operations, and that all other reads ignore. */
   private static final Set<String> IGNORED_BY_READS =
       Set.of("attributes", "delete", "location", "uploadId", "uploads", "versioning", "versions");
 
-  /** The same only for a bucket: a link to an object may have them for its own purposes. */
+  /**
+   * Parameters that ask for unsupported operations only on a bucket. A link to an object may use
+   * these names for its own purposes.
+   */
   private static final Set<String> UNKNOWN_OF_BUCKETS =
       Set.of("abac", "default-storage-class", "metadataConfiguration", "metadataTable", "session");
 
-  /** How the names of header fields begin that a client relies on. */
+  /**
+   * The prefixes of header fields that ask for an unsupported feature on which the client would
+   * rely.
+   */
   private static final List<String> DEMANDS =
       List.of(
           Encryption.HEADER + "-",
@@ -48,7 +54,7 @@ public final class Unsupported {
           "x-minio-extract",
           "x-minio-fanout-list");
 
-  /** This asks for no encryption by itself. */
+  /** A header that is accepted despite its prefix, because by itself it asks for no encryption. */
   private static final String BUCKET_KEY = "x-amz-server-side-encryption-bucket-key-enabled";
 
   /** The parameters that a request may have if it changes something. */
@@ -58,7 +64,8 @@ public final class Unsupported {
   private Unsupported() {}
 
   /**
-   * Whether a parameter that is not the one of a request's operation asks for something more.
+   * Whether an extra parameter asks for another operation or feature, so that the request must be
+   * refused.
    *
    * @param ofOperations the parameters of all supported operations
    */

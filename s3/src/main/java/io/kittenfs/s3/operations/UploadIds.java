@@ -17,7 +17,10 @@ public final class UploadIds {
   private static final int BYTES = 16;
   private static final int RANDOM_DIGITS = 20;
 
-  /** Follows the random digits if the rest stands for a token. */
+  /**
+   * A fixed marker after the random digits. It shows that the remaining digits are a hash of the
+   * token.
+   */
   private static final String HAS_OWNER = "70ce40";
 
   private UploadIds() {}

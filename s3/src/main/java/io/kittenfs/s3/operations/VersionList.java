@@ -83,7 +83,8 @@ public record VersionList(ClusterKeys keys, AccessControl control) {
         .add("VersionIdMarker", parameters.text("version-id-marker"));
     if (items.size() > limit) {
       Item last = page.get(limit - 1);
-      // Clients delete the version null between two pages, so its place must be in the marker.
+      // Clients delete the version null between two pages, so the marker must hold its position and
+      // not the id null.
       boolean goesOn = last.name().equals(items.get(limit).name());
       answer
           .add("NextKeyMarker", name.apply(last.name()))
@@ -105,8 +106,8 @@ public record VersionList(ClusterKeys keys, AccessControl control) {
       boolean showsTags) {
     ListingEntry value = entry.value();
     String element = value == null ? "DeleteMarker" : "Version";
-    // Clients choose the version of a time by this. A restored one keeps the earlier time of its
-    // value.
+    // Clients use LastModified to find the version that was current at a time. A restored value
+    // keeps its earlier time, so the time of the entry is sent, except for the version null.
     Instant stored = value != null && entry.nullVersion() ? value.modifiedAt() : entry.storedAt();
     answer.begin(element).add("Key", name).add("LastModified", stored);
     if (value != null) {

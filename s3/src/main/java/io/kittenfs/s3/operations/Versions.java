@@ -10,7 +10,7 @@ import io.kittenfs.s3.protocol.S3Request;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads the ids of versions in requests, and writes those in responses. */
+/** Reads the ids of versions from requests, and writes them in responses. */
 public final class Versions {
   static final String ID = "x-amz-version-id";
   public static final String PARAMETER = "versionId";
@@ -30,7 +30,7 @@ public final class Versions {
     }
   }
 
-  /** Empty for empty text. */
+  /** Parses the id of a version; empty for empty text. */
   static Optional<VersionId> parse(String text) {
     return text.isEmpty()
         ? Optional.empty()
@@ -45,8 +45,8 @@ public final class Versions {
   }
 
   /**
-   * Names the version that a request has stored or removed, unless the head of its response is
-   * gone.
+   * Names the version that a request has stored or removed, unless the headers of the response have
+   * been sent.
    */
   public static void announce(S3Request request, Optional<VersionTag> version) {
     if (!request.committed()) {
@@ -54,7 +54,10 @@ public final class Versions {
     }
   }
 
-  /** The same for one that was read. The version null is named only where there may be others. */
+  /**
+   * Names the version that a request has read. The version null is named only if the bucket may
+   * have other versions.
+   */
   static void announce(S3Request request, ValueInfo value, boolean hasVersions) {
     announce(
         request,

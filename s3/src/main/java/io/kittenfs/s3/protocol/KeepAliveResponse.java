@@ -85,7 +85,7 @@ public final class KeepAliveResponse {
     }
   }
 
-  /** Ends the answer with a refusal if it has begun; otherwise throws it. */
+  /** Ends the response with an error document if it has begun; otherwise throws the error. */
   public void refuse(S3Error error) throws IOException {
     if (!hasBegun) {
       throw error;

@@ -24,7 +24,7 @@ public record Parameters(Map<String, String> values) {
   /** AWS ignores such parameters, with which clients mark requests for its log. */
   private static final String CUSTOM_PREFIX = "x-";
 
-  /** Those of a signature of version 2. */
+  /** The parameters of a signature of version 2, which do not affect the operation. */
   private static final Set<String> WITHOUT_EFFECT = Set.of(V2_ACCESS_KEY, V2_SIGNATURE, V2_EXPIRES);
 
   public static Parameters of(Exchange exchange) {
@@ -70,7 +70,7 @@ public record Parameters(Map<String, String> values) {
     return Optional.ofNullable(values.get(name));
   }
 
-  /** A parameter whose empty value means the same as none. */
+  /** The value of a parameter, or empty text if it is missing. */
   public String text(String name) {
     return values.getOrDefault(name, "");
   }

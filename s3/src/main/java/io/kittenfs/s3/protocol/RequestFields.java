@@ -14,12 +14,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The fields of a request, wherever they have travelled: as headers, or as parameters of a signed
- * URL. Those of a form have become headers before. Names have any case, and each character of a
- * value is a byte.
+ * The fields of a request, whether they were sent as headers or as parameters of a signed URL. The
+ * fields of a form are converted to headers beforehand. Names are case-insensitive, and each
+ * character of a value stands for one byte.
  */
 public final class RequestFields implements RequestHeaders {
-  /** Beside those that begin with {@code x-amz-}. */
+  /** The fields that a URL may carry, besides those that begin with {@code x-amz-}. */
   private static final Set<String> IN_URLS =
       Set.of(
           "content-type",
@@ -33,7 +33,7 @@ public final class RequestFields implements RequestHeaders {
   private final Exchange exchange;
   private final Map<String, String> inUrl = new HashMap<>();
 
-  /** Null until it is needed. */
+  /** The cached result of {@link #names()}; null until it is needed. */
   private Set<String> names;
 
   RequestFields(Exchange exchange, Parameters parameters) {
@@ -50,7 +50,8 @@ public final class RequestFields implements RequestHeaders {
         && parameters.isSignedWithV2(exchange)) {
       // Version 2 signs the header, and not the parameter.
       inUrl.remove("content-type");
-      // This is the end of its signature.
+      // In version 2, the parameter Expires is the expiry of the signature, not a field of the
+      // object.
       inUrl.remove("expires");
     }
   }
@@ -59,13 +60,16 @@ public final class RequestFields implements RequestHeaders {
     return Parameters.isOfAws(name) || IN_URLS.contains(Ascii.toLowerCase(name));
   }
 
-  /** The URL wins, since it is signed and a header may not be. */
+  /** A value in the URL takes precedence, since the URL is signed and a header may not be. */
   @Override
   public List<String> headers(String name) {
     return inUrl(name).map(List::of).orElseGet(() -> exchange.headers(name));
   }
 
-  /** A value that asks for something: clients send an empty one for a setting that is not set. */
+  /**
+   * The first value of a field that is not blank. Clients send an empty value for a setting that is
+   * not set.
+   */
   public Optional<String> nonEmpty(String name) {
     return inUrl(name)
         .filter(value -> !value.isBlank())
@@ -94,7 +98,7 @@ public final class RequestFields implements RequestHeaders {
     return names;
   }
 
-  /** A value that is text in UTF-8. */
+  /** The value of a field, decoded as UTF-8 if it is valid UTF-8. */
   public Optional<String> text(String name) {
     return header(name)
         .map(
@@ -104,7 +108,7 @@ public final class RequestFields implements RequestHeaders {
             });
   }
 
-  /** Text as the value of a header. */
+  /** Encodes text for a header: one character for each byte of its UTF-8. */
   public static String asBytes(String text) {
     return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
   }

@@ -24,7 +24,7 @@ public final class S3Error extends RuntimeException {
   private final int status;
   private final String code;
 
-  /** What the request names; empty text if that is unknown. */
+  /** The bucket that the request names; empty text if it is unknown. */
   private String bucket = "";
 
   private String key = "";
@@ -51,17 +51,17 @@ public final class S3Error extends RuntimeException {
     return new S3Error(400, "InvalidArgument", message);
   }
 
-  /** For what other servers have and this one does not. */
+  /** The error for a feature of S3 that KittenFS lacks. */
   public static S3Error notImplemented(String what) {
     return new S3Error(501, "NotImplemented", "KittenFS does not support " + what + ".");
   }
 
-  /** The refusal in an S3Error or a KittenException. */
+  /** Converts an exception that is either an S3Error or a KittenException. */
   public static S3Error ofEither(RuntimeException refusal) {
     return refusal instanceof S3Error own ? own : of((KittenException) refusal);
   }
 
-  /** The refusal of a route of KittenFS. */
+  /** Translates an error of KittenFS to the status and code of S3. */
   public static S3Error of(KittenException refusal) {
     if (refusal instanceof PreconditionFailedException failed && failed.currentEtag().isEmpty()) {
       return noSuchKey();
@@ -124,7 +124,7 @@ public final class S3Error extends RuntimeException {
         .write(exchange, status);
   }
 
-  /** The same as the result of a {@link NonBlockingRoute}. */
+  /** As {@link #answer}, but returns the result that a {@link NonBlockingRoute} needs. */
   public CompletableFuture<Boolean> answerNow(Exchange exchange) {
     try {
       answer(exchange);

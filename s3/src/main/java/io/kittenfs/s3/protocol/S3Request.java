@@ -34,7 +34,7 @@ public final class S3Request extends ForwardingExchange {
     return fields;
   }
 
-  /** {@link Signer#NOBODY} until its signature is checked. */
+  /** The signer of this request; {@link Signer#NOBODY} until the signature is checked. */
   public Signer signer() {
     return signer;
   }
@@ -43,12 +43,12 @@ public final class S3Request extends ForwardingExchange {
     signer = checked;
   }
 
-  /** Whether its method may change something. */
+  /** Whether the method of this request may change something. */
   public boolean isChange() {
     return !method().equals("GET") && !method().equals("HEAD");
   }
 
-  /** The version that it names by an id of MinIO, once that is looked up. */
+  /** The version that the request names by an id from MinIO, once that id has been looked up. */
   public Optional<VersionId> importedVersion() {
     return importedVersion;
   }

@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param token empty in a cluster without a secret, where every signature is accepted
  * @param key signs with the key of the day
  * @param scope date and scope of the signature, two lines
- * @param signature that of the request, in hex
+ * @param signature the signature of the request, in hex
  */
 public record Signer(
     Optional<AccessToken> token, HashFunction key, String scope, String signature) {
@@ -72,7 +72,10 @@ public record Signer(
     return new String(sent.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8).strip();
   }
 
-  /** Whether two signatures are the same. Takes the same time however much of them is. */
+  /**
+   * Whether two signatures are equal. The comparison takes constant time, so it does not reveal
+   * where they differ.
+   */
   public static boolean isSame(String one, String other) {
     return MessageDigest.isEqual(
         one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
@@ -81,7 +84,7 @@ public record Signer(
   /**
    * The signature of a chunk of a body.
    *
-   * @param before that of the chunk before, or of the request
+   * @param before the signature of the previous chunk, or of the request
    * @param sha256 of the chunk, in hex
    */
   public String ofChunk(String before, String sha256) {
@@ -92,7 +95,7 @@ public record Signer(
   /**
    * The signature of the fields after the last chunk.
    *
-   * @param before that of the last chunk
+   * @param before the signature of the last chunk
    * @param sha256 of the fields, in hex
    */
   public String ofTrailers(String before, String sha256) {
@@ -103,17 +106,20 @@ public record Signer(
     return token.isPresent();
   }
 
-  /** What the history of a key calls it. */
+  /** The name under which the history of a key records this signer. */
   public String author() {
     return token.map(it -> new RequestNotes.Sender(it.id(), it.name()).author()).orElse("");
   }
 
-  /** Whether its policy denies an action, which even a public folder does not allow it then. */
+  /**
+   * Whether the signer's policy explicitly denies an action. A denial applies even in a public
+   * folder.
+   */
   public boolean isDenied(Action action, String start) {
     return token.filter(it -> it.grants().deny(action, start, action.isOfObject())).isPresent();
   }
 
-  /** Whether the values that its writes delete or replace must be held. */
+  /** Whether the values that this signer deletes or replaces must be held. */
   public boolean holds() {
     return token.filter(it -> !it.mayDestroy()).isPresent();
   }

@@ -19,12 +19,14 @@ public record Tags(SortedMap<String, String> values) {
   private static final int MAX_KEY_LENGTH = 128;
   private static final int MAX_VALUE_LENGTH = 256;
 
-  /** Those that come with an upload. */
+  /** The tags that come with an upload. */
   public static Tags of(S3Request request) {
     return ofQuery(request.fields().text(HEADER).orElse(""));
   }
 
-  /** Those of a value; none if a client of {@code /kv} has stored something else there. */
+  /**
+   * The tags of a value; none if a client of {@code /kv} has stored something else in that field.
+   */
   public static Tags of(ValueInfo value) {
     try {
       return ofQuery(value.fields().tags().orElse(""));
@@ -43,7 +45,7 @@ public record Tags(SortedMap<String, String> values) {
     return ofXml(document, MAX_TAGS);
   }
 
-  /** Those of a bucket, which may have more. */
+  /** Parses the tags of a bucket, which may have more tags than an object. */
   public static Tags ofBucket(byte[] document) {
     return ofXml(document, MAX_TAGS_OF_BUCKET);
   }
@@ -80,7 +82,7 @@ public record Tags(SortedMap<String, String> values) {
     }
   }
 
-  /** As they are stored; empty for none. */
+  /** The tags in their stored form, a query string; empty for none. */
   public String text() {
     return values.entrySet().stream()
         .map(

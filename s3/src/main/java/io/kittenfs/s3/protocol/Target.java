@@ -17,12 +17,17 @@ import java.util.Optional;
  * @param isInHost whether the request has the bucket in its host name
  */
 public record Target(String bucket, String object, boolean isInHost) {
-  /** For a request that makes sense only with its bucket in the host name. */
+  /**
+   * The advice in the error for a request that makes sense only with its bucket in the host name.
+   */
   public static final String USE_PATH_STYLE =
       "Use path style, or start the node with --s3-domain to have the bucket in the host name."
           + " Nothing was changed.";
 
-  /** For a key that is in no bucket. It is no valid name, so no request of S3 can have it. */
+  /**
+   * The bucket of a key that is in no bucket. This name is invalid, so no request of S3 can have
+   * it.
+   */
   private static final String NO_BUCKET = "-";
 
   /** What a target can name. */

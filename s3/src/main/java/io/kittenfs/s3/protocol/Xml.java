@@ -17,7 +17,10 @@ public final class Xml {
   private static final String NAMESPACE = "http://s3.amazonaws.com/doc/2006-03-01/";
   private static final String SCHEMA = "http://www.w3.org/2001/XMLSchema-instance";
 
-  /** Written as references: readers change line ends, and a replacement would name another key. */
+  /**
+   * Characters that are written as character references. Parsers would change literal line ends,
+   * and replacing a character would name another key.
+   */
   private static final CharMatcher UNPRINTABLE =
       CharMatcher.inRange('\0', '\037').or(CharMatcher.inRange((char) 0xfffe, (char) 0xffff));
 
@@ -92,7 +95,10 @@ public final class Xml {
     return end(element);
   }
 
-  /** An element that every parser can read; none for empty text. */
+  /**
+   * Adds an element with unprintable characters replaced, so that every parser can read it. Adds
+   * nothing for empty text.
+   */
   Xml addPrintable(String element, String value) {
     return value.isEmpty() ? this : add(element, UNPRINTABLE.replaceFrom(value, '?'));
   }

@@ -87,7 +87,9 @@ public final class XmlBody {
       return Boolean.parseBoolean(value);
     }
 
-    /** Whether it asks for nothing, as an extension does that is switched off. */
+    /**
+     * Whether this element asks for nothing: it and all its children are empty, false or Disabled.
+     */
     public boolean isOff() {
       return Set.of("", "false", "Disabled").contains(text.strip())
           && children.stream().allMatch(Element::isOff);

@@ -28,7 +28,10 @@ public final class BucketPolicy {
   private static final String LIST = "s3:ListBucket";
   private static final String LOCATE = "s3:GetBucketLocation";
 
-  /** Policies for public reading often name these, too. Versions and uploads stay private. */
+  /**
+   * Actions that are accepted but grant nothing. Policies for public reading often name them, but
+   * versions and uploads stay private.
+   */
   private static final List<String> WITHOUT_EFFECT =
       List.of(
           "s3:GetObjectVersion",
@@ -58,7 +61,8 @@ public final class BucketPolicy {
     List<String> listed =
         open.list().stream().map(prefix -> prefix.substring(bucket.length() + 1)).toList();
     List<Map<String, Object>> statements = new ArrayList<>();
-    if (!listed.isEmpty() || open.allowWrites()) { // mc knows a bucket for uploads by the last one.
+    if (!listed.isEmpty() || open.allowWrites()) {
+      // mc recognises a bucket that is open for uploads by ListBucketMultipartUploads.
       statements.add(
           statement(
               Stream.of(LOCATE, LIST, "s3:ListBucketMultipartUploads")
@@ -129,7 +133,8 @@ public final class BucketPolicy {
     statements.forEach(this::add);
     boolean writes = !put.isEmpty() || !delete.isEmpty();
     for (PolicyStatement statement : statements) {
-      // MinIO denies only to the public. AWS would deny to everybody.
+      // MinIO applies a Deny only to the public, and AWS to everybody. So a Deny is accepted only
+      // in MinIO mode, and only for writes that the policy does not allow anyway.
       if (!statement.allows()
           && (!likeMinio
               || writes
@@ -158,7 +163,10 @@ public final class BucketPolicy {
     }
   }
 
-  /** A star in an action that can only read stands for those that can be public here. */
+  /**
+   * The actions that a name in a statement stands for. A wildcard is accepted only in names for
+   * reading, and expands to the actions that can be public here.
+   */
   private Stream<Action> expand(String text, PolicyStatement statement) {
     if (WITHOUT_EFFECT.stream().anyMatch(text::equalsIgnoreCase)
         || (likeMinio && text.equalsIgnoreCase(ABORT))) {
@@ -203,9 +211,9 @@ public final class BucketPolicy {
               + bucket
               + (action.isOfObject() ? "/*" : ""));
     }
-    if (action
-        == Action.LIST_BUCKET) { // The list of a prefix shows all that a longer one would, so both
-      // operators mean the same.
+    if (action == Action.LIST_BUCKET) {
+      // A listing of a prefix shows all that a longer prefix would, so StringEquals and
+      // StringLike mean the same.
       list.addAll(
           statement.isConditional()
               ? statement.lists(bucket, Set.of(action)).stream().map(Grant::prefix).toList()

@@ -31,7 +31,10 @@ import java.util.TreeMap;
 
 /** Reads and changes the settings of a bucket. Safe for use by many threads. */
 public final class BucketRules {
-  /** AWS's default for transitions. There are none here, but Terraform waits to read it. */
+  /**
+   * The header with the minimum object size for transitions. KittenFS has no transitions, but
+   * Terraform waits until it reads AWS's default here.
+   */
   private static final String MINIMUM_SIZE = "x-amz-transition-default-minimum-object-size";
 
   private static final String DEFAULT_MINIMUM = "all_storage_classes_128K";

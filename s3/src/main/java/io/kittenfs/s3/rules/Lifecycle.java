@@ -15,7 +15,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The lifecycle configuration of a bucket. Reading one refuses what cannot be obeyed. Immutable.
+ * The lifecycle configuration of a bucket. Parsing refuses rules that KittenFS cannot apply.
+ * Immutable.
  */
 public record Lifecycle(List<Expiry> rules) {
   private static final String ROOT = "LifecycleConfiguration";
@@ -32,7 +33,10 @@ public record Lifecycle(List<Expiry> rules) {
           "Transition",
           "NoncurrentVersionTransition");
 
-  /** Within the longest time to live. */
+  /**
+   * The most days after which a rule may abort uploads. This must not exceed the longest time to
+   * live of a key.
+   */
   private static final int MAX_UPLOAD_DAYS = 36_500;
 
   /** What a rule can do, with the elements for it and for its days. */
@@ -49,7 +53,7 @@ public record Lifecycle(List<Expiry> rules) {
       this.days = days;
     }
 
-    /** Its days in a rule; 0 if the rule does not have it. */
+    /** The days of this action in a rule; 0 if the rule does not have the action. */
     int in(Element rule) {
       return rule.child(element).map(this::parse).orElse(0);
     }
@@ -75,7 +79,7 @@ public record Lifecycle(List<Expiry> rules) {
       return Integer.parseInt(text);
     }
 
-    /** Adds it with those of these elements that are set. */
+    /** Adds this action to a rule, with its days and one other element, each only if it is set. */
     void addTo(Xml rule, int count, String other, Optional<?> value) {
       if (count > 0 || value.isPresent()) {
         rule.begin(element);
@@ -185,7 +189,10 @@ public record Lifecycle(List<Expiry> rules) {
     return S3Error.notImplemented("lifecycle rules with " + what + ". Nothing was changed");
   }
 
-  /** A filter that is not understood must not become one for all objects. */
+  /**
+   * Refuses unknown children, because ignoring an unknown filter would apply the rule to all
+   * objects.
+   */
   private static void requireOnly(Element element, String... names) {
     if (!element.text().isBlank()) {
       throw XmlBody.malformed();

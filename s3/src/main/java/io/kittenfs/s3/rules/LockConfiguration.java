@@ -34,7 +34,8 @@ public final class LockConfiguration {
   /**
    * Reads the document.
    *
-   * @param before S3 cannot say that a rule renews, so one of days in compliance goes on doing so
+   * @param before the bucket's current rule. S3 cannot express that a rule renews, so the new rule
+   *     keeps renewing if it is in compliance mode and given in days
    */
   public static LockRule parse(byte[] document, LockRule before) {
     Element root = XmlBody.tree(document, ROOT);

@@ -8,7 +8,10 @@ import io.kittenfs.s3.protocol.S3Error;
 public final class MinioQuota {
   private MinioQuota() {}
 
-  /** Older clients call the size quota. For all, 0 is no limit. */
+  /**
+   * The quota in bytes. Older clients send the field {@code quota} instead of {@code size}. In
+   * both, 0 means no limit.
+   */
   public static long bytesIn(JsonNode document) {
     long bytes =
         document.path("size").asLong() != 0

@@ -70,7 +70,10 @@ public final class NotificationConfiguration {
     return parts;
   }
 
-  /** MinIO reads a star as a wildcard. At the open end of a filter, it changes nothing. */
+  /**
+   * Removes a star at the end of a prefix or the start of a suffix, where MinIO's wildcard changes
+   * nothing. Refuses any other star.
+   */
   public static String plain(String kind, String value) {
     String text = value.replaceFirst(kind.equals("prefix") ? "\\*$" : "^\\*", "");
     if (text.contains("*")) {
@@ -80,8 +83,8 @@ public final class NotificationConfiguration {
   }
 
   /**
-   * Refuses events that would never come. Reads pass only in the list with which {@code mc} asks
-   * for everything.
+   * Refuses events that KittenFS never sends. Events for reads are accepted only beside all uploads
+   * and all removals, which is how {@code mc} asks for everything.
    */
   public static void requireSent(List<String> events) {
     if (events.isEmpty()) {

@@ -59,7 +59,7 @@ public record SignatureV4(
   private static final Duration MAX_TTL = Duration.ofDays(7);
   private static final CharMatcher SPACE = CharMatcher.is(' ');
 
-  /** These need no signature. */
+  /** The {@code x-amz-} headers that may be unsigned, because they have no effect. */
   private static final Set<String> WITHOUT_EFFECT =
       Set.of("x-amz-acl", "x-amz-storage-class", "x-amz-user-agent");
 
@@ -96,7 +96,7 @@ public record SignatureV4(
     return checked(request, parts, S3, keys);
   }
 
-  /** That in the header of a call of STS, which always covers the body. */
+  /** The signature in the header of a call of STS, which always covers the body. */
   static SignatureV4 ofSts(
       S3Request request, byte[] body, Instant now, Cache<List<String>, HashFunction> keys) {
     Parts sent = ofHeader(request);
@@ -283,7 +283,8 @@ public record SignatureV4(
                 sorted.add(Map.entry(PercentEncoding.encode(name), PercentEncoding.encode(value)));
               }
             });
-    // Stable, as in MinIO: the last of a repeated parameter counts, so their order must be signed.
+    // The sort is stable, as in MinIO: the last value of a repeated parameter is used, so the order
+    // of the values must be signed.
     sorted.sort(Map.Entry.comparingByKey());
     StringBuilder text = new StringBuilder(512).append(request.method()).append('\n');
     text.append(PercentEncoding.encodePath(PercentDecoding.decode(Target.path(request), "path")))

@@ -19,7 +19,7 @@ import java.util.function.Function;
 
 /** Finds out who signed a request. Safe for use by many threads. */
 public final class Signatures {
-  /** One for each token that a cluster can have. */
+  /** The size of the cache of signing keys: one for each token that a cluster can have. */
   private static final int KEPT_KEYS = 1_000;
 
   private static final String SESSION = "x-amz-security-token";
@@ -104,7 +104,10 @@ public final class Signatures {
     return found;
   }
 
-  /** Beside stored keys, the token of a session is ignored: environments often have one left. */
+  /**
+   * Verifies a signature. The session token is ignored if the access key belongs to a stored token,
+   * because environments often have a leftover session token.
+   */
   private Signer signer(
       S3Request request, Function<String, Optional<String>> field, Signature signature) {
     AccessToken token =

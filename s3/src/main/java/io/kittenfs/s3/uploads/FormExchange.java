@@ -27,7 +27,7 @@ final class FormExchange extends InternalExchange {
               + "|Expires|Content-MD5|x-amz-meta-.+|x-amz-checksum-.+|x-amz-object-lock-.+",
           Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
 
-  /** RFC 9110, section 5.6.2. */
+  /** The syntax of a header's name (RFC 9110, section 5.6.2). */
   private static final Pattern TOKEN = Pattern.compile("[\\w!#$%&'*+.^`|~-]+");
 
   private final Exchange post;

@@ -44,7 +44,8 @@ final class FormPolicy {
   }
 
   /**
-   * Checks the fields of a form, and returns what remains to be checked.
+   * Checks the fields of a form, and returns the allowed lengths of the file, which the caller must
+   * check.
    *
    * @param policy JSON in Base64
    * @param fields by name in any case, with the bucket and the key of the upload
@@ -114,7 +115,10 @@ final class FormPolicy {
     }
   }
 
-  /** Browsers take the last type of a list, so all of them must match. */
+  /**
+   * Checks a starts-with condition. A Content-Type may be a list, of which browsers use the last
+   * type, so every type in it must match.
+   */
   private boolean startsWith(String name, String start) {
     String value = value(name);
     return name.equalsIgnoreCase("Content-Type")

@@ -81,7 +81,7 @@ public final class FormUploads {
     Unsupported.refuseDemands(
         form.fields().keySet().stream().map(Ascii::toLowerCase).toList(), form::field);
     buckets.require(request, bucket);
-    // The policy and the tags are documents.
+    // Reserves memory for the fields, because the policy and the tags are parsed as documents.
     form.fields().values().forEach(field -> request.reserve(MEMORY_PER_CHARACTER * field.length()));
     FormExchange put = new FormExchange(request, form, allowedLengths(form, named));
     S3Request asPut = new S3Request(put);

@@ -84,13 +84,16 @@ public final class MultipartUploads {
 
   private static final Optional<Duration> A_WEEK = Optional.of(Duration.ofDays(7));
 
-  /** For the marks of complete uploads in a bucket with a quota, which does not count them. */
+  /**
+   * How long the marker of a completed upload is kept in a bucket with a quota. The time is short
+   * because the quota does not count these markers.
+   */
   private static final Optional<Duration> TIME_TO_REPEAT = Optional.of(Duration.ofMinutes(10));
 
-  /** More than a key and an ETag take. */
+  /** The most bytes that are read from an upload's own keys: more than a key and an ETag take. */
   private static final int MAX_TEXT_BYTES = 4096;
 
-  /** Leaves room for a node whose clock is ahead. */
+  /** The shortest time to live of a part, which allows for a node whose clock is ahead. */
   private static final long MIN_PART_SECONDS = 3_600;
 
   private static final String ALGORITHM = "x-amz-checksum-algorithm";
@@ -171,7 +174,7 @@ public final class MultipartUploads {
   /** Begins an upload. */
   public void begin(S3Request request, Target target) throws IOException {
     Optional<String> algorithm = request.fields().nonEmpty(ALGORITHM);
-    // Refuses one that no part could have.
+    // Refuses an unknown algorithm now, since no part could have such a checksum.
     var unused = algorithm.map(Ascii::toLowerCase).map(Checksum::of);
     String id = UploadIds.next(random, request.signer());
     keys.put(
@@ -243,8 +246,9 @@ public final class MultipartUploads {
   }
 
   /**
-   * Deletes and refuses a stored part whose upload has ended meanwhile. The end of an upload lists
-   * its parts after it has deleted the upload, so one of the two finds each part.
+   * Deletes and refuses a stored part whose upload has ended meanwhile. Completing or aborting an
+   * upload deletes its key and then lists its parts, so either that listing or this check finds
+   * each part.
    */
   private void refuseIfLate(String id, Key part) {
     try {
@@ -260,7 +264,10 @@ public final class MultipartUploads {
     throw noSuchUpload(id);
   }
 
-  /** A part expires with its upload: afterwards it would count, and nobody could delete it. */
+  /**
+   * The options for storing a part. A part expires with its upload, because afterwards it would
+   * still count against the quota and nobody could delete it.
+   */
   private PutOptions ofPart(ValueInfo upload, Target target, long credit) {
     Optional<Duration> left =
         upload
@@ -330,7 +337,8 @@ public final class MultipartUploads {
       }
       objects.announceExpiry(request, target.key());
       String type = request.header("x-amz-checksum-type").orElse("");
-      // The last one is stored and answered: that of the request, or else that of its list.
+      // The last of these checksums is stored and returned: the one in the request's headers, or
+      // else the one computed from its list of parts.
       List<StoredChecksum> sums = new ArrayList<>();
       WriteResult object =
           answer.await(
@@ -415,7 +423,7 @@ public final class MultipartUploads {
     if (parts.stream().allMatch(part -> part.key().slot() == key.slot())) {
       return cluster.join(key, options, parts.stream().map(Part::listed).toList());
     }
-    // An upload that an earlier release began: its parts are anywhere.
+    // An earlier release began this upload, so its parts may be in any slot and must be copied.
     return cluster.put(key, options, read(parts));
   }
 
@@ -436,7 +444,7 @@ public final class MultipartUploads {
   public void abort(S3Request request, Target target) throws IOException {
     String id = UploadIds.in(request);
     var unused = upload(id, target);
-    // The upload goes after its parts, so that an abort can be repeated after a failure.
+    // The upload is deleted after its parts, so that an abort can be repeated after a failure.
     deleteAll(keysOfParts(id));
     keys.delete(Key.of(PLACE + id), ChangeOptions.NONE, true);
     tryDeleteParts(id);
@@ -501,7 +509,7 @@ public final class MultipartUploads {
     return parts(id, 0, Integer.MAX_VALUE);
   }
 
-  /** At most this many parts after the one with a number. */
+  /** Lists at most {@code count} parts whose numbers are above {@code after}. */
   private List<Part> parts(String id, int after, int count) throws IOException {
     String folder = PLACE + id + "/";
     Key start = new PartKey(folder, Math.min(after, MAX_PARTS)).end();

@@ -86,7 +86,10 @@ record ObjectChecksum(String algorithm, String expected, String type) {
     return base64(all.result().get());
   }
 
-  /** That of all bytes; empty unless it is a CRC, which follows from those of the parts. */
+  /**
+   * The checksum of all bytes. Empty unless the algorithm is a CRC, which can be computed from the
+   * checksums of the parts.
+   */
   private static Optional<byte[]> full(
       String algorithm, List<ListingEntry> parts, List<byte[]> sums) {
     return Crc.of(algorithm)
@@ -100,7 +103,7 @@ record ObjectChecksum(String algorithm, String expected, String type) {
             });
   }
 
-  /** Those of a request. */
+  /** The checksums in the headers of a request. */
   static List<ObjectChecksum> of(Exchange exchange) {
     String type = exchange.header("x-amz-checksum-type").orElse("");
     return exchange.headerNames().stream()
@@ -116,10 +119,10 @@ record ObjectChecksum(String algorithm, String expected, String type) {
   }
 
   /**
-   * Compares it with that of these parts.
+   * Compares this checksum with the checksum of these parts.
    *
-   * @return itself, with the number of parts if it is composite
-   * @throws S3Error when they have another checksum
+   * @return the checksum to store, with the number of parts if it is composite
+   * @throws S3Error when the parts have another checksum
    */
   StoredChecksum verify(List<ListingEntry> parts, PartChecksums.Saved checksums)
       throws IOException {

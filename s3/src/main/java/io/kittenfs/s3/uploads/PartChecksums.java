@@ -52,7 +52,10 @@ final class PartChecksums {
     }
   }
 
-  /** With the ETag, because the part may be replaced before it is tagged. */
+  /**
+   * The name of the tag for a checksum. It includes the ETag, because the part may be replaced
+   * before it is tagged.
+   */
   private static String tag(String algorithm, String etag) {
     return algorithm + "-" + etag.replace("\"", "") + "=";
   }
@@ -62,7 +65,10 @@ final class PartChecksums {
     return new Saved(parts);
   }
 
-  /** Reads those that were saved for all parts together, when the first is needed. */
+  /**
+   * The saved checksums of some parts. They are read for all parts at once, when the first one is
+   * needed.
+   */
   final class Saved {
 
     private final Supplier<Map<Key, KeyOutcome>> heads;
@@ -79,7 +85,7 @@ final class PartChecksums {
       return saved == null ? read(List.of(part), algorithm) : saved.asBytes();
     }
 
-    /** Those that came with a part, by algorithm. */
+    /** The checksums that the client sent with a part, by algorithm. */
     Map<String, HashCode> saved(ListingEntry part) {
       String tags =
           heads

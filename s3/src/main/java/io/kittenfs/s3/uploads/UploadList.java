@@ -27,7 +27,7 @@ import java.util.Set;
  */
 public final class UploadList {
 
-  /** Follows all ids. */
+  /** Sorts after all ids of uploads. */
   private static final String LAST_ID = "~";
 
   private final ClusterKeys keys;
@@ -68,7 +68,8 @@ public final class UploadList {
       String delimiter = start.isCut() ? "" : parameters.text("delimiter");
       KeyListing listing =
           keys.list(new ListScope(start.head(), delimiter).ofUploads(), marker(), needed);
-      // Uploads whose names are cut alike are in no order, so all of them are needed.
+      // Uploads whose names are truncated to the same text are not sorted by target in the index,
+      // so all of them must be read.
       String cutHead = "";
       while (found.size() < needed || !cutHead.isEmpty()) {
         Optional<ListedKey> next = listing.next();
@@ -86,7 +87,10 @@ public final class UploadList {
       return found;
     }
 
-    /** A place that is not behind any upload of the page. */
+    /**
+     * The position in the index after which to list. It is never after an upload that belongs on
+     * the page.
+     */
     private Optional<Key> marker() {
       String key = parameters.text("key-marker");
       String id = parameters.text("upload-id-marker");
@@ -99,7 +103,10 @@ public final class UploadList {
           (isExact ? UploadName.of(bucket + key, id.isEmpty() ? LAST_ID : id) : first).key());
     }
 
-    /** Returns the head of its name if that is cut, and otherwise empty text. */
+    /**
+     * Adds a listed upload or prefix. Returns the truncated target if the index has truncated it,
+     * and otherwise empty text.
+     */
     private String add(ListedKey listed) throws IOException {
       if (listed.isPrefix()) {
         add(listed.key().text(), "", Instant.EPOCH);
@@ -125,7 +132,10 @@ public final class UploadList {
       }
     }
 
-    /** Until all groups have the index. */
+    /**
+     * Searches all uploads without the index, which is needed until every group has built its
+     * index.
+     */
     Set<Upload> amongAll() {
       UploadDescription.all(keys).forEach(this::add);
       return found;

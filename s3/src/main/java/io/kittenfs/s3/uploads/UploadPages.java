@@ -95,7 +95,10 @@ final class UploadPages {
         .filter(it -> isAfterMarker(it, parameters));
   }
 
-  /** Adds what some clients require of each upload. */
+  /**
+   * Adds the owner, the initiator and the storage class, which some clients require for each
+   * upload.
+   */
   static Xml addOwners(Xml answer) {
     return Listings.addOwner(answer)
         .begin("Initiator")
