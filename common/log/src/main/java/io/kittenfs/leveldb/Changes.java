@@ -59,8 +59,8 @@ public final class Changes {
   }
 
   /**
-   * Notes the value that a key has in the database. If the key changes, it counts as {@link
-   * DeadBytes}.
+   * Notes the value that a key has in the database. If the key changes, this old value counts
+   * towards {@link DeadBytes}.
    */
   public void noteStored(byte[] key, byte[] value) {
     sizesBefore.put(ByteBuffer.wrap(key), value.length);
@@ -72,7 +72,10 @@ public final class Changes {
     return size == null ? OptionalInt.empty() : OptionalInt.of(size);
   }
 
-  /** The first changed key at or after this one, or null unless it has the prefix. */
+  /**
+   * The first changed key at or after {@code from}; null if there is none, or if it lacks the
+   * prefix.
+   */
   public byte[] keyFrom(byte[] from, byte[] prefix) {
     if (sorted == null) {
       sorted = new TreeSet<>(Arrays::compareUnsigned);

@@ -4,9 +4,10 @@ import io.kittenfs.error.KittenException;
 import java.io.IOException;
 
 /**
- * Goes through a family of rows, or a part of it, once, range by range. Reads the live rows of each
- * range, and compacts it if its tables are larger than those need. Corrects the {@link DeadBytes}
- * by what it finds. Not thread-safe.
+ * One pass over a family of rows (those whose keys have the same first byte), or a part of a
+ * family, range by range. Reads the live rows of each range, and compacts the range if its tables
+ * are larger than these rows need. Corrects the {@link DeadBytes} by what it finds. Not
+ * thread-safe.
  */
 public final class CompactionPass {
   private final Database database;
@@ -26,7 +27,7 @@ public final class CompactionPass {
 
   /**
    * No live row lies between the last range and this key. LevelDB reads all dead rows up to the
-   * next live one, however far that is, so this is found out only once.
+   * next live one, however far that is, so the key is remembered for the following ranges.
    */
   private byte[] nextLive;
 
@@ -43,7 +44,7 @@ public final class CompactionPass {
   /**
    * Runs the next step.
    *
-   * @return whether it was the last
+   * @return whether the pass is complete
    * @throws KittenException INTERNAL when rows cannot be read; their range is not compacted
    */
   public boolean step() throws IOException {

@@ -14,7 +14,7 @@ public final class Compactor {
   /** A step also rewrites tables that reach beyond its range. */
   private static final long STEP_ROOM = MAX_STEP_BYTES + (32 << 20);
 
-  /** LevelDB compacts this level by itself until it has 10 MiB. */
+  /** LevelDB compacts level 1 by itself down to 10 MiB; a level above this size shows a backlog. */
   private static final long MAX_FIRST_LEVEL_BYTES = 16 << 20;
 
   /** Three write buffers of the native engine. From the fourth on, LevelDB merges them. */
@@ -25,7 +25,7 @@ public final class Compactor {
   private final Database database;
   private BooleanSupplier oldTablesAreUnused = () -> true;
 
-  /** For an open database. */
+  /** Creates the compactor of an open database. */
   public Compactor(Database database) {
     this.database = database;
   }
@@ -35,7 +35,10 @@ public final class Compactor {
     return database.ask(engine -> engine.tableBytes(range));
   }
 
-  /** The newest bytes, which LevelDB will rewrite all at once. */
+  /**
+   * The size of the newest log and of the tables of level 0, which LevelDB will rewrite all at
+   * once.
+   */
   public long unmergedBytes() {
     return database.ask(engine -> engine.logBytes() + engine.levelBytes(0));
   }
@@ -60,8 +63,8 @@ public final class Compactor {
   }
 
   /**
-   * Whether LevelDB is behind with its own compactions. Steps go before those, so with new rows
-   * each would need more room than the last.
+   * Whether LevelDB is behind with its own compactions. Our steps take precedence over LevelDB's,
+   * so while new rows arrive, each step would need more room than the last.
    */
   public boolean isBehind() {
     return database.hasNewRows()

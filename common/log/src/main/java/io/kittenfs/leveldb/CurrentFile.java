@@ -29,7 +29,7 @@ final class CurrentFile {
         .map(name -> directory.resolve(new String(name, StandardCharsets.US_ASCII).strip()));
   }
 
-  /** Lets CURRENT name this manifest, if it is missing or names none. */
+  /** Makes CURRENT name this manifest, if CURRENT is missing or names no manifest. */
   static void restore(Path manifest) throws IOException {
     if (named(manifest.getParent()).isEmpty()) {
       Path next = manifest.resolveSibling("CURRENT.dbtmp");

@@ -30,7 +30,10 @@ public final class Cursor implements Closeable {
     this.iterator = iterator;
   }
 
-  /** The native library crashes the process when a closed iterator is used. */
+  /**
+   * Runs a step while the cursor and its database are open. The native library crashes the process
+   * when a closed iterator is used.
+   */
   private <T> T use(Supplier<T> step) {
     Lock use = database.use();
     try {
@@ -87,8 +90,9 @@ public final class Cursor implements Closeable {
   }
 
   /**
-   * Two cursors of a database that have the same version of a resident family see the same rows of
-   * it. Empty if they were being changed when this one was opened.
+   * The version of a family that the database keeps in memory. Two cursors with the same version
+   * see the same rows of that family. Empty if the rows were being changed when this cursor was
+   * opened.
    */
   public OptionalLong versionOf(byte family) {
     return versions.apply(family);

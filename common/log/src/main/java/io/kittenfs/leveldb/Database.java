@@ -37,7 +37,10 @@ public final class Database implements Closeable {
   private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
   private final Set<Cursor> cursors = ConcurrentHashMap.newKeySet();
 
-  /** Fair, like LevelDB's own queue of writers: with a monitor, some of many writers wait long. */
+  /**
+   * Serialises writes. The lock is fair, like LevelDB's own queue of writers: with a monitor, some
+   * of many writers wait long.
+   */
   private final Lock writing = new ReentrantLock(true);
 
   private final DeadBytes dead = new DeadBytes();
@@ -122,7 +125,8 @@ public final class Database implements Closeable {
     try {
       hasNewRows = true;
       versions.changing(writes, () -> append(writes, sync));
-      // Afterwards: counted rows that are found alive are taken off the count for good.
+      // Count after the write: a compaction pass that found counted rows still alive would take
+      // them off the count for good.
       dead.count(writes);
       runs.sample(writes);
     } finally {
@@ -148,9 +152,10 @@ public final class Database implements Closeable {
    * Removes the dead rows of a range from the tables. Reads and writes go on meanwhile. Called by
    * one thread at a time.
    *
-   * <p>Tombstones at both ends come first, for two reasons. LevelDB rewrites a table of the lowest
-   * level only if one from above overlaps it (google/leveldb issue 227). And it begins a new log
-   * even if the old one is empty, which {@link LogRecovery} would take for a hole.
+   * <p>Tombstones are first written at both ends of the range, for two reasons. LevelDB rewrites a
+   * table of the lowest level only if a table of a higher level overlaps it (google/leveldb issue
+   * 227). And it begins a new log even if the old one is empty, which {@link LogRecovery} would
+   * take for a hole.
    *
    * @throws IOException when the disk fails; the database accepts no more writes then
    */
@@ -167,7 +172,10 @@ public final class Database implements Closeable {
     }
   }
 
-  /** Deletes keys that do not exist, at these places or right behind them. */
+  /**
+   * Writes a tombstone at each place, or right behind it if that key exists, so that no row is
+   * deleted.
+   */
   private void writeTombstones(byte[]... places) throws IOException {
     writing.lock();
     try {
@@ -287,7 +295,7 @@ public final class Database implements Closeable {
     }
   }
 
-  /** As {@link Cursor#versionOf}, for the rows of now. */
+  /** As {@link Cursor#versionOf}, for the current rows. */
   public OptionalLong versionOf(byte family) {
     return versions.since(versions.now()).apply(family);
   }
@@ -341,7 +349,7 @@ public final class Database implements Closeable {
     before.close();
   }
 
-  /** Closes this database without closing the engine's, which the caller takes over. */
+  /** Closes this object but leaves the engine's database open, for the caller to take over. */
   private EngineDatabase detachEngine() {
     closed = true;
     endCursors();

@@ -28,7 +28,7 @@ public final class DatabaseFiles {
   static final String REMEDY =
       " Restore a backup. To give up the writes from there on instead, put an empty file RUNNING beside it, replacing any that is there.";
 
-  /** Has the name and the size of the newest log at the last clean close. */
+  /** The file that holds the name and the size of the newest log at the last clean close. */
   private static final String LOG_SIZE = "LOG-SIZE";
 
   private static final Pattern TABLE = Pattern.compile("([0-9]{1,18})\\.(sst|ldb)");
@@ -39,7 +39,7 @@ public final class DatabaseFiles {
    * The state that a manifest describes.
    *
    * @param oldestLog the number of the oldest log whose rows are in no table; 0 if it names none
-   * @param tables the size of each, by its number
+   * @param tables the size of each table, by its number
    */
   record Manifest(Path file, long oldestLog, Map<Long, Long> tables) {
     static Manifest read(Path file) throws IOException {
@@ -129,7 +129,7 @@ public final class DatabaseFiles {
     return TABLE.matcher(file.getFileName().toString()).matches();
   }
 
-  /** By their numbers. */
+  /** The table files in a directory, by their numbers. */
   static Map<Long, Path> tables(Path directory) throws IOException {
     Map<Long, Path> tables = new HashMap<>();
     try (DirectoryStream<Path> files =
@@ -147,7 +147,10 @@ public final class DatabaseFiles {
     }
   }
 
-  /** A log that has lost whole records looks intact. */
+  /**
+   * Checks the size that the last clean close noted, because a log that has lost whole records
+   * looks intact.
+   */
   private static void requireLogSize(Path directory, List<Path> logs) throws IOException {
     String noted =
         new String(
@@ -161,13 +164,13 @@ public final class DatabaseFiles {
     }
   }
 
-  /** Call this after a clean close. */
+  /** Notes the size of the newest log for the next opening. Call this after a clean close. */
   static void noteLogSize(Path directory) {
     try {
       Path log = LogFiles.newest(directory);
       Files.writeString(directory.resolve(LOG_SIZE), log.getFileName() + " " + Files.size(log));
     } catch (IOException e) {
-      // As on a full disk. The next opening checks less.
+      // The disk may be full. The next opening then only lacks the current size to check.
     }
   }
 }

@@ -15,9 +15,9 @@ final class DatabaseOptions {
 
   /**
    * The unit in which LevelDB reads from the disk and verifies checksums. Records are sorted by the
-   * hash of their keys, so the next one that is requested is in another block. With values of 100
-   * bytes, blocks of 4 KiB make a list take half as long again, and a GET a quarter. LevelDB keeps
-   * about 30 bytes in memory for each block of an open table.
+   * hash of their keys, so the next record that is requested is in another block. With values of
+   * 100 bytes, blocks of 4 KiB make a list take 50 % longer, and a GET 25 %. LevelDB keeps about 30
+   * bytes in memory for each block of an open table.
    */
   static final int BLOCK_BYTES = 1 << 10;
 

@@ -13,7 +13,7 @@ public final class DeadBytes {
 
   DeadBytes() {}
 
-  /** The bytes of a family. */
+  /** The dead bytes of a family: the rows whose keys begin with this byte. */
   public long of(byte family) {
     return byFamily.get(Byte.toUnsignedInt(family));
   }

@@ -15,14 +15,17 @@ import java.util.Set;
  * Finds long runs of deleted rows with no live one in between. LevelDB's iterators have no upper
  * bound, so a cursor that arrives at such a run reads all of it, even if it wants nothing there.
  *
- * <p>It remembers one of every few hundred deleted keys. Several of those before the same live row
- * show a run. Thread-safe.
+ * <p>It remembers one of every few hundred deleted keys. Several such samples before the same live
+ * row indicate a run. Thread-safe.
  */
 public final class DeadRuns {
 
   private static final int ROWS_PER_SAMPLE = 512;
 
-  /** Skipping this many dead rows takes about a millisecond. */
+  /**
+   * The fewest samples that make a run. Skipping the dead rows that they stand for takes about a
+   * millisecond.
+   */
   private static final int MIN_SAMPLES = 8;
 
   private static final int MAX_SAMPLES = 2_048;
@@ -62,7 +65,9 @@ public final class DeadRuns {
     return hasNews && samples.size() >= MIN_SAMPLES;
   }
 
-  /** The runs that have not been taken yet. May read each of them. */
+  /**
+   * Returns the runs that no earlier call has returned. This may read all dead rows of each run.
+   */
   public List<KeyRange> take() {
     List<byte[]> sorted = takeNews();
     List<KeyRange> runs = new ArrayList<>();

@@ -26,7 +26,7 @@ public interface Engine {
   }
 
   /**
-   * The same for any system.
+   * As {@link #choose(EngineChoice, Path)}, for a given operating system and boot id.
    *
    * @param system as in {@code os.name}
    * @param bootId as {@link BootId#read}
@@ -62,7 +62,10 @@ public interface Engine {
    */
   EngineDatabase open(Path directory) throws IOException;
 
-  /** This engine for databases that share the memory of one with so many, asked when each opens. */
+  /**
+   * This engine for several databases that share the buffers and the cache of one. Their number is
+   * queried whenever a database opens.
+   */
   default Engine sharedBy(IntSupplier databases) {
     return this;
   }

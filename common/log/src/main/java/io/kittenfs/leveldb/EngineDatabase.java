@@ -59,7 +59,7 @@ public interface EngineDatabase extends Closeable {
 
   /**
    * Whether the power may have failed while this database was last open. Its newest unsynced writes
-   * are then lost, and no write from before them.
+   * are then lost, but no earlier write.
    */
   boolean isAfterPowerLoss();
 

@@ -29,21 +29,21 @@ public final class FailoverDatabase implements EngineDatabase {
   private final Places places;
   private final Scheduler scheduler;
 
-  /** Replaced by each write, and never modified. */
+  /** All rows. Each write replaces the map, which is never modified. */
   private volatile NavigableMap<byte[], byte[]> rows = new TreeMap<>(Arrays::compareUnsigned);
 
-  /** Null if the first directory did not open. */
+  /** The database on the current disk; null if the first directory did not open. */
   private volatile EngineDatabase onDisk;
 
-  /** The last use of that, which may still run. */
+  /** The latest operation on {@link #onDisk}, which may still be running on another thread. */
   private CompletableFuture<Void> lastUse = CompletableFuture.completedFuture(null);
 
-  /** The disks that may have the database. */
+  /** The disks on which the database may lie. */
   public interface Places {
-    /** Its directory now. */
+    /** The current directory of the database. */
     Path current();
 
-    /** Whether that disk has a fault. May wait for the disk. */
+    /** Whether the current disk has a fault. May wait for the disk. */
     boolean hasFault();
 
     /**
@@ -59,7 +59,10 @@ public final class FailoverDatabase implements EngineDatabase {
     this.scheduler = scheduler;
   }
 
-  /** An engine for this one database. If that cannot be opened, it begins empty on another disk. */
+  /**
+   * An engine for this one database. If the database cannot be opened, it begins empty on another
+   * disk.
+   */
   public static Engine engine(Engine engine, Places places, Scheduler scheduler) {
     return new Engine() {
       @Override
@@ -67,7 +70,7 @@ public final class FailoverDatabase implements EngineDatabase {
         return engine.name();
       }
 
-      /** The first directory may be on a disk that is gone. */
+      /** Creates nothing, because the first directory may be on a disk that is gone. */
       @Override
       public void prepare(Path first) {}
 
@@ -125,7 +128,10 @@ public final class FailoverDatabase implements EngineDatabase {
     keep(rows, EngineDatabase::sync);
   }
 
-  /** Brings the present disk to this state by a change, or else another one. */
+  /**
+   * Applies a change to the current disk. If that disk fails or hangs, writes the whole resulting
+   * state to another disk instead.
+   */
   private void keep(Map<byte[], byte[]> state, Openable.Use<EngineDatabase> change)
       throws IOException {
     if (hasFault() && move(state, "its disk has a fault")) {
@@ -146,14 +152,19 @@ public final class FailoverDatabase implements EngineDatabase {
     }
   }
 
-  /** Asks on another thread, because the disk may not answer. */
+  /**
+   * Checks the current disk on another thread, because it may hang. A timeout counts as a fault.
+   */
   private boolean hasFault() {
     CompletableFuture<Boolean> answer =
         CompletableFuture.supplyAsync(places::hasFault, scheduler.threads("failover-disk"));
     return !scheduler.awaitUninterruptibly(answer, TIMEOUT) || answer.join();
   }
 
-  /** Uses the present disk on another thread, after the last use. */
+  /**
+   * Starts an operation on the current disk, on another thread, once the previous operation has
+   * ended.
+   */
   private CompletableFuture<Void> begin(Openable.Use<EngineDatabase> use) {
     EngineDatabase disk = onDisk;
     return lastUse.handleAsync(
@@ -217,7 +228,7 @@ public final class FailoverDatabase implements EngineDatabase {
     };
   }
 
-  /** The size of the rows, because the disk may not answer. */
+  /** The size of the rows in memory, not of the files, because the disk may hang. */
   @Override
   public long diskBytes() {
     return rows.entrySet().stream()

@@ -10,8 +10,8 @@ import java.util.function.Function;
 
 /**
  * Counts the changes of some families of rows, so that what was read through one cursor can be
- * known to hold for another. A count is odd during a change. One thread at a time makes changes;
- * any may read.
+ * reused for another cursor with the same count. A count is odd during a change. One thread at a
+ * time makes changes; any thread may read.
  */
 final class FamilyVersions {
 
@@ -39,12 +39,12 @@ final class FamilyVersions {
     counts = Arrays.stream(during).map(count -> count + (count & 1)).toArray();
   }
 
-  /** Notes that all rows are others, while nobody reads or writes. */
+  /** Notes that all rows were replaced. Nothing may read or write meanwhile. */
   void changeAll() {
     counts = Arrays.stream(counts).map(count -> (count | 1) + 1).toArray();
   }
 
-  /** The counts of now, for {@link #since}. */
+  /** The current counts, for {@link #since}. */
   long[] now() {
     return counts;
   }

@@ -32,7 +32,7 @@ public final class KeyRange {
     return to;
   }
 
-  /** Whether it is all of one family. */
+  /** Whether this range is exactly one whole family. */
   boolean isFamily() {
     return from.length == 1 && Arrays.equals(to, ofFamily(from[0]).to);
   }
@@ -41,19 +41,20 @@ public final class KeyRange {
     return endsBefore(from);
   }
 
-  /** Whether this key lies behind the range. */
+  /** Whether a key lies at or after the end of this range. */
   boolean endsBefore(byte[] key) {
     return Arrays.compareUnsigned(key, to) >= 0;
   }
 
-  /** What is left after its beginning. */
+  /** The rest of this range after a {@link #head}. */
   KeyRange after(KeyRange head) {
     return new KeyRange(head.to, to);
   }
 
   /**
-   * Its beginning, with between half of a size and that size. It is smaller if that is all, and
-   * larger if the versions of a single key are. Finds the end byte by byte, without reading rows.
+   * The first part of this range, with a size between half of {@code maxBytes} and {@code
+   * maxBytes}. The part is smaller if the whole range is, and larger if the versions of a single
+   * key are. Finds the end byte by byte, without reading rows.
    *
    * @param sizeOf returns 0 for an empty range
    */

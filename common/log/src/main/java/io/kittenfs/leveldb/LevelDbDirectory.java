@@ -85,7 +85,8 @@ final class LevelDbDirectory implements EngineDatabase {
   public boolean write(Changes writes, boolean sync) throws IOException {
     try (WriteBatch batch = db.createWriteBatch()) {
       if (mapsFiles && TrialWrite.seemsFull(directory, MAPPED_BYTES)) {
-        // Fails where a write to a mapped file would end the process.
+        // A full disk fails this trial write with an exception, whereas a write to a mapped file
+        // would end the process.
         TrialWrite.run(directory, MAPPED_BYTES);
       }
       writes.forEach(

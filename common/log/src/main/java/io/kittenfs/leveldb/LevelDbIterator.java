@@ -28,7 +28,10 @@ final class LevelDbIterator implements EngineIterator {
     return hasNext() ? iterator.peekNext() : null;
   }
 
-  /** Looks for the first row only if it is wanted, because many dead rows may lie before it. */
+  /**
+   * Seeks to the first row only if the caller has not sought elsewhere, because many dead rows may
+   * lie before that row.
+   */
   private boolean hasNext() {
     if (!isPositioned) {
       isPositioned = true;

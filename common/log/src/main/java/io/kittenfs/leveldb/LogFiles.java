@@ -47,7 +47,7 @@ final class LogFiles {
       try (FileChannel channel = FileChannel.open(log, StandardOpenOption.WRITE)) {
         channel.force(true);
       } catch (NoSuchFileException e) {
-        // LevelDB removes a log only after that.
+        // LevelDB removes a log only after its rows are durable in a table.
       }
     }
   }

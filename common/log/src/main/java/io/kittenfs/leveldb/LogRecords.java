@@ -29,7 +29,7 @@ final class LogRecords {
    * The usable beginning of a file.
    *
    * @param length up to the end of the last record that the reader took
-   * @param hasMore whether a complete record lies behind that
+   * @param hasMore whether a complete record follows this beginning
    */
   record Prefix(long length, boolean hasMore) {}
 
@@ -51,7 +51,10 @@ final class LogRecords {
     }
   }
 
-  /** The reader takes a read that fails for the end of the file, which must not be cut there. */
+  /**
+   * Throws on a read error. LevelDB's reader would treat the error as the end of the file, and the
+   * log would be cut there.
+   */
   private static final class FailOnReadErrors implements LogMonitor {
     @Override
     public void corruption(long bytes, String reason) {}

@@ -60,7 +60,7 @@ final class LogRecovery {
         }
       }
     } catch (OverlappingFileLockException e) {
-      // This process has it open, so the engine refuses it.
+      // This process has the directory open already, so the engine will refuse to open it again.
     }
   }
 

@@ -19,14 +19,16 @@ import java.util.stream.Stream;
  * memory, where a read error or a full disk is a SIGBUS.
  */
 public final class MappingRisks {
-  /** They answer damage with a read error, and may need space to overwrite a page. */
+  /** File systems that report damage as a read error, and may need space to overwrite a page. */
   private static final ImmutableSet<String> CHECKSUMMING =
       ImmutableSet.of("btrfs", "zfs", "bcachefs");
 
-  /** Opening writes the rows of a log to a table. */
+  /**
+   * The free space that opening a database needs, because it writes the rows of a log to a table.
+   */
   private static final int OPENING_BYTES = 48 << 20;
 
-  /** Reading more tables would delay the start too long. */
+  /** The most bytes of tables that are read as a trial; more would delay the start too long. */
   private static final long MAX_READ_BYTES = 1 << 30;
 
   private MappingRisks() {}

@@ -73,8 +73,8 @@ final class NativeEngine implements Engine {
   }
 
   /**
-   * How many tables a database keeps open. A read from any other opens it and checks its whole
-   * index: with a third of the tables closed, reads are several times slower.
+   * How many tables a database keeps open. A read from any other table opens it and checks its
+   * whole index: with a third of the tables closed, reads are several times slower.
    */
   static int openTables(OpenFiles files) {
     return Math.min(MAX_OPEN_TABLES, Math.max(MAPPED_TABLES, files.perDatabase()));

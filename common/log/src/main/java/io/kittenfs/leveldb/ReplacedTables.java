@@ -15,14 +15,17 @@ public final class ReplacedTables {
   private final Database database;
   private final Compactor compactor;
 
-  // As of the last check that found another size.
+  // Both as of the last check that found a changed size.
   private long bytes;
   private BooleanSupplier cursorsHaveEnded = () -> true;
 
-  /** A file that LevelDB does not remove must not cause writes forever. */
+  /**
+   * Whether a removal was tried at this size. A file that LevelDB does not remove must not cause
+   * writes forever.
+   */
   private boolean wasTried;
 
-  /** For a database and its only compactor. */
+  /** Takes a database and its only compactor. */
   public ReplacedTables(Database database, Compactor compactor) {
     this.database = database;
     this.compactor = compactor;
@@ -43,7 +46,7 @@ public final class ReplacedTables {
     return bytes >= MIN_BYTES && !wasTried && cursorsHaveEnded.getAsBoolean();
   }
 
-  /** Removes them, which also merges the newest rows into the tables. */
+  /** Removes the replaced tables, which also merges the newest rows into the tables. */
   public void remove() throws IOException {
     wasTried = true;
     compactor.removeOldTables();

@@ -24,7 +24,7 @@ final class ResidentRows {
   /** The last {@link #copy}; null before the first, and after all rows were replaced. */
   private NavigableMap<byte[], byte[]> copy;
 
-  /** The keys of the rows that have changed since that copy. */
+  /** The keys of the rows that have changed since the last copy was made. */
   private final Set<ByteBuffer> outdated = new HashSet<>();
 
   private final Signal changes = new Signal();
@@ -87,7 +87,8 @@ final class ResidentRows {
           }
         });
     if (outdated.size() > rows.size()) {
-      // Limits their memory while nobody asks for a copy.
+      // Drop the cached copy, so that the set of outdated keys stays small while nobody asks for a
+      // copy.
       copy = null;
       outdated.clear();
     }

@@ -6,10 +6,13 @@ import java.util.Arrays;
  * Estimates the size that rows would have in LevelDB's tables, to a few percent. Not thread-safe.
  */
 final class TableSize {
-  /** Three lengths, and the sequence number. */
+  /** The bytes of a row beside its key and value: three lengths, and the sequence number. */
   static final int ROW_OVERHEAD = 11;
 
-  /** A key omits what it shares with the one before, except once in this many rows of a block. */
+  /**
+   * A key omits the prefix that it shares with the previous key, except once in this many rows of a
+   * block.
+   */
   private static final int RESTART_INTERVAL = 16;
 
   /** The trailer of a block, and its entry in the index without the key. */

@@ -1,6 +1,6 @@
 /**
- * The only package that uses LevelDB: takes plain changes, returns rows and views. Independent of
- * {@code log}.
+ * The only package that uses LevelDB: takes plain changes, returns rows and views. A <i>family</i>
+ * is the set of rows whose keys have the same first byte. Independent of {@code log}.
  *
  * <h2>LevelDB</h2>
  *

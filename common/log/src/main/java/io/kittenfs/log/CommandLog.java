@@ -36,7 +36,8 @@ public interface CommandLog extends Closeable {
   <R> R submitAndWait(Command<R> command);
 
   /**
-   * Holds back the next write while this submits its commands, so that they share it.
+   * Holds back the next write while the supplier submits its commands, so that they share that
+   * write.
    *
    * @param submitting must not wait for anything
    */

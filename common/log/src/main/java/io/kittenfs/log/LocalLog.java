@@ -46,10 +46,10 @@ public final class LocalLog implements CommandLog {
   /** Whether the log accepts nothing more until it is opened again; set only by the writer. */
   private volatile boolean broken;
 
-  /** When the batch began that is being written; set only by the writer. */
+  /** When the write of the current batch began; empty if there is none. Set only by the writer. */
   private volatile OptionalLong writingSince = OptionalLong.empty();
 
-  /** Used only by the writer. */
+  /** Whether a write still awaits the periodic sync. Used only by the writer. */
   private boolean unsynced;
 
   private record Pending<R>(Command<R> command, int weight, CompletableFuture<R> future) {}
@@ -122,7 +122,7 @@ public final class LocalLog implements CommandLog {
         || (!waiting.isEmpty() && waitingBytes + pending.weight > WAITING_BYTES);
   }
 
-  /** The only copy is never behind. */
+  /** Returns at once: the only copy is never behind. */
   @Override
   public void awaitReadable() {}
 
@@ -131,7 +131,7 @@ public final class LocalLog implements CommandLog {
     return CompletableFuture.completedFuture(null);
   }
 
-  /** The only copy always leads. */
+  /** Never throws: the only copy always leads. */
   @Override
   public void requireLeader() {}
 
@@ -163,7 +163,7 @@ public final class LocalLog implements CommandLog {
     }
   }
 
-  /** The only copy always leads. */
+  /** Notifies the listener at once: the only copy always leads. */
   @Override
   public void onLeadership(Leadership listener) {
     listener.leading();
@@ -186,7 +186,7 @@ public final class LocalLog implements CommandLog {
     }
   }
 
-  /** One batch for each task, so that a sync that is due gets its turn. */
+  /** Writes only one batch in each task, so that a sync that is due gets its turn. */
   private void writeBatch() {
     writingSince = OptionalLong.of(scheduler.nanoTime());
     try {
@@ -276,7 +276,7 @@ public final class LocalLog implements CommandLog {
    * Stops the log. The state of the database is unknown until it is opened again; further writes
    * could be acknowledged and then dropped by the recovery.
    *
-   * @param batch fails first, with this code, because there may be no memory for anything more
+   * @param batch is failed with the code before anything is logged, because memory may have run out
    */
   private void stop(List<Pending<?>> batch, ErrorCode code, String what, Throwable cause) {
     broken = true;

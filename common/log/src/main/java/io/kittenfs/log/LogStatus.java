@@ -17,7 +17,8 @@ import java.util.OptionalInt;
 public record LogStatus(
     Role role, long term, OptionalInt leader, long applied, long committed, long leaseMillis) {
   /**
-   * A recovered group goes on so many terms later: more than its elections between two recoveries.
+   * A recovery raises the term of a group by this much, which is more than its elections between
+   * two recoveries do. So the term shows the number of recoveries.
    */
   public static final long TERMS_PER_RECOVERY = 1_000_000_000;
 
@@ -30,16 +31,16 @@ public record LogStatus(
 
   /** The role of a node in a log. */
   public enum Role {
-    /** Its commands are applied, and it answers reads. */
+    /** The node leads: its commands are applied, and it answers reads. */
     LEADER,
-    /** It was elected, and waits until no earlier leader can answer reads. */
+    /** The node was elected, and waits until no earlier leader can answer reads. */
     WAITING,
-    /** It applies what another leader appends. */
+    /** The node applies what another leader appends. */
     FOLLOWER,
-    /** Its copy failed or is closed. */
+    /** The node's copy failed or is closed. */
     STOPPED;
 
-    /** Whether it answers requests, now or after its wait. */
+    /** Whether a node in this role answers requests, now or after its wait. */
     public boolean leads() {
       return this == LEADER || this == WAITING;
     }

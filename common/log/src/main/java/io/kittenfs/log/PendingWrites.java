@@ -77,7 +77,7 @@ final class PendingWrites implements Transaction {
           hasStored = cursor.nextWithin(prefix);
         }
         if (order >= 0) {
-          // No key lies between a key and the same with a zero byte at its end.
+          // Appending a zero byte gives the smallest key after this one.
           changed = changes.keyFrom(Arrays.copyOf(key, key.length + 1), prefix);
         }
       }

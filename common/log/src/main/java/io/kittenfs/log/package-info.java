@@ -24,7 +24,8 @@
  *   <li><b>Repeated entries are skipped.</b> The position of the last applied entry is a row of the
  *       same write.
  *   <li><b>A copy can be replaced whole</b> ({@code SnapshotInstall}): large values first, then all
- *       rows into a new database beside the old one. It counts once the file {@code LIVE} names it.
+ *       rows into a new database beside the old one. The new database takes effect once the file
+ *       {@code LIVE} names it.
  * </ol>
  *
  * <p>Tests: {@code PowerCutTest}, {@code HoleInTheLogsTest}, {@code CommandLogContract}, {@code
