@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The decision of a {@link QuotaGuard} about some writes. Their room is reserved until it is
- * closed, which the caller does once they have ended. Used by one thread at a time.
+ * The decision of a {@link QuotaGuard} about some writes. Their room stays reserved until the
+ * caller closes this admission, once the writes have ended. Used by one thread at a time.
  */
 public final class Admission implements AutoCloseable {
   private final Map<Key, KittenException> refusals = new HashMap<>();

@@ -35,8 +35,8 @@ record Commands(
   /**
    * A request that changes an existing key.
    *
-   * @param content everything that distinguishes it from another request with the same key. Its
-   *     text must be the same in all releases
+   * @param content everything that distinguishes the request from another one with the same
+   *     idempotency key. A hash of its text is stored, so the text must be the same in all releases
    */
   record Change(Key key, long now, Optional<IdempotencyKey> once, List<?> content) {}
 
@@ -45,8 +45,8 @@ record Commands(
   }
 
   /**
-   * Whether the right safe_write holds the values of a key. A mirror can always make its state
-   * anew.
+   * Whether the values of a key are held when a safe_write token deletes or replaces them. The
+   * state of a mirror is not held, because the mirror can always rebuild it.
    *
    * @throws KittenException FORBIDDEN for a key of an upload
    */
@@ -65,7 +65,8 @@ record Commands(
   }
 
   /**
-   * Says what becomes of the value that a command displaces.
+   * Wraps a command with the layer that receives the value that it displaces, and with the times
+   * for locks.
    *
    * @param keptIn as in {@link RetiringCommand}
    */
@@ -75,7 +76,10 @@ record Commands(
             keptIn == Layer.KEPT && !keep() ? Layer.VALUES : keptIn, author, command));
   }
 
-  /** Gives a command the times by which it judges locks, if the store can have any. */
+  /**
+   * Wraps a command with the times by which it judges locks. A store that never had bucket rules
+   * has no locks, and needs no times.
+   */
   <R> StoreCommand<R> timed(StoreCommand<R> command) {
     if (view.writeVersion() == 0) {
       return command;
@@ -103,7 +107,10 @@ record Commands(
         prepared(remembered(change, command)), change.key().hash(), change.now());
   }
 
-  /** Removes the value of the key if the condition failed because it has expired. */
+  /**
+   * Adds a step to a write: if its condition fails and the key's value has expired, the value is
+   * removed, so that all readers see it as expired.
+   */
   <R> PreparedWrite<R> expiringIfUnmet(PreparedWrite<R> write, KeyHash hash, long now) {
     return write.then(
         result -> {

@@ -28,7 +28,7 @@ record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioni
   /** An entry of a list. */
   record Described(VersionEntry entry, Supplier<VersionDetails> details) {}
 
-  /** The entries of some layers below an id, the newest first. */
+  /** The entries of these layers whose id is below the given one, the newest first. */
   Stream<Described> below(long id, Set<Layer> layers) {
     return history
         .below(id, layers)
@@ -64,7 +64,10 @@ record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioni
         origin.added().equals(Origin.Added.NONE) ? null : origin.added());
   }
 
-  /** A version that has expired is about to become an old one. Any other such value is gone. */
+  /**
+   * Whether users see an entry. An expired present value stays visible only if it is about to
+   * become an old version; any other expired value is gone.
+   */
   boolean isVisible(HistoryEntry entry) {
     return !time.isOver(entry.record())
         || (entry.layer() == Layer.VALUES
@@ -79,8 +82,8 @@ record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioni
 
   /**
    * The value that the key had just before a version; empty if no entry shows one, which proves its
-   * absence only outside the {@linkplain io.kittenfs.model.Gap gaps}. It counts as the latest one
-   * if restoring it would change nothing, so that restoring it can be repeated.
+   * absence only outside the {@linkplain io.kittenfs.model.Gap gaps}. The result is marked as the
+   * latest entry if restoring it would change nothing, so that a restore can be repeated.
    */
   Optional<VersionEntry> at(long end) {
     long moment = end / Metadata.PER_MILLI - 1;
@@ -89,7 +92,7 @@ record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioni
     if (likely.isPresent()) {
       return likely.map(entry -> describeAt(entry, moment));
     }
-    // A value that has come back may have any id.
+    // Search all entries, because a value that became present again may have any id.
     Optional<VersionEntry> lost = Optional.empty();
     for (Iterator<HistoryEntry> all = history.below(Long.MAX_VALUE, KeyHistory.ALL).iterator();
         all.hasNext(); ) {
@@ -133,8 +136,8 @@ record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioni
   }
 
   /**
-   * The times must be equal, too. The same bytes that were stored again may expire, and a recovery
-   * deletes them with everything else that is new.
+   * Whether an entry equals the present value, including its times. The same bytes that were stored
+   * again later may expire, and a recovery deletes them with everything else that is new.
    */
   private boolean isLikePresent(HistoryEntry entry) {
     Metadata then = entry.metadata();
@@ -164,7 +167,8 @@ record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioni
         isLatest,
         !entry.isForUndo() && !metadata.hasId(),
         entry.layer() == Layer.HELD || origin.is(Origin.Trait.HELD),
-        // Without versions, a restore keeps this time, and otherwise the id.
+        // Report the time that a restore preserves: the modification time without versions, and
+        // otherwise the time of the id.
         (entry.layer() == Layer.VALUES
                 ? versioning.get() == Versioning.OFF && !metadata.hasId()
                 : origin.born() == 0)

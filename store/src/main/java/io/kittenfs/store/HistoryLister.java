@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * of former ones. For a single page.
  */
 final class HistoryLister {
-  /** A page ends after it has read so many keys, even if it shows none of them. */
+  /** A page ends after reading this many keys, even if it shows none of them. */
   private static final int MAX_KEYS_READ = 2_000;
 
   private final Cursor cursor;
@@ -118,7 +118,7 @@ final class HistoryLister {
         .listed();
   }
 
-  /** The first key from these bytes on that has anything in the layers that are listed. */
+  /** The first key at or after {@code from} that may have an entry in the listed layers. */
   private Optional<Key> next(byte[] from) {
     Optional<Key> ofFormer = former.first(from).map(Name::key);
     Optional<Key> ofPresent =
@@ -146,7 +146,9 @@ final class HistoryLister {
         : description.below(scope.before(), layers);
   }
 
-  /** Reads one index of names. It seeks only after its first name was used. */
+  /**
+   * Reads one index of names. It seeks again only after the listing has passed its current name.
+   */
   private final class Index {
     private final UnaryOperator<byte[]> rowOf;
     private Optional<Name> head = Optional.empty();

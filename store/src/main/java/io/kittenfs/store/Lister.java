@@ -41,8 +41,8 @@ final class Lister {
   private static final Comparator<byte[]> ORDER = UnsignedBytes.lexicographicalComparator();
 
   /**
-   * @param hash of the key that has the record
-   * @param isPrefix whether it stands for all keys that begin with it
+   * @param hash the hash of the key that has the record
+   * @param isPrefix whether the name stands for all keys that begin with it
    */
   private record Name(Key key, KeyHash hash, NameEntry entry, boolean isPrefix) {}
 
@@ -100,7 +100,8 @@ final class Lister {
       if (!scope.salvage() || e.code() != ErrorCode.INTERNAL) {
         throw e;
       }
-      // A cursor reads nothing more after a damaged block.
+      // A cursor reads nothing more after a damaged block, so return the keys without their
+      // metadata.
       return new Listing(
           List.of(),
           Set.of(),
@@ -128,7 +129,10 @@ final class Lister {
     return Arrays.stream(found).filter(Objects::nonNull).toList();
   }
 
-  /** The value of a listed name; null if it has expired, or its key was stored again. */
+  /**
+   * The value of a listed name; null if it has expired, or if deleted keys are listed and this key
+   * has a value again.
+   */
   private Shown visible(ListScope scope, Name name) {
     int generation = states.get(name.entry().slot()).generation();
     Optional<StoredRecord> present =
@@ -196,7 +200,8 @@ final class Lister {
     return switch (scope.kind()) {
       case PRESENT -> RowKeys.name(utf8);
       case KEPT -> RowKeys.keptName(utf8);
-      // The larger index has all deleted keys, too.
+      // Until the index of deleted keys is complete, use the index of former values, which includes
+      // them.
       case DELETED -> hasIndexes.get() ? RowKeys.deletedName(utf8) : RowKeys.keptName(utf8);
       case UPLOADS -> RowKeys.uploadName(utf8);
       default -> throw new IllegalArgumentException("a list of histories");

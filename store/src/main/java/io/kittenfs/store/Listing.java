@@ -11,9 +11,10 @@ import java.util.Set;
  * One page of keys in order.
  *
  * @param entries the keys of this page
- * @param held those of them whose listed value is held
- * @param unread the keys of this page instead, if it was salvaged; some may have expired
- * @param prefixes the beginnings that stand for further keys, see {@link
+ * @param held the keys of this page whose listed value is held
+ * @param unread takes the place of the entries if their records are damaged and the scope allows
+ *     salvage; some of these keys may have expired
+ * @param prefixes the common prefixes that stand for further keys, see {@link
  *     io.kittenfs.model.ListScope}, in order; empty without a delimiter
  * @param next the key to pass as {@code after} for the next page; empty on the last page
  * @param slots the slots that the store owned when the page was read, in order. The page is

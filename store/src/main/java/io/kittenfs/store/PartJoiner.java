@@ -35,7 +35,8 @@ final class PartJoiner {
   Optional<StagedValue> join(List<ValuePart> parts, LongConsumer checkSize) throws IOException {
     List<Metadata> found = new ArrayList<>();
     List<BlobContent> blobs = new ArrayList<>();
-    // One question to the other copies for all parts. Small ones stay out of memory.
+    // One read for all parts, so that the other copies are asked only once. The bytes of small
+    // parts are not kept in memory.
     List<Optional<Found>> records =
         parts.isEmpty()
             ? List.of()
@@ -52,7 +53,8 @@ final class PartJoiner {
     for (int i = 0; i < parts.size(); i++) {
       ValuePart part = parts.get(i);
       if (blobs.size() < found.size()) {
-        // Clients of S3 make only the last part small.
+        // A small part is followed by another part, so the value must be copied. That is rare: S3
+        // clients make only the last part small.
         return Optional.empty();
       }
       Found record = records.get(i).orElseThrow(part::changed);

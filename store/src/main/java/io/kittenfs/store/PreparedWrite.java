@@ -4,21 +4,24 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * A write that has passed its checks, and is ready for the log. Many that are submitted before any
- * result is awaited share their syncs. Used once, by one thread.
+ * A write that has passed its checks, and is ready for the log. Writes that are submitted before
+ * any result is awaited share their syncs. Used once, by one thread.
  */
 @FunctionalInterface
 public interface PreparedWrite<R> {
 
-  /** Submits it without waiting. What this returns waits for the result, or throws its failure. */
+  /**
+   * Submits the write without waiting. The returned supplier waits for the result, or throws the
+   * failure.
+   */
   Supplier<R> submit();
 
-  /** Submits it, and waits for its result. */
+  /** Submits the write, and waits for its result. */
   default R run() {
     return submit().get();
   }
 
-  /** The same write, with a step that awaits its result, and may handle its failure. */
+  /** This write with a further step, which awaits the result and may handle a failure. */
   default <T> PreparedWrite<T> then(Function<Supplier<R>, T> finish) {
     return () -> {
       Supplier<R> result = submit();
@@ -26,7 +29,7 @@ public interface PreparedWrite<R> {
     };
   }
 
-  /** A write that has its result without the log. */
+  /** A write whose result is known already, so that nothing is submitted. */
   static <R> PreparedWrite<R> done(R result) {
     return () -> () -> result;
   }

@@ -21,11 +21,11 @@ import java.util.Optional;
  * @param condition must hold, or the value is not stored
  * @param ttl the time until the key expires, 1 ms to 100 years, in whole milliseconds; empty for
  *     never
- * @param once distinguishes this request from others for the same key; if it is repeated, it
- *     returns the same result again. Empty if that does not matter
- * @param times those that the client gives
- * @param holds whether a value that it replaces is held; see {@link Store#deleteAndHold}
- * @param joins the key of a part, if the value is the object of its upload
+ * @param once the idempotency key: a repeated request with it returns the first result again. May
+ *     be empty
+ * @param times the times that the client supplies, as when it restores a backup
+ * @param holds whether the replaced value is held, as for a safe_write token
+ * @param joins if the value completes a multipart upload, the key of any of its parts
  * @param author as {@link ChangeOptions#author}
  * @param event as {@link ChangeOptions#event}
  */
@@ -40,7 +40,7 @@ public record PutRequest(
     Optional<Key> joins,
     String author,
     EventType event) {
-  /** A value whose event is that of a put. */
+  /** A request that raises the ordinary event of a put. */
   public PutRequest(
       StagedValue value,
       RepresentationFields fields,
@@ -54,7 +54,7 @@ public record PutRequest(
     this(value, fields, condition, ttl, once, times, holds, joins, author, EventType.PUT);
   }
 
-  /** A value that joins no parts. */
+  /** A request without an author that completes no multipart upload. */
   public PutRequest(
       StagedValue value,
       RepresentationFields fields,
@@ -66,7 +66,7 @@ public record PutRequest(
     this(value, fields, condition, ttl, once, times, holds, Optional.empty(), "");
   }
 
-  /** A value whose request is not recognised when it is repeated. */
+  /** A request without an idempotency key and without given times. */
   public PutRequest(
       StagedValue value,
       RepresentationFields fields,

@@ -5,9 +5,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Reads values as long as they come from memory. If many of the reads have to wait for the disk, it
- * reads nothing for a second, and then tries again. Thread-safe; if two threads finish at the same
- * time, one measurement can be lost.
+ * Runs reads on a thread that must not block, as long as they come from memory. If many reads have
+ * to wait for the disk, it declines all reads for a second, and then tries again. Thread-safe; if
+ * two threads finish at the same time, one measurement can be lost.
  */
 final class QuickReads {
   /** Longer than a read from memory takes, and shorter than a read from the disk. */
@@ -62,7 +62,8 @@ final class QuickReads {
     slowShare = next;
     if (next > LIMIT
         && now - trustedUntil
-            >= 0) { // Busy cores make reads slow, too, and another thread would not help then.
+            >= 0) { // Pause only if the process has read from a disk. Busy cores make reads slow,
+      // too, and another thread would not help then.
       long reads = diskReads.getAsLong();
       pausedSince = now;
       isPaused = reads < 0 || reads != diskReadsThen;

@@ -7,9 +7,12 @@ import io.kittenfs.tasks.Scheduler;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** What a leader has admitted to one bucket, and what it may admit without asking. Thread-safe. */
+/**
+ * The room that a leader has reserved in one bucket, and its allowance: what it may admit without
+ * asking the other groups. Thread-safe.
+ */
 final class QuotaAccount {
-  /** An allowance ends when any of this changes. */
+  /** The conditions under which an allowance was computed. It expires when any of them changes. */
   record Basis(long term, int ownedSlots, Quota quota) {}
 
   /** Held while the other groups are asked. */
@@ -26,7 +29,7 @@ final class QuotaAccount {
     this.asking = new Mutex(scheduler);
   }
 
-  /** The writes that are admitted or being decided, and have not ended. */
+  /** The room reserved for writes that are admitted or being decided, and have not ended. */
   synchronized Usage reserved() {
     return reserved;
   }

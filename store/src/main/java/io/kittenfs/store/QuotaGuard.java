@@ -41,14 +41,14 @@ import java.util.random.RandomGenerator;
  * Keeps the groups of a cluster together within the quota of a bucket. Each command is checked
  * against what its own store holds, which is all that a store with all slots needs. Thread-safe.
  *
- * <p>Any other leader reserves the room for a write, and then asks all groups what they hold and
- * have reserved. So of two writes in different groups, at least one sees the other. With the
- * answer, it allows itself its slots' share of a hundredth of the quota without asking again. Other
- * groups do not know of these allowances, so their sum is the most by which a bucket exceeds its
- * quota.
+ * <p>The leader of a store with only some slots reserves the room for a write, and then asks all
+ * groups what they hold and have reserved. So of two writes in different groups, at least one sees
+ * the other. With the answer, it allows itself its slots' share of a hundredth of the quota without
+ * asking again. Other groups do not know of these allowances, so their sum is the most by which a
+ * bucket exceeds its quota.
  *
- * <p>Slots whose group does not answer are taken to hold their even share of the quota, so that the
- * others go on.
+ * <p>Slots whose group does not answer are assumed to hold their even share of the quota, so that
+ * the other groups can continue.
  */
 public final class QuotaGuard {
   private static final int PERCENT = 100;
@@ -71,8 +71,8 @@ public final class QuotaGuard {
   /**
    * A write to a bucket with a quota.
    *
-   * @param holds whether it holds the value that it replaces, which then still counts
-   * @param isUndo whether it has the limits of {@link Quota#allowsUndo}
+   * @param holds whether the replaced value is held, and so still counts against the quota
+   * @param isUndo whether the limits of {@link Quota#allowsUndo} apply
    * @param credit see {@link PartKey#withCredit}
    */
   public record Demand(
@@ -145,14 +145,14 @@ public final class QuotaGuard {
         .orElse(size);
   }
 
-  /** Begins to watch a value whose bytes are yet to come. */
+  /** Begins to check a body against the quota while its bytes arrive. */
   public Arrival arrival(Key key, RepresentationFields fields, boolean holds) {
     return new Arrival(size -> ofPut(key, fields, size, holds));
   }
 
   /**
-   * A body that is arriving. Those of a bucket together take no more than its quota. Used by one
-   * thread, which closes it once the value is stored or given up.
+   * A request body that is arriving. All arriving bodies of a bucket together take no more than its
+   * quota. Used by one thread, which closes this object once the value is stored or abandoned.
    */
   public final class Arrival implements AutoCloseable {
     private final LongFunction<Optional<Demand>> demands;
@@ -190,9 +190,9 @@ public final class QuotaGuard {
   }
 
   /**
-   * Refuses a write that does not fit, and otherwise returns a size up to which it would.
+   * Refuses a write that does not fit, and otherwise returns a size up to which it would still fit.
    *
-   * @param own its part of the bodies that are arriving
+   * @param own the bytes that this write adds to the arriving bodies of its bucket
    */
   private long largestSize(Demand demand, long own) {
     String bucket = demand.bucket();
@@ -232,7 +232,8 @@ public final class QuotaGuard {
   }
 
   /**
-   * Decides about writes to different keys. Those of one bucket share their question to the others.
+   * Admits or refuses writes to different keys. The other groups are asked once for all writes to
+   * one bucket.
    */
   public Admission admit(List<Demand> demands) {
     Admission admission = new Admission();
@@ -286,7 +287,10 @@ public final class QuotaGuard {
     return isCovered;
   }
 
-  /** Decides by the answers of all groups. Returns false if that depends on writes under way. */
+  /**
+   * Asks all groups for their usage, and admits or refuses each write. Returns false, deciding
+   * nothing, if the outcome depends on writes in progress.
+   */
   private boolean ask(String bucket, Collection<Demand> demands, Usage size, Admission admission) {
     QuotaAccount account = account(bucket);
     QuotaAccount.Basis basis = basis(bucket);
@@ -296,7 +300,7 @@ public final class QuotaGuard {
     try {
       UsagePage all = options.buckets().usage().apply(bucket);
       Usage silent = quota.share(all.missingSlots(), options.slots());
-      // Without the answer of this group, its reservations are missing, too.
+      // At least zero: if this group has not answered, the sum lacks this reservation, too.
       Usage underWay = all.reserved().minus(size).combine(Usage.ZERO, Math::max);
       Usage used = all.of(bucket);
       Usage admitted = Usage.ZERO;

@@ -85,8 +85,8 @@ final class Removals {
   }
 
   /**
-   * Where the deleted value goes, unless it is a version. Refuses a deletion that needs room and
-   * has none.
+   * The layer that receives the deleted value, unless that value is a version. Refuses a deletion
+   * that needs disk space when there is none.
    */
   private Layer layerFor(
       Key key,
@@ -100,11 +100,11 @@ final class Removals {
       return holds ? Layer.HELD : Layer.VALUES;
     }
     if ((hasVersions || holds) && condition instanceof Precondition.Matches) {
-      // Going back deletes what is new in this way, and must work on a full disk. Each such
-      // deletion needs a value, so they come to an end.
+      // Going back in time deletes new keys with such a condition, and must work on a full disk.
+      // Each such deletion needs a present value, so their number is bounded.
       space.awaitUrgent(commands.submitter().scheduler());
     } else if (hasVersions) {
-      // It frees nothing, and writes a marker.
+      // The deletion frees nothing, and writes a delete marker.
       values.checkSpace();
     } else if (holds) {
       requireRoomToHold(key, records);
@@ -116,7 +116,10 @@ final class Removals {
             : Layer.VALUES;
   }
 
-  /** With a margin for the entries that are added before the command is applied. */
+  /**
+   * Whether one command may not be enough to remove the history of a key. Leaves a margin for
+   * entries that are added before the command is applied.
+   */
   private boolean hasManyFormer(Key key) {
     return IntStream.of(view.formerName(commands.slotOf(key), key).counts()).sum()
         > PurgeCommand.MAX_ENTRIES / 2;
@@ -146,7 +149,9 @@ final class Removals {
     }
   }
 
-  /** Holding a small value writes it once more. */
+  /**
+   * Requires disk space if the value is small, because holding a small value writes it once more.
+   */
   private void requireRoomToHold(Key key, StoreReader.Records records) {
     if (records.of(key.hash()).filter(record -> record.blob().isEmpty()).isPresent()) {
       values.checkSpace();
@@ -154,7 +159,8 @@ final class Removals {
   }
 
   /**
-   * Keeping a small value writes it once more, and deletions must not fill the rest of a full disk.
+   * Whether a deleted value can be kept for undo. Keeping a small value writes it once more, and
+   * deletions must not fill the rest of a full disk.
    */
   private boolean hasRoomToKeep(Key key, StoreReader.Records records) {
     boolean othersHaveRoom = !values.areOtherCopiesFull();

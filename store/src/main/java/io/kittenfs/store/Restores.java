@@ -36,9 +36,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Brings back former values. One that is kept or held moves back. An old version stays in the
- * history, and gets one of its {@link Twins}, or else a copy that counts like any write.
- * Thread-safe.
+ * Restores former values. A kept or held value moves back into the place of the present one. An old
+ * version stays in the history; the new present value shares its bytes (see {@link Twins}), or else
+ * is a copy that counts against the quota like any write. Thread-safe.
  */
 record Restores(Commands commands, StoreWriter writer, StagedValues values, SpaceGuard space) {
 
@@ -69,7 +69,7 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
 
   /** What an undo would add to its bucket; empty for nothing. */
   Optional<QuotaGuard.Demand> demand(Key key, Optional<VersionId> id, String author) {
-    // A held value counts already, but not as an object.
+    // The bytes of a held value count against the quota already; only the object is new.
     return wanted(key, id)
         .filter(entry -> entry.isForUndo() || needsCopy(entry, author))
         .map(
@@ -91,7 +91,7 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
    */
   PreparedWrite<Optional<Metadata>> prepare(
       Key key, ChangeOptions options, Optional<VersionId> id, boolean isAlone) {
-    // First, so that a change in between fails the condition of the copy.
+    // Read the present value first, so that a change in between fails the condition of the copy.
     Optional<Metadata> present =
         hasVersions(key)
             ? commands.reader().recordWithinRead(key.hash()).map(StoredRecord::metadata)
@@ -115,13 +115,15 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
           isAlone);
     }
 
-    // A stolen token can fill the disk, and making room could remove the very value that is wanted.
+    // A restore must work on a full disk: a stolen token can fill the disk, and making room could
+    // remove the very value that is wanted.
     space.awaitUrgent(commands.submitter().scheduler());
     Commands.Change change =
         new Commands.Change(
             key, commands.submitter().nowMillis(), options.idempotencyKey(), content);
     int slot = commands.slotOf(key);
-    // No entry has the id 1.
+    // The id 0 means the newest former value, so a version that is not found gets at least the id
+    // 1, which no entry has.
     long number =
         id.map(any -> wanted.map(HistoryEntry::id).orElse(Math.max(1, any.value()))).orElse(0L);
     return commands.prepared(
@@ -138,7 +140,10 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
     return commands.view().has(Layer.VERSIONS, slot, commands.view().slot(slot).generation(), key);
   }
 
-  /** The newest former version is the right one only while the key is as it was read. */
+  /**
+   * Requires the key to be unchanged, unless the caller has a condition. The newest former version
+   * is the right one only while the key is as it was read.
+   */
   private static Precondition orUnchanged(Precondition condition, Optional<Metadata> present) {
     if (!(condition instanceof Precondition.None)) {
       return condition;

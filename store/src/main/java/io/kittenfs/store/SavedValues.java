@@ -36,7 +36,7 @@ record SavedValues(Commands commands) {
     return commands.options().commonFormat().getAsInt() >= Releases.FORMAT;
   }
 
-  /** The put itself if there are no such times. */
+  /** The command that stores a value with given times; the put itself if no times are given. */
   StoreCommand<Stored> command(GivenTimes times, PutCommand put) {
     return dated(
         times.version().isEmpty() || commands.view().hasFormat6() ? times : times.withoutOrigin(),
@@ -69,8 +69,9 @@ record SavedValues(Commands commands) {
   }
 
   /**
-   * An id from the future is taken if its value is older, since a clock that was ahead has then
-   * given it. The other ids in that backup lie near it.
+   * The command that adds a version from a backup. An id that lies in the future is accepted if the
+   * value's own date does not, since a clock that was ahead has then assigned the id. The other ids
+   * of that backup lie near it, so the store skips past them as well.
    */
   private StoreCommand<Stored> adding(GivenTimes times, PutCommand put) {
     if (!hasFormat7()) {

@@ -76,8 +76,8 @@ public final class SharedBlobs {
   }
 
   /**
-   * Whether no record names a file, according to a copy that has this entry of the log. False while
-   * this copy does not have the entry, or if its log has been replaced since.
+   * Whether this copy has applied a log entry, and no record here names the file. False while this
+   * copy does not have the entry, or if its log has been replaced since.
    */
   public boolean hasDropped(BlobId id, LogPosition entry) {
     LogPosition here = BatchApplier.position(database::get);

@@ -54,8 +54,8 @@ public final class StaleView {
   }
 
   /**
-   * The maximum age of the data that was read: it includes everything that was acknowledged longer
-   * ago.
+   * The maximum age of the data that was read: the data includes every write that was acknowledged
+   * longer ago than this.
    *
    * @throws KittenException UNAVAILABLE when this exceeds the accepted age
    */

@@ -95,8 +95,8 @@ final class Staleness {
   private void askIfDue() {
     long now = clock.steady().getAsLong();
     synchronized (this) {
-      // Not while there is such a response: a copy that is always slightly behind would never catch
-      // up with the latest one.
+      // Do not ask while an earlier response is still ahead: a copy that is always slightly behind
+      // would never catch up with the latest response.
       boolean isDue = asked.isEmpty() || now - asked.getAsLong() >= PACE_NANOS;
       if (!isDue || isAsking || caughtUpOrAhead()) {
         return;
@@ -104,7 +104,7 @@ final class Staleness {
       asked = OptionalLong.of(now);
       isAsking = true;
     }
-    // The request ends in any case, also with an exception.
+    // Inside a future, so that the request counts as ended even if starting it throws.
     CompletableFuture<?> unused =
         CompletableFuture.completedFuture(null)
             .thenCompose(begun -> commands())

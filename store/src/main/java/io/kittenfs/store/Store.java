@@ -106,16 +106,17 @@ public final class Store implements Closeable {
   }
 
   /**
-   * As {@link #get}, without blocking. Also empty for a value that is large or on the disk, or if
-   * another node must be asked. The result need not be closed.
+   * As {@link #get}, without blocking. Also empty for a value that is large or probably not in
+   * memory, or if another node must be asked. The result need not be closed.
    */
   public Optional<OpenValue> tryGet(Key key) {
     return parts.reader.tryGet(key.hash());
   }
 
   /**
-   * As {@link #put}, without blocking, if {@link #canTryPut}, and for a request that does not hold.
-   * What follows the result runs on the thread of the log, and must not block.
+   * As {@link #put}, without blocking. Call this only if {@link #canTryPut} allows it, and not for
+   * a request that holds the replaced value. Continuations of the result run on the thread of the
+   * log, and must not block.
    */
   public CompletableFuture<Stored> tryPut(Key key, PutRequest request) {
     return parts.writer.begin(key, request);
@@ -136,7 +137,7 @@ public final class Store implements Closeable {
     return new StoredRegistry(parts.log, parts.view);
   }
 
-  /** The changes of its keys. */
+  /** The feed of changes of this store's keys. */
   public StoreFeed feed() {
     return parts.feed;
   }
@@ -146,7 +147,7 @@ public final class Store implements Closeable {
     return parts.events;
   }
 
-  /** The usage and the quotas of its buckets. */
+  /** The usage and the quotas of the buckets in this store. */
   public StoreBuckets buckets() {
     return parts.buckets;
   }
@@ -194,7 +195,10 @@ public final class Store implements Closeable {
     return parts.reader.readWith(first.hash(), () -> preparing.apply(batch));
   }
 
-  /** Runs what submits prepared writes, so that they share their syncs. It must not wait. */
+  /**
+   * Runs an action that submits prepared writes, so that they share their syncs. The action must
+   * not wait.
+   */
   public <T> T submitTogether(Supplier<T> submitting) {
     return parts.submitter.submitTogether(submitting);
   }
@@ -238,7 +242,7 @@ public final class Store implements Closeable {
     return metadata(key.hash());
   }
 
-  /** The same for the key with this hash. */
+  /** As {@link #metadata(Key)}, for the key with this hash. */
   public Optional<Metadata> metadata(KeyHash hash) {
     return parts.reader.record(hash).map(StoredRecord::metadata);
   }
@@ -308,8 +312,8 @@ public final class Store implements Closeable {
   /**
    * Runs a change of one key.
    *
-   * @return the metadata of the value or delete marker that it has changed; empty when there is
-   *     none and the condition allows that
+   * @return the metadata of the value or delete marker that was changed; empty when there is none
+   *     and the condition allows that
    * @throws KittenException as {@link #remove}
    */
   public Optional<Metadata> change(KeyCall.Change call) {
@@ -325,8 +329,8 @@ public final class Store implements Closeable {
   /**
    * Deletes a key, or removes entries of its history.
    *
-   * @return the delete marker that it has added, or else a value that it has removed; empty when
-   *     there was none and the condition allows that
+   * @return the delete marker that was added, or else a value that was removed; empty when there
+   *     was none and the condition allows that
    * @throws PreconditionFailedException when the condition does not hold; nothing changed
    * @throws NotOwnerException when the key's slot is not here; nothing changed
    * @throws SlotFrozenException when the key's slot currently refuses writes; nothing changed
@@ -339,9 +343,9 @@ public final class Store implements Closeable {
   }
 
   /**
-   * As {@link #remove}, for a key.
+   * Deletes a key, as {@link #remove} does.
    *
-   * @param forever whether its history goes, too
+   * @param forever whether the history of the key is removed, too
    */
   public Optional<Metadata> delete(Key key, Precondition condition, boolean forever) {
     return remove(
@@ -362,8 +366,8 @@ public final class Store implements Closeable {
   }
 
   /**
-   * What such an undo would add to a bucket with a quota; empty for any other, or without that
-   * value.
+   * What an {@link #undo} would add to its bucket; empty if the bucket has no quota, the value does
+   * not exist, or the undo needs no room.
    */
   public Optional<QuotaGuard.Demand> demandOfUndo(Key key, Optional<VersionId> id, String author) {
     return parts
@@ -414,8 +418,8 @@ public final class Store implements Closeable {
   }
 
   /**
-   * The same for a scope that {@linkplain ListScope#isOfHistory is of histories}, in the form that
-   * nodes exchange.
+   * As {@link #list(ListScope, Optional, int, long)}, for a scope that {@linkplain
+   * ListScope#isOfHistory lists histories}, in the form that nodes exchange.
    */
   public ListingPage listHistory(ListScope scope, Optional<Key> after, int limit, long bytes) {
     return parts.reader.listHistory(scope, after, limit, bytes);
@@ -474,7 +478,8 @@ public final class Store implements Closeable {
 
   /**
    * Creates a checkpoint: each copy records the digests of all its data, as of the same place in
-   * the log. Returns those of this copy; {@link #checkpoint(long)} returns those of another.
+   * the log. Returns the digests of this copy; call {@link #checkpoint(long)} on another copy to
+   * get its digests.
    *
    * @param verify whether each copy should also verify its data on the disk soon
    */
@@ -507,7 +512,7 @@ public final class Store implements Closeable {
     return parts.damage.values(parts.reader::copyIn);
   }
 
-  /** What its background work has done. */
+  /** When the last verification ended, and any jump of the clock that should be reported. */
   public Housekeeping housekeeping() {
     return new Housekeeping(
         parts.verification.finished().orElse(null),
@@ -568,7 +573,10 @@ public final class Store implements Closeable {
     return StoreTotals.bytesBySlot(parts.database.residentRows());
   }
 
-  /** When this copy last changed, by the clock of the leader then; 1970 before the first change. */
+  /**
+   * When this copy last changed, by the clock of the leader at that time; 1970 before the first
+   * change.
+   */
   public Instant lastChange() {
     return Instant.ofEpochMilli(parts.view.time(0).millis());
   }
@@ -579,7 +587,10 @@ public final class Store implements Closeable {
     parts.close();
   }
 
-  /** Obeys the settings of its cluster soon, after its worker has received others. */
+  /**
+   * Wakes the janitor, so that it soon applies the cluster settings that this worker has just
+   * received.
+   */
   public void settingsChanged() {
     parts.janitor.wake();
   }

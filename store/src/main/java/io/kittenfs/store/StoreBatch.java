@@ -12,8 +12,9 @@ import io.kittenfs.store.record.StoredRecord;
 import java.util.Optional;
 
 /**
- * Reads keys and prepares writes without asking other copies each time: {@link Store#prepare} does
- * that once for all. Each method is like that of {@link Store} with the same name.
+ * Reads keys and prepares writes without asking other copies each time: {@link Store#prepare} asks
+ * them once for the whole batch. Each method is like the method of {@link Store} with the same
+ * name.
  */
 public final class StoreBatch {
 

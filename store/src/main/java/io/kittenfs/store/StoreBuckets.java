@@ -51,9 +51,10 @@ public final class StoreBuckets {
   }
 
   /**
-   * What buckets hold here, as of one moment. The store takes the rules of its worker first.
+   * The usage of buckets in this store, as of one moment. The store first adopts the latest bucket
+   * rules of its worker.
    *
-   * @param from the first name that is wanted
+   * @param from the name of the first bucket to list
    */
   public UsagePage usage(String from, int limit) {
     log.requireLeader();
@@ -64,14 +65,15 @@ public final class StoreBuckets {
     return log.read(() -> read(from, limit, reserved));
   }
 
-  /** What the histories of the keys with a prefix lack here. */
+  /** The gaps in this store's histories of the keys with a prefix. */
   public GapsPage gaps(String prefix) {
     log.requireLeader();
     gaps.catchUp();
     return log.read(
         () -> {
           try (Cursor cursor = database.cursor()) {
-            // The slots first, since they arrive after their gaps.
+            // Read the slots first: a slot arrives after its gaps, so the gaps then cover all slots
+            // that were read.
             List<SlotRange> owned = slotStates.of(cursor).owned();
             return new GapsPage(gaps.below(prefix), owned);
           }
@@ -83,7 +85,7 @@ public final class StoreBuckets {
       byte[] prefix = RowKeys.usage("");
       SortedMap<String, Usage> buckets = new TreeMap<>();
       String next = null;
-      // The empty name is no bucket.
+      // Skip the empty name, which counts the keys outside all buckets.
       cursor.seek(from.isEmpty() ? after(prefix) : RowKeys.usage(from));
       while (next == null && cursor.nextWithin(prefix)) {
         String name = RowKeys.bucketOf(cursor.key(), prefix);
@@ -91,7 +93,8 @@ public final class StoreBuckets {
           next = name;
         } else {
           buckets.put(name, Formats.decode(cursor.value(), BucketRows::usage));
-          // A step would pass each version of the row that LevelDB still has: one for each write.
+          // Seek instead of stepping: a step would pass each version of the row that LevelDB still
+          // has, one for each write.
           cursor.seek(after(cursor.key()));
         }
       }

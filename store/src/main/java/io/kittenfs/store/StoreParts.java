@@ -110,7 +110,7 @@ final class StoreParts implements Closeable {
   private final StoreDatabases databases;
   private final SpaceGuard space;
 
-  /** While an install runs, files without a record may be about to get one. */
+  /** Whether a snapshot is being installed. Files without a record may then be about to get one. */
   final AtomicBoolean isInstalling = new AtomicBoolean();
 
   /** The files of a store. */

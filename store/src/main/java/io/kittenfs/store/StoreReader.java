@@ -154,7 +154,9 @@ final class StoreReader {
     Optional<HistoryEntry> in(KeyHistory history, ExpiryTime time);
   }
 
-  /** Finds an entry in this copy, as of one moment. */
+  /**
+   * Finds an entry of a history in this copy, as of one moment, without asking the other copies.
+   */
   Optional<HistoryEntry> entryWithinRead(Key key, Choice choice) {
     int slot = key.hash().slot(slots);
     long now = clock.millisForExpiry();
@@ -209,7 +211,7 @@ final class StoreReader {
     return damage.watch(() -> log.read(() -> present(hash)));
   }
 
-  /** The same for a caller that is within {@link CommandLog#read} already. */
+  /** As {@link #record}, for a caller that is within {@link CommandLog#read} already. */
   Optional<StoredRecord> recordWithinRead(KeyHash hash) {
     return damage.watch(() -> present(hash));
   }

@@ -173,7 +173,8 @@ final class StoreWriter {
                 now));
     StoreCommand<Stored> put =
         commands.retiring(holds ? Layer.HELD : Layer.KEPT, request.author(), plain);
-    // Until the master has sent that time, the janitor would not remove the result.
+    // Remember the result only once the master has sent the --keep-deleted time: until then, the
+    // janitor would not remove it.
     StoreCommand<Stored> remembered =
         request.once().isPresent() && keepDeleted.get().isPresent()
             ? new IdempotentPut(slot, request.once().get().id(hash), request.digest(), now, put)
@@ -225,7 +226,8 @@ final class StoreWriter {
     if (change.daysAfter() > 0 && !view.hasFormat6()) {
       throw Releases.notUpgraded();
     }
-    // Ending a lock is the first step to room on a full disk.
+    // Only setting a lock needs space. Ending a lock must work on a full disk, as the first step to
+    // freeing room.
     if (change.isHeld() || (change.period().isPresent() && !bypasses)) {
       values.checkSpace();
     }

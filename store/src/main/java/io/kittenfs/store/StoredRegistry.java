@@ -23,13 +23,19 @@ public final class StoredRegistry {
     return log.read(view::registry);
   }
 
-  /** Its version, as far as this leader knows. Writes nothing to the log, unlike {@link #read}. */
+  /**
+   * The version of the registry, as far as this leader knows. Writes nothing to the log, unlike
+   * {@link #read}.
+   */
   public long knownVersion() {
     log.requireLeader();
     return view.registry().version();
   }
 
-  /** Replaces it. Refused with PRECONDITION_FAILED unless it has the expected version. */
+  /**
+   * Replaces the registry. Refused with PRECONDITION_FAILED unless the stored one has the expected
+   * version.
+   */
   public void replace(long expected, SavedRegistry next) {
     log.submitAndWait(new SaveRegistryCommand(expected, next.version(), next.content()));
   }

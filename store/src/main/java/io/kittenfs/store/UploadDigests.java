@@ -49,7 +49,10 @@ final class UploadDigests implements AutoCloseable {
     this.tasks = new TaskQueue(scheduler, "upload-digests");
   }
 
-  /** Continues with an upload if this key is one of its parts. Does not block. */
+  /**
+   * Continues to hash an upload in the background if this newly stored key is one of its parts.
+   * Does not block.
+   */
   void stored(Key key) {
     PartKey.of(key)
         .map(PartKey::upload)
@@ -63,9 +66,9 @@ final class UploadDigests implements AutoCloseable {
   }
 
   /**
-   * The SHA-256 of these values in their order. Reads those that it has not seen.
+   * The SHA-256 of the concatenation of these parts. Reads only the parts that are not hashed yet.
    *
-   * @throws KittenException UNAVAILABLE when one of those has changed or is gone, INTERNAL when it
+   * @throws KittenException UNAVAILABLE when such a part has changed or is gone, INTERNAL when it
    *     cannot be read
    */
   byte[] of(List<Metadata> parts) {
@@ -82,7 +85,10 @@ final class UploadDigests implements AutoCloseable {
     private final AtomicBoolean isQueued = new AtomicBoolean();
     private final MessageDigest value = Digests.of("SHA-256");
 
-    /** The parts that {@link #value} has. The client may complete the upload with others. */
+    /**
+     * A fingerprint of the parts that {@link #value} includes, because the client may complete the
+     * upload with other parts.
+     */
     private Hasher seen = Hashing.sha256().newHasher();
 
     private int count;

@@ -10,7 +10,7 @@ import java.nio.channels.ReadableByteChannel;
 final class BlobChannel implements ReadableByteChannel {
   private final OpenBlob blob;
 
-  /** Null unless all of a file without checksums is read. */
+  /** Checks the SHA-256 when a file without checksums is read in full; otherwise null. */
   private final Hasher digest;
 
   private long left;

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
  * content.
  *
  * @param id the name of the file
- * @param digest that of its bytes, as in its record
+ * @param digest the digest of its bytes, as in its record
  * @param size the number of its bytes
  */
 public record BlobContent(BlobId id, HashCode digest, long size) {

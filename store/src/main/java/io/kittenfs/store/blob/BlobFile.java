@@ -94,14 +94,16 @@ final class BlobFile implements BlobReader {
     return count;
   }
 
-  /** Checks a block that the caller reads in pieces, before it gets the first. */
+  /**
+   * Checks a whole block that the caller reads in pieces, before the caller gets the first piece.
+   */
   private void checkAhead(long number, long blockEnd) throws IOException {
     sumUpTo(blockEnd);
     check(number);
     summed = number * BlobTrailer.BLOCK_BYTES;
   }
 
-  /** Reads the bytes of a block that are outside the range. */
+  /** Adds the bytes of a block that lie outside the selected range to its checksum. */
   private void sumUpTo(long limit) throws IOException {
     if (summed < limit) {
       ByteBuffer skipped = ByteBuffer.allocate(SKIP_BYTES);

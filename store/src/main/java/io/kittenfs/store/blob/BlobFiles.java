@@ -72,11 +72,14 @@ public final class BlobFiles {
     }
   }
 
-  /** After a loss of power, a complete file may have its first name again. */
+  /**
+   * Completes a staged file that is whole, and removes any other. After a loss of power, a complete
+   * file may be back under its staging name.
+   */
   private void recover(Path staged) throws IOException {
     String name = staged.getFileName().toString();
     if (BlobId.isHex(name) && Files.isRegularFile(staged) && isWhole(staged, new BlobId(name))) {
-      // The process may have been killed before it had synced them.
+      // The process may have been killed before it had synced the file.
       try (FileChannel file = FileChannel.open(staged, StandardOpenOption.WRITE)) {
         file.force(true);
         completeDurably(new BlobId(name));
@@ -125,8 +128,9 @@ public final class BlobFiles {
   }
 
   /**
-   * Gives a staged file its final name. It must be synced, which makes its first name durable, too.
-   * The rename needs no sync: a crash leaves one of the two names, and {@link #open} repeats it.
+   * Gives a staged file its final name. The file must be synced, which makes its staging name
+   * durable, too. The rename needs no sync: a crash leaves one of the two names, and {@link #open}
+   * repeats the rename.
    */
   void complete(BlobId id) throws IOException {
     Path target = path(id);
@@ -135,7 +139,8 @@ public final class BlobFiles {
       Files.createDirectories(target.getParent());
     }
     if (Files.isDirectory(target)) {
-      // It has lost its index, and a rename cannot replace a directory.
+      // The target is a joined blob that has lost its index, and a rename cannot replace a
+      // directory.
       delete(id);
     }
     Files.move(
@@ -145,7 +150,10 @@ public final class BlobFiles {
         StandardCopyOption.REPLACE_EXISTING);
   }
 
-  /** The same with a sync, for a directory, which {@link #open} would not complete. */
+  /**
+   * As {@link #complete}, and syncs the rename. A joined blob needs that, because {@link #open}
+   * completes no directory.
+   */
   private void completeDurably(BlobId id) throws IOException {
     Path fanOut = path(id).getParent();
     makeDurable(fanOut);
@@ -243,7 +251,7 @@ public final class BlobFiles {
     }
   }
 
-  /** Delays the removal of these blobs, which need not exist yet, for the time of an action. */
+  /** Delays the removal of these blobs, which need not exist yet, while an action runs. */
   void whilePinned(List<BlobId> ids, IoAction action) throws IOException {
     pinned.addAll(ids);
     try {
@@ -261,9 +269,11 @@ public final class BlobFiles {
   }
 
   /**
-   * Creates a blob from others, durably and without copying them. They can be removed afterwards.
+   * Creates a blob from its parts, durably and without copying them. The parts can be removed
+   * afterwards.
    *
-   * @throws IOException as {@link JoinedBlob#create}, or when they have another size together
+   * @throws IOException as {@link JoinedBlob#create}, or when the sizes of the parts do not add up
+   *     to that of the blob
    */
   void join(BlobContent blob, List<BlobId> parts) throws IOException {
     try {
@@ -287,7 +297,7 @@ public final class BlobFiles {
       Files.deleteIfExists(path(id));
       return;
     }
-    // In one step, because an existing blob must be complete.
+    // Rename the directory away in one step, because an existing blob must be complete.
     Path removed = staging.resolve(id.hex() + ".removed");
     synchronized (reading) {
       if (reading.contains(id)) {

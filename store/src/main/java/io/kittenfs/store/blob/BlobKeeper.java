@@ -39,15 +39,20 @@ import org.slf4j.LoggerFactory;
 public final class BlobKeeper implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(BlobKeeper.class);
 
-  /** Takes some megabytes of memory. */
+  /**
+   * The most missing files that are listed at a time; the list then takes some megabytes of memory.
+   */
   private static final int MAX_MISSING = 10_000;
 
-  /** So many failures end a round: most likely no other copy can be reached. */
+  /** This many failed fetches end a round: most likely no other copy can be reached. */
   private static final int MAX_FAILURES = 8;
 
   private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(16));
 
-  /** A record may overtake the leader's request with its file. */
+  /**
+   * The delay before a missing file is fetched, because a record may overtake the leader's request
+   * that brings its file.
+   */
   private static final Duration GRACE = Duration.ofMillis(500);
 
   /** How long a reader waits for a file before its request is refused. */
@@ -172,10 +177,11 @@ public final class BlobKeeper implements AutoCloseable {
     }
     BlobId id = blob.get().id();
     if (!peers.hasOthers() && damage.has(record) && files.has(id)) {
-      // What is intact of it stays on this disk.
+      // Set the damaged file aside, so that its intact part stays on this disk.
       files.setAside(id);
     }
-    // After the move, a member that has not answered would delete what may be the last file.
+    // All members must confirm the loss: after the move, a member that has not answered would
+    // delete what may be the last file.
     boolean isMissing = !files.has(id, blob.get().size());
     files.requireDisk();
     return isMissing
@@ -193,8 +199,8 @@ public final class BlobKeeper implements AutoCloseable {
    * searched after opening.
    */
   public long missing() {
-    // In the opposite order of the writes: a search is marked as begun before its request is
-    // cleared, and adds what it finds before it is marked as ended.
+    // Read the fields in the opposite order of their writes: a search is marked as begun before its
+    // request is cleared, and adds what it finds before it is marked as ended.
     return peers.hasOthers()
         ? (!scanAgain && scanned ? 0 : Math.max(1, unlisted)) + missing.count()
         : 0;
@@ -305,15 +311,16 @@ public final class BlobKeeper implements AutoCloseable {
     awaiting.add(reader);
     try {
       readersTask.wake();
-      // The fetch also fails if the file is on its way already, for the other task or from a
-      // leader.
+      // The fetch also fails if the background task or a leader is transferring the file already,
+      // so wait for that transfer, too.
       CompletableFuture<Void> ended =
           reader.fetched().thenCompose(here -> receiver.endOfTransfer(blob.id()));
       return !readersTask.isClosed()
           && scheduler.awaitUninterruptibly(ended, WAIT)
           && (reader.fetched().getNow(false) || files.has(blob.id(), blob.size()));
     } finally {
-      // Otherwise other readers would wait for the fetch of a file that this one has given up on.
+      // Otherwise other readers would wait for the fetch of a file that this reader no longer
+      // needs.
       awaiting.remove(reader);
       readers.release();
     }
@@ -328,7 +335,7 @@ public final class BlobKeeper implements AutoCloseable {
       try {
         here = fetch(blob, () -> readersTask.isClosed() || isInTheWay(blob));
         if (!here) {
-          // The other task fetches it without a time limit.
+          // Leave the file to the background task, which fetches it without a time limit.
           committed(blob);
         }
       } finally {
@@ -338,7 +345,7 @@ public final class BlobKeeper implements AutoCloseable {
     return true;
   }
 
-  /** Whether all waiting readers wait for other files. */
+  /** Whether fetching this file only delays readers, because all of them wait for other files. */
   private boolean isInTheWay(BlobContent blob) {
     return !awaiting.isEmpty() && awaiting.stream().noneMatch(reader -> reader.blob().equals(blob));
   }
@@ -360,7 +367,8 @@ public final class BlobKeeper implements AutoCloseable {
     if (!scanned && missing.room() > 0) {
       List<BlobContent> found = scan.next(missing.room(), task::isClosed);
       found.forEach(this::committed);
-      // Counted once: the rest of the search only lists them.
+      // The remaining missing files are counted only once; later steps subtract the files that they
+      // list.
       unlisted =
           unlisted > found.size() && !scan.hasEnded()
               ? unlisted - found.size()
@@ -374,7 +382,10 @@ public final class BlobKeeper implements AutoCloseable {
     return missing() == 0;
   }
 
-  /** A member that was down may have come back with a file that counts as lost. */
+  /**
+   * Tries again to fetch the lost files, because a member that was down may have come back with
+   * one.
+   */
   private void retryLost() {
     int failed = 0;
     while (failed < Math.min(MAX_FAILURES, lostToRetry.size()) && !task.isClosed()) {

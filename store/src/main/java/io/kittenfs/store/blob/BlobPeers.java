@@ -40,7 +40,7 @@ public interface BlobPeers {
    */
   boolean fetch(BlobId id, Receiver receiver);
 
-  /** The same for a range of a file. */
+  /** As {@link #fetch(BlobId, Receiver)}, for a range of a file. */
   boolean fetch(BlobId id, long offset, long length, Receiver receiver);
 
   /**
@@ -52,9 +52,11 @@ public interface BlobPeers {
   boolean isDropped(BlobId id, LogPosition named);
 
   /**
-   * Whether the other members say that they lack a file. Called after {@link #fetch} has failed.
+   * Whether the other members confirm that they lack a file. Called after {@link #fetch} has
+   * failed.
    *
-   * @param exceptOne whether one of them may give no answer, so that the others can replace it
+   * @param exceptOne whether one member may give no answer, so that a failed member can still be
+   *     replaced
    */
   boolean isLost(BlobId id, boolean exceptOne);
 
@@ -85,16 +87,16 @@ public interface BlobPeers {
   interface Replication {
     /**
      * Called whenever the file has grown, and when its content is known. Waits while the file is
-     * far ahead of a majority, so that its client is never left waiting long at the end.
+     * far ahead of a majority, so that the uploading client never waits long for its response.
      */
     default void keepPace() {}
 
     /**
-     * Waits until a majority of all copies has the file durably. It must be so here. The others
-     * receive the rest meanwhile, or fetch the file later.
+     * Waits until a majority of all copies has the file durably. The file must be durable in this
+     * copy already. The remaining copies receive the rest meanwhile, or fetch the file later.
      *
      * @throws KittenException UNAVAILABLE when too many copies fail or are silent, DISK_FULL when
-     *     too many disks are full; some copies may have it then: {@link #discard} it
+     *     too many disks are full; some copies may have the file then: {@link #discard} it
      */
     void awaitMajority();
 

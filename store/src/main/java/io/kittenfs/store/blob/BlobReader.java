@@ -23,7 +23,7 @@ public interface BlobReader extends ReadableByteChannel {
   /**
    * Reads the next of the selected bytes.
    *
-   * @throws IOException instead of returning a byte of a damaged block, if it has checksums
+   * @throws IOException instead of returning a byte of a damaged block, if the file has checksums
    */
   @Override
   int read(ByteBuffer target) throws IOException;

@@ -29,7 +29,10 @@ public final class BlobReaper implements AutoCloseable {
   private static final int ORPHANS_PER_BATCH = 1_000;
   private static final Duration ORPHAN_AGE = Duration.ofHours(24);
 
-  /** Short, because a copy that is behind now will soon have caught up. */
+  /**
+   * The pause before the next search for orphans if this copy was behind. It is short, because the
+   * copy will soon have caught up.
+   */
   private static final Duration ORPHANS_PAUSE = Duration.ofMinutes(10);
 
   private final Database database;
@@ -94,12 +97,15 @@ public final class BlobReaper implements AutoCloseable {
     return database.get(RowKeys.liveBlob(id)) != null;
   }
 
-  /** Whether that record has a lock, so that nobody can delete it if the file is lost. */
+  /**
+   * Whether the record that names this file has a lock, so that nobody can delete the record if the
+   * file is lost.
+   */
   boolean isLocked(BlobId id) {
     return isLocked(database, id);
   }
 
-  /** The same in other rows. */
+  /** As {@link #isLocked(BlobId)}, in the given database. */
   public static boolean isLocked(Database rows, BlobId id) {
     byte[] row = rows.get(RowKeys.liveBlob(id));
     return row != null && row.length > 0;
@@ -119,7 +125,7 @@ public final class BlobReaper implements AutoCloseable {
     try {
       removeUnlessNamed(id);
     } catch (IOException e) {
-      // It has no record.
+      // No record names the file, so it is removed later as an orphan.
     }
   }
 
@@ -140,7 +146,7 @@ public final class BlobReaper implements AutoCloseable {
     task.close();
   }
 
-  /** Returns whether it may rest; dropped files wake it. */
+  /** Runs once, and returns whether the job may rest. Newly dropped files wake the job. */
   private boolean run() throws IOException {
     removeDropped();
     Instant now = clock.instant();
@@ -163,7 +169,7 @@ public final class BlobReaper implements AutoCloseable {
     if (ids.isEmpty()) {
       return;
     }
-    // Otherwise a loss of power could bring back a record whose file is gone.
+    // Sync first: otherwise a loss of power could bring back a record whose file is gone.
     makeDurable.run();
     List<BlobId> removed = new ArrayList<>();
     IOException refused = null;
@@ -220,8 +226,8 @@ public final class BlobReaper implements AutoCloseable {
 
   private void removeOrphans(List<BlobId> orphans) {
     if (!orphans.isEmpty()) {
-      // As in removeDropped. This delays the commands that are applied meanwhile, so it runs once
-      // for many files.
+      // Sync first, as in removeDropped. A sync delays the commands that are applied meanwhile, so
+      // it runs once for many files.
       makeDurable.run();
     }
     for (BlobId id : orphans) {

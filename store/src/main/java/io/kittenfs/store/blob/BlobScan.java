@@ -30,7 +30,7 @@ public final class BlobScan {
     restart();
   }
 
-  /** The files that it looks for. */
+  /** The blob files that this search checks. */
   BlobFiles files() {
     return files;
   }
@@ -53,7 +53,7 @@ public final class BlobScan {
    *     same place
    */
   List<BlobContent> next(int limit, BooleanSupplier stop) {
-    // A copy, so that nothing is skipped after a failure.
+    // Work on a copy of the walk, so that nothing is skipped after a failure.
     RowWalk further = walk.copy();
     Set<BlobId> missing = new HashSet<>();
     while (!further.hasEnded() && missing.size() < limit && !stop.getAsBoolean()) {

@@ -13,7 +13,10 @@ import java.util.zip.CRC32C;
  * a trailer ends with it. Collects the checksums of a new value. Not thread-safe.
  */
 final class BlobTrailer {
-  /** A range is read in whole blocks, and a writer needs four bytes of memory for each. */
+  /**
+   * The bytes that one checksum covers. A range is read in whole blocks, and a writer needs four
+   * bytes of memory for each block.
+   */
   static final int BLOCK_BYTES = 256 << 10;
 
   static final int END_BYTES = Long.BYTES + BlobId.BYTES;

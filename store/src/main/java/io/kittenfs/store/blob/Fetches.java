@@ -4,8 +4,8 @@ import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskGroup;
 
 /**
- * Fetches of files that run side by side: enough to fill a long line with small files, but only two
- * large ones, which leaves clients their share of it. Used by one thread.
+ * Runs fetches of files in parallel: enough small files to fill a link with high latency, but only
+ * two large ones, which leaves clients their share of the link. Used by one thread.
  */
 public final class Fetches implements AutoCloseable {
   private static final int PLACES = 16;

@@ -17,10 +17,13 @@ import java.util.Optional;
 
 /** A staged file that other threads read while one writes it. */
 final class FollowedFile implements OutgoingBlob {
-  /** Readers are woken for so many bytes, since a client's arrive in much smaller pieces. */
+  /**
+   * Readers are woken once for this many bytes, since a client's bytes arrive in much smaller
+   * pieces.
+   */
   private static final long BYTES_PER_WAKE = 128 << 10;
 
-  /** After this time they take what there is. */
+  /** After this time, readers take the new bytes without being woken. */
   private static final Duration MAX_DELAY = Duration.ofMillis(200);
 
   private final BlobId id;
@@ -89,7 +92,7 @@ final class FollowedFile implements OutgoingBlob {
     return content;
   }
 
-  /** The bytes are not checked here: their receiver compares the digest. */
+  /** Opens the growing file. Its bytes are not checked here: their receiver compares the digest. */
   @Override
   public InputStream open() throws IOException {
     return Channels.newInputStream(new Follower(files.openStaged(id)));

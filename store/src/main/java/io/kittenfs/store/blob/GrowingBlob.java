@@ -61,7 +61,10 @@ public final class GrowingBlob implements Closeable {
     }
   }
 
-  /** Opens such a file after its first block was written. Each read stays within one block. */
+  /**
+   * Opens the file of a growing blob after its first block was written. Each read stays within one
+   * block.
+   */
   public static BlobReader read(Path path, BlobId id) throws IOException {
     BlobFile opened = BlobFile.open(path, id);
     if (!opened.hasChecksums()) {

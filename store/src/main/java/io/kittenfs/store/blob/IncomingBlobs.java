@@ -32,7 +32,7 @@ public final class IncomingBlobs {
   private final RandomGenerator random;
   private final Scheduler scheduler;
 
-  /** The blobs that are being created, each with the end of that. */
+  /** The blobs that are being created, each with a future that completes when its creation ends. */
   private final Map<BlobId, CompletableFuture<Void>> receiving = new ConcurrentHashMap<>();
 
   private final Map<BlobId, RelayedValue> relayed = new ConcurrentHashMap<>();
@@ -66,11 +66,11 @@ public final class IncomingBlobs {
   }
 
   /**
-   * The same for a file that the other copy is still writing.
+   * As {@link #receive}, for a file that the other copy is still writing.
    *
-   * @param hasSha256 the kind of its digest; see {@link ValueDigests}
+   * @param hasSha256 whether its digest is a SHA-256; see {@link ValueDigests}
    * @param expectedSize 0 if it is unknown
-   * @param sent the bytes of the file, and then those of its digest
+   * @param sent the bytes of the file, followed by its digest
    */
   public void receiveGrowing(BlobId id, boolean hasSha256, long expectedSize, BlobPeers.Source sent)
       throws IOException {
@@ -92,7 +92,8 @@ public final class IncomingBlobs {
       if (bytes.readNBytes(buffer, 0, last.length) < last.length) {
         throw TransferFormat.damaged();
       }
-      // The buffer always begins with the last bytes that were read.
+      // The buffer always begins with the last bytes that were read, which are the digest if the
+      // stream ends there.
       for (int read; (read = bytes.read(buffer, last.length, COPY_BYTES)) >= 0; ) {
         writer.write(buffer, 0, read);
         System.arraycopy(buffer, read, buffer, 0, last.length);
@@ -114,7 +115,8 @@ public final class IncomingBlobs {
   }
 
   /**
-   * Makes a file of the bytes that were kept under a name; false if that is impossible.
+   * Turns the bytes that {@link #relay} kept under a name into the file of a blob; false if that is
+   * impossible.
    *
    * @throws KittenException CONFLICT while another thread receives the same file
    */
@@ -145,7 +147,7 @@ public final class IncomingBlobs {
     return join(blob, () -> files.join(blob, parts));
   }
 
-  /** The same with an action that links them. */
+  /** As {@link #join(BlobContent, List)}, with an action that links the parts. */
   boolean join(BlobContent blob, IoAction linking) {
     try {
       create(blob, linking);
@@ -170,7 +172,10 @@ public final class IncomingBlobs {
         });
   }
 
-  /** Its record may come and go meanwhile; it is then removed afterwards. */
+  /**
+   * Runs the creation of a blob, unless another thread is creating it. The blob is pinned: if its
+   * record comes and goes meanwhile, the file is removed afterwards.
+   */
   private void exclusively(BlobId id, IoAction creation) throws IOException {
     if (receiving.putIfAbsent(id, new CompletableFuture<>()) != null) {
       throw new KittenException(
@@ -199,7 +204,7 @@ public final class IncomingBlobs {
     }
   }
 
-  /** Refuses a file that cannot fit, before its bytes are requested. */
+  /** Creates a writer, and refuses a file that cannot fit before its bytes are requested. */
   private ValueWriter writer(BlobId id, boolean hasSha256, long size) {
     ValueWriter writer = writer(id);
     writer.useSha256(hasSha256);

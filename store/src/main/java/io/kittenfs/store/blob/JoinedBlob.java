@@ -30,7 +30,7 @@ final class JoinedBlob implements BlobReader {
   private long end;
   private boolean isClosed;
 
-  /** Null between parts. */
+  /** The open part; null between parts. */
   private BlobFile part;
 
   private JoinedBlob(Path directory, FileChannel index, Runnable onClose) throws IOException {
@@ -53,13 +53,13 @@ final class JoinedBlob implements BlobReader {
     }
   }
 
-  /** Whether there is such a blob at a path. */
+  /** Whether there is a joined blob at a path. */
   static boolean isAt(Path path) {
     return path.resolve(INDEX).toFile().isFile();
   }
 
   /**
-   * Creates such a directory with durable content, and returns the size of its value.
+   * Creates the directory of a joined blob with durable content, and returns the size of its value.
    *
    * @param paths returns the file of a part
    * @throws IOException also when a part is missing or has no checksums, or the file system has no

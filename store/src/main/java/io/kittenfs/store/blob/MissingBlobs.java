@@ -33,7 +33,10 @@ final class MissingBlobs {
     missing.remove(id);
   }
 
-  /** Moves a value to the end. It stays counted: the master removes a member at a count of 0. */
+  /**
+   * Moves a value to the end. The value stays counted, because the master removes a member of the
+   * group once the count is 0.
+   */
   synchronized void postpone(BlobContent blob) {
     if (missing.remove(blob.id()) != null) {
       missing.put(blob.id(), blob);

@@ -26,7 +26,7 @@ public record OpenInlineValue(Metadata metadata, InlineValue value) implements O
         new ByteArrayInputStream(value.array(), value.offset() + (int) offset, (int) length));
   }
 
-  /** The same part without a copy. It must not be changed. */
+  /** A range of the value, without copying it. The buffer must not be changed. */
   public ByteBuffer buffer(long offset, long length) {
     return ByteBuffer.wrap(value.array(), value.offset() + (int) offset, (int) length);
   }

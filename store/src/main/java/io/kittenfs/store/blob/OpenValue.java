@@ -24,7 +24,8 @@ public interface OpenValue extends Closeable {
   void writeTo(OutputStream out, long offset, long length) throws IOException;
 
   /**
-   * The same part as a channel, for reading it step by step. Closing the channel closes this value.
+   * A part of the value as a channel, for reading it step by step. Closing the channel closes this
+   * value.
    */
   ReadableByteChannel read(long offset, long length);
 

@@ -11,24 +11,24 @@ import java.util.Optional;
 public interface OutgoingBlob {
   BlobId id();
 
-  /** Where they may have its bytes already. */
+  /** Where the other copies may have the bytes of the file already. */
   Optional<ValueSource> source();
 
-  /** The kind of its digest; see {@link ValueDigests}. */
+  /** Whether the digest of the file is a SHA-256; see {@link ValueDigests}. */
   boolean hasSha256();
 
-  /** The size that it will have; 0 if that is unknown. */
+  /** The size that the file will have; 0 if that is unknown. */
   long expectedSize();
 
-  /** The number of its bytes so far. */
+  /** The number of bytes that the file has so far. */
   long written();
 
-  /** Empty until its last byte is written. */
+  /** The digest and the size of the file; empty until its last byte is written. */
   Optional<BlobContent> content();
 
   /**
-   * Opens it at its beginning. Reads wait for further bytes, and fail if the value is given up. The
-   * caller closes it.
+   * Opens the file at its beginning. Reads wait for further bytes, and fail if the value is
+   * abandoned. The caller closes the stream.
    */
   InputStream open() throws IOException;
 

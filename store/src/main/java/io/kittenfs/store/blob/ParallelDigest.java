@@ -5,11 +5,11 @@ import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.Semaphore;
 
 /**
- * Computes a digest, for a large value on another core: it takes as long as receiving and storing.
- * If no core is free, the writer computes it. Used by one thread.
+ * Computes a digest. For a large value it uses another core, because hashing takes as long as
+ * receiving and storing. If no core is free, the writing thread does the work. Used by one thread.
  */
 public final class ParallelDigest {
-  /** So much is digested in one task. The first block is digested at once, without a buffer. */
+  /** The bytes that one task hashes. The first block is hashed at once, without a buffer. */
   private static final int BLOCK_BYTES = 256 << 10;
 
   private final MessageDigest digest;
@@ -22,7 +22,7 @@ public final class ParallelDigest {
   private byte[] digesting;
   private int filled;
 
-  /** Null before the first one. */
+  /** The task that hashes the last full block; null before the first. */
   private ForkJoinTask<?> task;
 
   /**
@@ -64,7 +64,7 @@ public final class ParallelDigest {
     }
   }
 
-  /** Runs the task on this thread if no other has begun it. */
+  /** Waits for the task, or runs it on this thread if no other thread has begun it. */
   private void awaitTask() {
     if (task != null) {
       task.join();
@@ -80,7 +80,7 @@ public final class ParallelDigest {
     return digest.digest();
   }
 
-  /** Leaves the core to another value. Call it at the end, also after a failure. Idempotent. */
+  /** Leaves the core to another value. Call this at the end, also after a failure. Idempotent. */
   public void release() {
     if (filling != null) {
       filling = null;

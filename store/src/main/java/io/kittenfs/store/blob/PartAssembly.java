@@ -10,12 +10,13 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 
 /**
- * Joins the parts of an upload as the leader has, on a copy that may lack some. It fetches only
- * those, from the joined value, because the parts themselves are deleted by then. Thread-safe.
+ * Joins the parts of an upload as the leader has, on a copy that may lack some parts. It fetches
+ * only the missing ones, as ranges of the joined value, because the parts themselves are deleted by
+ * then. Thread-safe.
  */
 public final class PartAssembly {
 
-  /** Each holds a request thread. */
+  /** The most joins that fetch parts at a time, since each holds a request thread. */
   private static final int MAX_FETCHING = 4;
 
   private final BlobFiles files;
@@ -39,9 +40,9 @@ public final class PartAssembly {
   }
 
   /**
-   * Returns whether the whole is here, durably.
+   * Joins the parts, and returns whether the joined blob is here, durably.
    *
-   * @throws KittenException CONFLICT while another thread receives it, DISK_FULL
+   * @throws KittenException CONFLICT while another thread receives that blob, DISK_FULL
    */
   public boolean join(BlobContent whole, List<BlobContent> parts) {
     List<BlobId> ids = Lists.transform(parts, BlobContent::id);

@@ -29,13 +29,13 @@ public final class RelayedValue implements AutoCloseable {
     this.onClose = onClose;
   }
 
-  /** The name by which the leader asks for them. */
+  /** The name by which the leader asks for the kept bytes. */
   public BlobId name() {
     return name;
   }
 
   /**
-   * Says what is known before the first byte, as to a {@link ValueWriter}.
+   * Passes what is known before the first byte to the {@link ValueWriter}.
    *
    * @param length negative if it is unknown
    */
@@ -65,7 +65,7 @@ public final class RelayedValue implements AutoCloseable {
         });
   }
 
-  /** Makes them this blob, durably, unless they are other bytes or lost. */
+  /** Turns the kept bytes into this blob, durably, unless they differ from it or were lost. */
   void become(BlobContent blob) throws IOException {
     lock.run(
         () -> {
@@ -79,7 +79,7 @@ public final class RelayedValue implements AutoCloseable {
         });
   }
 
-  /** Removes them, unless they have become a blob. Idempotent. */
+  /** Removes the kept bytes, unless they have become a blob. Idempotent. */
   @Override
   public void close() {
     lock.run(

@@ -76,7 +76,7 @@ final class RepairingReader implements BlobReader {
     }
     file.select(position, end - position);
     if (!isOpen) {
-      // A response that times out is closed by another thread.
+      // Another thread has closed this reader meanwhile, as when a response times out.
       file.close();
     }
   }

@@ -52,7 +52,10 @@ final class StagedFile implements AutoCloseable {
     }
   }
 
-  /** The system reports a failed write to only one sync, so each result is awaited. */
+  /**
+   * Starts a sync on another thread. The previous sync is awaited first, because the operating
+   * system reports a failed write to only one sync.
+   */
   private void syncMeanwhile() throws IOException {
     awaitSync();
     CompletableFuture<Void> result = new CompletableFuture<>();
@@ -78,7 +81,7 @@ final class StagedFile implements AutoCloseable {
     }
   }
 
-  /** Gives it another id, before it is complete. */
+  /** Gives the file another id, before it is complete. */
   void rename(BlobId other) throws IOException {
     files.renameStaged(id, other);
     id = other;

@@ -71,7 +71,7 @@ public final class StagedValues {
     return writer(inlineMax);
   }
 
-  /** Names a large value whose file is lost. */
+  /** A large value with a new id and no file, for a record whose file is lost. */
   public StagedValue withoutFile(long size, byte[] digest) {
     return new BlobValue(BlobId.random(random), size, digest, clock.millis());
   }
@@ -225,7 +225,7 @@ public final class StagedValues {
       try {
         files.delete(blob.id());
       } catch (IOException e) {
-        // It has no record.
+        // No record names the file, so it is removed later as an orphan.
       }
     }
   }

@@ -29,8 +29,8 @@ public final class ValueWriter extends OutputStream {
   private static final int FIRST_BUFFER_BYTES = 512;
 
   /**
-   * Small enough that all request threads together stay within the default reserve between two
-   * checks.
+   * The bytes between two checks of the free space. Small enough that all request threads together
+   * stay within the default reserve.
    */
   private static final long SPACE_CHECK_BYTES = 1 << 20;
 
@@ -52,7 +52,7 @@ public final class ValueWriter extends OutputStream {
   /** Null before the first byte. */
   private ParallelDigest digest;
 
-  /** Null while it is computed. */
+  /** The final digest, computed or supplied by the caller; null until then. */
   private byte[] knownDigest;
 
   private long size;
@@ -72,7 +72,7 @@ public final class ValueWriter extends OutputStream {
      */
     void require(long bytes);
 
-    /** Learns of a failed write, and may throw what explains it. */
+    /** Receives a failed write, and may throw an exception that explains the failure. */
     default void writeFailed(IOException cause) {}
 
     /** The room that a guard allows. */
@@ -98,13 +98,13 @@ public final class ValueWriter extends OutputStream {
    */
   record Plan(long size, boolean hasSha256, Optional<ValueSource> source) {}
 
-  /** Is told how the file of a value grows. */
+  /** Is notified as the file of a value grows. */
   interface Listener {
     Listener NONE = new Listener() {};
 
     default void created(BlobId id, Plan plan) {}
 
-    /** May wait. */
+    /** Called when the file has this many bytes. May block. */
     default void grewTo(long size) {}
 
     /** Called before the file is synced. */
@@ -177,17 +177,20 @@ public final class ValueWriter extends OutputStream {
     }
   }
 
-  /** Chooses the kind of its digest, first of all; see {@link ValueDigests}. */
+  /** Chooses whether the digest is a SHA-256; see {@link ValueDigests}. Call this first. */
   public void useSha256(boolean isWanted) {
     hasSha256 = isWanted;
   }
 
-  /** Says where other copies may have the bytes, before the first one. */
+  /** Sets where other copies may have the bytes already. Call this before the first byte. */
   public void comesFrom(ValueSource where) {
     source = Optional.of(where);
   }
 
-  /** Lets the SHA-256 of a large value take one of these cores, before the first byte. */
+  /**
+   * Allows the SHA-256 of a large value to be computed on one of these cores. Call this before the
+   * first byte.
+   */
   public void digestOn(Semaphore others) {
     cores = others;
   }
@@ -269,7 +272,7 @@ public final class ValueWriter extends OutputStream {
     return finish();
   }
 
-  /** Finishes it as this blob, unless it has other bytes, or no file. */
+  /** Finishes the value as this blob, unless its bytes differ from the blob's or it has no file. */
   void finishAs(BlobContent blob) throws IOException {
     if (file != null && size == blob.size() && Arrays.equals(digest(), blob.digest().asBytes())) {
       file.rename(blob.id());

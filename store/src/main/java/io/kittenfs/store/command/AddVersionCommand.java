@@ -33,15 +33,19 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Adds a saved value to the history of its key, with the id that it had. It displaces no value, and
- * counts for a past time only before the cluster began: what readers found here since then cannot
- * change. The result counts as created if the entry is the newest one now.
+ * Adds a value from a backup to the history of its key, with the id that it had. The command
+ * displaces no value. The value counts as present only at times before the cluster began, because
+ * what readers found here since then cannot change. The result counts as created if the entry is
+ * the newest one now.
  *
  * @param put a {@link PutCommand}
  */
 public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
     implements StoreCommand<Stored> {
-  /** Versions show the time to the store, so one from the future would expire keys early. */
+  /**
+   * How far an id may lie ahead of the clock. The store derives its time from its versions, so a
+   * version from the future would expire keys early.
+   */
   public static final int MAX_MILLIS_AHEAD = 2_000;
 
   private static final Set<Layer> UNDO = Sets.immutableEnumSet(Layer.KEPT, Layer.HELD);
@@ -57,11 +61,12 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
   }
 
   /**
-   * The same with what format 7 adds.
+   * An {@link AddVersionCommand} with the fields that format 7 adds.
    *
-   * @param isHeld whether the right safe_write has deleted or replaced this old version
-   * @param storedMillis when it got its id, in milliseconds since 1970
-   * @param hasWrongDates whether its backup dates it in the future; then its past is unknown
+   * @param isHeld whether a safe_write token has deleted or replaced this old version
+   * @param storedMillis when the version got its id, in milliseconds since 1970
+   * @param hasWrongDates whether the backup dates the version in the future; then its past is
+   *     unknown
    */
   public record OfFormat7(
       GivenTimes times,
@@ -162,7 +167,8 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
       history.add(
           Layer.VERSIONS, twin.map(member -> history.twins().join(member, old)).orElse(old));
       if (twin.isPresent()) {
-        // As for a repeated request, no record names the bytes that were sent.
+        // Report a repeat, so that the caller discards the bytes that were sent: no record names
+        // them.
         return new Stored(saved.metadata(), false, true);
       }
     }
@@ -172,7 +178,10 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
     return new Stored(present.orElse(saved).metadata(), isNewest && place().ended().isEmpty());
   }
 
-  /** A later backup may have a longer lock, or a legal hold. */
+  /**
+   * Raises the lock of an entry that exists already, because a later backup may have a longer lock
+   * or a legal hold.
+   */
   private static void raiseLock(History history, HistoryEntry known, ObjectLock saved) {
     ObjectLock own = ObjectLock.of(known.metadata());
     if (!known.isForUndo() && !own.governsBeyond(saved) && !own.atLeast(saved).equals(own)) {
@@ -180,7 +189,10 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
     }
   }
 
-  /** Undo, and clients of S3, would take the entry for the successor of the locked version. */
+  /**
+   * Refuses an entry above a locked version, because undo and S3 clients would treat the entry as
+   * the successor of that version.
+   */
   private void requireNoLockBelow(History history, LockGuard locks) {
     if (history
         .entries()
@@ -203,7 +215,10 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
                     && entries.holder(other).metadata().digest().equals(saved.digest()));
   }
 
-  /** No two entries of a history may share an id, and undo may keep a value with the next one. */
+  /**
+   * The first free id after this one. No two entries of a history may share an id, and a value that
+   * is kept for undo may have the next id.
+   */
   private static long freeIdAfter(KeyHistory entries, long id) {
     long next = id + 1;
     while (entries.find(new VersionId(next), UNDO).isPresent()) {
@@ -213,7 +228,7 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
   }
 
   /**
-   * @param next the id for a marker above it
+   * @param next the id for a delete marker above the saved version
    */
   private void insertNewest(History history, StoredRecord saved, long next) {
     new Precondition.Absent().require(history.present().map(StoredRecord::metadata));
@@ -221,7 +236,8 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
       history.insertNewest(saved);
       return;
     }
-    // What has replaced it is missing, and it must not become present.
+    // The version has ended, but its successor is missing. A delete marker keeps it from becoming
+    // the present value.
     history.add(Layer.VERSIONS, asOld(saved, place().ended().get()));
     if (!saved.metadata().isMarker()) {
       history.add(
@@ -320,7 +336,10 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
     }
   }
 
-  /** The entry that has the place of the saved one already. Refused if it is another value. */
+  /**
+   * The existing entry with the id of the saved version, if any. Refuses the command if that entry
+   * has other content.
+   */
   private Optional<HistoryEntry> known(KeyHistory entries, Metadata saved) {
     Optional<HistoryEntry> known =
         entries

@@ -9,7 +9,7 @@ import io.kittenfs.store.record.SlotState;
  * Makes the store the owner of a slot that has no other owner. The slot is empty, unless the store
  * owned it in an older epoch: then it keeps its records.
  *
- * @param slot its number
+ * @param slot the number of the slot
  * @param epoch the new epoch, higher than every known epoch of the slot
  */
 public record AssignCommand(int slot, long epoch) implements StoreCommand<Void> {

@@ -8,7 +8,7 @@ import io.kittenfs.store.record.SlotState;
  * Empties a slot by starting a new generation, and returns the number of keys that were removed. A
  * slot that is not here has none.
  *
- * @param slot its number
+ * @param slot the number of the slot
  */
 public record ClearCommand(int slot) implements StoreCommand<Long> {
   @Override

@@ -38,9 +38,9 @@ public final class ClockCommand {
   }
 
   /**
-   * Gives some records right dates.
+   * Corrects the dates of some records.
    *
-   * @param hashes their addresses
+   * @param hashes the addresses of the records
    * @param earliest as in {@link JumpState#redating}
    */
   public record Redate(int slot, Layer layer, List<KeyHash> hashes, long earliest)
@@ -71,7 +71,9 @@ public final class ClockCommand {
     }
   }
 
-  /** Follows the last {@link Redate}. */
+  /**
+   * Ends the correction of dates after the last {@link Redate}, and corrects the dates of the gaps.
+   */
   public record Settle(long earliest) implements StoreCommand<Void> {
     @Override
     public Void apply(StoreTransaction transaction) {
@@ -86,8 +88,8 @@ public final class ClockCommand {
   }
 
   /**
-   * Makes all later versions higher than one from the future, which arrives with a slot or from a
-   * backup. The time of the store stays.
+   * Makes all later versions higher than a version from the future, which arrives with a slot or
+   * from a backup. The time of the store does not jump ahead with it.
    */
   public record Skip(long version, long nowMillis) implements StoreCommand<Void> {
     @Override

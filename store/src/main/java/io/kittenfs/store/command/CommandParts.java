@@ -246,7 +246,7 @@ final class CommandParts {
         (kind & BYPASS) != 0);
   }
 
-  /** Only times with a version are a part. */
+  /** Writes given times, which must include a version: no command carries other ones. */
   private static void putSaved(ByteBuffer out, GivenTimes times) {
     GivenVersion place = times.version().orElseThrow();
     for (Optional<Instant> time : List.of(times.modified(), times.expires(), place.ended())) {

@@ -13,7 +13,7 @@ import java.util.function.BiConsumer;
 
 /** The steps that count the usage of a store's buckets; see {@link CountProgress}. */
 public final class CountCommand {
-  /** A step holds up the writes behind it, so it reads no more than this. */
+  /** The most rows that a step reads, because a step holds up the writes behind it. */
   private static final int MAX_ROWS = 512;
 
   private static final long MAX_BYTES = 2 << 20;
@@ -21,9 +21,9 @@ public final class CountCommand {
   private CountCommand() {}
 
   /**
-   * Begins a count. The first one of an empty store is complete at once.
+   * Begins a count. The first count of an empty store is complete at once.
    *
-   * @param isAgain whether to do so even if one has begun before
+   * @param isAgain whether to begin even if a count has begun before
    */
   public record Begin(boolean isAgain) implements StoreCommand<Void> {
     @Override
@@ -52,7 +52,10 @@ public final class CountCommand {
     }
   }
 
-  /** Takes the next step. It reads the rows itself, since any list of them could be outdated. */
+  /**
+   * Takes the next step of a count. The command reads the rows itself, since a list of rows in the
+   * command could be outdated.
+   */
   public record Step() implements StoreCommand<Void> {
     @Override
     public Void apply(StoreTransaction transaction) {

@@ -44,7 +44,7 @@ final class EventRecorder {
   /**
    * Notes a deletion.
    *
-   * @param id that of the new marker, or of the version that was removed
+   * @param id the id of the new delete marker, or of the version that was removed
    */
   void removed(
       int slot, Key key, EventType type, Optional<VersionId> id, String author, long nowMillis) {
@@ -68,7 +68,10 @@ final class EventRecorder {
     }
   }
 
-  /** Each event takes a version, so this must follow all steps that rely on the last one. */
+  /**
+   * Queues the events. Each event takes a new version, so call this after all steps that rely on
+   * the store's last version.
+   */
   void write(StoreTransaction transaction) {
     for (Event event : events) {
       long sequence = transaction.nextVersion(event.nowMillis());

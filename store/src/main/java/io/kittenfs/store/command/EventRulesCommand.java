@@ -11,7 +11,7 @@ import java.util.TreeMap;
 /**
  * As {@link WriteRulesCommand}, for rules that include filters for events.
  *
- * @param buckets the names of all that have filters
+ * @param buckets the names of all buckets that have filters
  * @param rows their filters, in the same order
  * @param others a {@link WriteRulesCommand} with the other rules
  */

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Deletes expired keys; in a bucket with versions, they stay as old ones. Returns whether all of
- * them are gone for every later read: this takes a version, which keeps the time of this slot from
- * going back.
+ * Deletes expired keys; in a bucket with versions, their values stay as old versions. Returns
+ * whether all of them are gone for every later read: this takes a version, which keeps the time of
+ * this slot from going back.
  *
  * @param slot the slot of all these keys
  * @param hashes the hashes of the keys; keys that have not expired stay

@@ -23,12 +23,15 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Records a {@link Gap} wherever a command makes a history forget when a value was present. Like
+ * Records a {@link Gap} wherever a command removes the record of when a value was present. Like
  * {@link LockGuard}, it sees every record that a command writes or removes, and compares at the
  * end.
  */
 final class GapRecorder {
-  /** So many folders without versions keep gaps of their own, and at times twice as many. */
+  /**
+   * This many folders without versions keep gaps of their own. Between two cleanups, there may be
+   * twice as many.
+   */
   static final int MAX_FOLDERS = 256;
 
   private final Transaction txn;
@@ -45,7 +48,8 @@ final class GapRecorder {
   }
 
   /**
-   * Lets the gaps name their keys. By default they name folders, so that no name outlives its key.
+   * Makes the gaps of this command name their keys. By default gaps name folders, so that no name
+   * outlives its key.
    */
   void nameKeys() {
     namesKeys = true;
@@ -100,7 +104,10 @@ final class GapRecorder {
     add(Gap.of(namesKeys ? text : text.substring(0, text.lastIndexOf('/') + 1), span));
   }
 
-  /** Notes that a key has changed at some time in a span, in place of the gaps of this command. */
+  /**
+   * Records a gap for the span in which a key changed at an unknown time. It replaces the gaps that
+   * this command has left so far.
+   */
   void redated(Key key, Span unknown) {
     removed.clear();
     if (hasHistory(key) && view.hasFormat6()) {
@@ -113,7 +120,7 @@ final class GapRecorder {
     view.gapState().ifPresent(state -> add(key, new Span(0, state.founded())));
   }
 
-  /** Gives the gaps right dates. */
+  /** Corrects the dates of all gaps. */
   void redate(Redating dates) {
     for (List<Gap> gaps : GapRows.all(txn.residentRows()).toList()) {
       redate(rowOf(gaps.get(0)), gaps, dates);
@@ -157,7 +164,10 @@ final class GapRecorder {
     return RowKeys.gaps(GapRows.folderOf(gap.prefix()));
   }
 
-  /** Any first segment of a key may be a folder. The oldest without versions share one time. */
+  /**
+   * Limits the number of rows with gaps, since any first segment of a key may be a folder. The
+   * oldest rows of folders without versions are merged into one shared time.
+   */
   private void makeRoom() {
     GapState state = view.gapState().orElseThrow();
     if (state.newRows() < MAX_FOLDERS) {
@@ -176,7 +186,10 @@ final class GapRecorder {
     put(state.withNewRows(1, oldest.isEmpty() ? 0 : oldest.get(0).span().to()));
   }
 
-  /** Gives a bucket that has just got versions the gap that it has shared until now. */
+  /**
+   * Gives a bucket whose versioning was just turned on its own copy of the gap that all folders
+   * without versions share.
+   */
   void beginVersions(String bucket) {
     view.gapState().ifPresent(state -> add(Gap.of(bucket + "/", new Span(0, state.undoFrom()))));
   }

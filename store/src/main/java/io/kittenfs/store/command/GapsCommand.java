@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The commands that turn format 6 on, and keep the gaps of a store true when data comes or goes.
+ * The commands that turn format 6 on, and keep the gaps of a store correct when data arrives or is
+ * lost.
  */
 public final class GapsCommand {
   private GapsCommand() {}
@@ -40,16 +41,16 @@ public final class GapsCommand {
   }
 
   /**
-   * Adds to the {@link StoreGaps#ofRecoveries}.
+   * Adds gaps to {@link StoreGaps#ofRecoveries}.
    *
-   * @param recoveries the number of recoveries of this group that it accounts for; 0 for gaps that
-   *     arrive with slots
+   * @param recoveries the number of recoveries of this group that the command accounts for; 0 for
+   *     gaps that arrive with slots
    * @param gaps as in {@link GapRows}
    */
   public record Recovered(long recoveries, byte[] gaps) implements StoreCommand<Void> {
     /**
-     * The command for a surviving copy that has applied nothing since its recovery. Empty if it
-     * records no gaps, or has that one.
+     * The command for a surviving copy that has applied nothing since its recovery. Empty if the
+     * copy records no gaps, or has accounted for this recovery already.
      */
     public static Optional<Recovered> of(StoreView survivor, long recoveries, long nowMillis) {
       long last = survivor.lastVersion().millis();
@@ -70,7 +71,8 @@ public final class GapsCommand {
   }
 
   /**
-   * Adds the {@link StoreGaps} of a store from which slots arrive. It follows {@link Begin}.
+   * Adds the {@link StoreGaps} of a store from which slots arrive. The store must have applied
+   * {@link Begin} before.
    *
    * @param gaps as in {@link GapRows}
    */

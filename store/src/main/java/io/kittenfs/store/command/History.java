@@ -69,7 +69,8 @@ final class History {
             || row.filter(record -> record.metadata().hasId()).isPresent()
             || has(Layer.VERSIONS);
     boolean isLocked = row.filter(record -> !ObjectLock.of(record.metadata()).isNone()).isPresent();
-    // Only versions can be twins.
+    // Only versions can be twins, so a present twin without an id of its own must become a version,
+    // too.
     boolean isNullTwin =
         row.filter(record -> !record.metadata().hasId() && record.metadata().origin().twin() != 0)
             .isPresent();
@@ -79,7 +80,10 @@ final class History {
             : hasVersions && setting == Versioning.OFF ? Versioning.SUSPENDED : setting;
   }
 
-  /** That of a key in a slot that can be written. A version that has expired is deleted first. */
+  /**
+   * The history of a key in a slot that can be written. If the key has versions, a present value
+   * that has expired is deleted first.
+   */
   static History of(StoreTransaction transaction, int slot, Key key, long nowMillis) {
     StoreView view = transaction.view();
     ExpiryTime time = view.time(nowMillis);
@@ -103,7 +107,7 @@ final class History {
     return row.filter(record -> !time.isOver(record));
   }
 
-  /** Whether there is such a value, or one that has expired. */
+  /** Whether the key has a present value, even one that has expired. */
   boolean hasRow() {
     return row.isPresent();
   }
@@ -117,12 +121,15 @@ final class History {
     return view.has(former, slot, generation, key);
   }
 
-  /** Its entries as they are now. */
+  /** The entries of the history as they are now. */
   KeyHistory entries() {
     return KeyHistory.of(view, transaction::first, slot, generation, key);
   }
 
-  /** Makes a value the present one, as a new version. Its version is that of the change. */
+  /**
+   * Makes a value the present one, as a new version. The value must carry the version number of
+   * this change.
+   */
   StoredRecord store(StoredRecord value, boolean isRestored) {
     return store(value, isRestored, Timeline.PLAIN);
   }
@@ -210,7 +217,7 @@ final class History {
     transaction.events().created(slot, row.orElseThrow().metadata(), time.millis());
   }
 
-  /** Gives a version other fields. Its value and its id stay. */
+  /** Gives a version other fields. Its bytes and its id stay. */
   void rewrite(HistoryEntry entry, StoredRecord changed) {
     transaction.writeKeepingValue(
         slot, entry.layer().in(generation), entry.address(), entry.record(), changed);
@@ -246,7 +253,7 @@ final class History {
     transaction.changed(slot, state, key.hash(), key);
   }
 
-  /** Deletes the key, and returns the marker for that, if it has versions. */
+  /** Deletes the key, and returns the new delete marker if the key has versions. */
   @CanIgnoreReturnValue
   Optional<StoredRecord> delete(long version) {
     displaceNullVersion(version);
@@ -302,7 +309,10 @@ final class History {
     return view.record(Layer.VERSIONS, slot, generation, key.hash().withId(0)).isPresent();
   }
 
-  /** While versioning is suspended, each change replaces the version null, wherever that is. */
+  /**
+   * While versioning is suspended, each change replaces the version with the id {@code null}, even
+   * if that is an old version.
+   */
   private void displaceNullVersion(long version) {
     if (versioning == Versioning.SUSPENDED) {
       view.record(Layer.VERSIONS, slot, generation, key.hash().withId(0))
@@ -319,7 +329,7 @@ final class History {
   /**
    * Puts a displaced value into the layer that decides for how long it stays.
    *
-   * @param version that of the change, which shows when it happened
+   * @param version the version of the change, which shows when the value ended
    */
   private void retire(StoredRecord value, long version) {
     if (value.metadata().hasId() || versioning == Versioning.ENABLED) {
@@ -334,7 +344,10 @@ final class History {
     }
   }
 
-  /** Fixes the spans of a value that has ended before the change that retires it. */
+  /**
+   * Freezes the spans in which a value was present, for a value that ended before the change that
+   * retires it.
+   */
   private StoredRecord closed(HistoryEntry entry) {
     return view.hasFormat6()
         ? entry.record().with(entry.timeline().closed(entry.spans()))
@@ -364,7 +377,10 @@ final class History {
     transaction.logChange(slot, state, address);
   }
 
-  /** Notes the loss in the record itself: a gap would concern its whole folder, and cost a row. */
+  /**
+   * Notes in the new record when the kept value that it displaces was present. A gap instead would
+   * concern the whole folder, and cost a row.
+   */
   private static StoredRecord displacing(HistoryEntry old, StoredRecord record) {
     return record.with(
         record
@@ -374,12 +390,18 @@ final class History {
             .losing(old.spans().stream().reduce(old.timeline().lost(), Span::hull)));
   }
 
-  /** Removes a former value. The caller sees to it that the newest version stays right. */
+  /**
+   * Removes a former value. The caller must keep the newest version consistent; see {@link
+   * #isConsistent}.
+   */
   void remove(HistoryEntry former) {
     twins().leave(former, this::removeRow);
   }
 
-  /** As {@link #remove}, with an event if the entry is a version. Values for undo have had one. */
+  /**
+   * As {@link #remove}, with an event if the entry is a version. A kept or held value had its event
+   * when it was deleted or replaced.
+   */
   void destroy(HistoryEntry former) {
     remove(former);
     if (former.layer() == Layer.VERSIONS) {
@@ -425,7 +447,10 @@ final class History {
     return entries().next(entry.id(), Set.of(Layer.VERSIONS));
   }
 
-  /** It keeps its id, and gets a new version, so that the feed reports it. */
+  /**
+   * Makes an old version the present value again. It keeps its id, and gets a new version, so that
+   * the feed reports it.
+   */
   private void promote(HistoryEntry old) {
     if (old.spans().size() > Timeline.MAX_SPANS
         && transaction.locks().protects(old.layer(), old.metadata())) {
@@ -449,7 +474,10 @@ final class History {
     value.blob().ifPresent(transaction::forgetDeadBlob);
   }
 
-  /** Makes a saved version the newest one of a key without a value, with its id. */
+  /**
+   * Makes a version from a backup the newest one of a key without a present value. The version
+   * keeps its id.
+   */
   void insertNewest(StoredRecord saved) {
     drop();
     if (saved.metadata().isMarker()) {
@@ -464,7 +492,7 @@ final class History {
     }
   }
 
-  /** For assertions after a change. */
+  /** For assertions: whether the newest version is the present value, or else a delete marker. */
   boolean isConsistent() {
     if (!has(Layer.VERSIONS)) {
       return true;

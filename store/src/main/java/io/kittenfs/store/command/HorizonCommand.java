@@ -7,10 +7,10 @@ import io.kittenfs.store.record.SlotState;
  *
  * @param from the first slot
  * @param to the last one
- * @param isAfterLoss true for those that have one, because changes were lost; false for those that
- *     have none
- * @param recoveries the number of recoveries of the group that this accounts for; 0 if it is for
- *     none
+ * @param isAfterLoss true to raise existing horizons, because changes were lost; false to set one
+ *     in owned slots that have none
+ * @param recoveries the number of recoveries of the group that this accounts for; 0 if the reason
+ *     is no recovery
  * @param nowMillis the leader's clock, in milliseconds since 1970
  */
 public record HorizonCommand(int from, int to, boolean isAfterLoss, long recoveries, long nowMillis)

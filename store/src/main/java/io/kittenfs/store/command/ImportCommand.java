@@ -21,7 +21,7 @@ public final class ImportCommand {
   /**
    * Starts a generation that is not visible yet, and returns its number.
    *
-   * @param slot its number
+   * @param slot the number of the slot
    */
   public record Begin(int slot) implements StoreCommand<Integer> {
     @Override
@@ -40,7 +40,7 @@ public final class ImportCommand {
    * Writes records to the new generation. Each gets a new version. Values that the source had
    * deleted are left out.
    *
-   * @param slot its number
+   * @param slot the number of the slot
    * @param generation the result of {@link Begin}
    * @param records must not include removals
    * @param nowMillis the leader's clock, in milliseconds since 1970
@@ -75,7 +75,7 @@ public final class ImportCommand {
   /**
    * Replaces the visible generation with the new one, and returns its counters.
    *
-   * @param slot its number
+   * @param slot the number of the slot
    * @param generation the result of {@link Begin}
    * @param replace whether the slot may contain keys now
    */
@@ -101,7 +101,7 @@ public final class ImportCommand {
   /**
    * Drops the new generation, if it is still being filled.
    *
-   * @param slot its number
+   * @param slot the number of the slot
    * @param generation the result of {@link Begin}
    */
   public record Abort(int slot, int generation) implements StoreCommand<Void> {

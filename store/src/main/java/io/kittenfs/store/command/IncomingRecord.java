@@ -12,7 +12,7 @@ import java.util.Optional;
  *
  * @param hash the hash of the key, or the address of an entry in its history
  * @param record empty for a removal
- * @param layer that of the record; {@link Layer#VALUES} for a removal
+ * @param layer the layer of the record; {@link Layer#VALUES} for a removal
  */
 public record IncomingRecord(KeyHash hash, Optional<StoredRecord> record, Layer layer) {
 
@@ -36,7 +36,7 @@ public record IncomingRecord(KeyHash hash, Optional<StoredRecord> record, Layer 
     return record.flatMap(it -> BlobValue.of(it.value()));
   }
 
-  /** An upper bound of its size in a command, in bytes. */
+  /** An upper bound of this change's size in a command, in bytes. */
   public int weight() {
     return 1 + record.map(it -> Integer.BYTES + it.weight()).orElse(KeyHash.BYTES);
   }

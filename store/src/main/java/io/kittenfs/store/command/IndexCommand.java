@@ -9,7 +9,10 @@ public final class IndexCommand {
 
   private IndexCommand() {}
 
-  /** Makes all later changes keep the indexes up to date. Those of an empty store are complete. */
+  /**
+   * Makes all later changes keep the indexes up to date. The indexes of an empty store are complete
+   * at once.
+   */
   public record Begin() implements StoreCommand<Void> {
 
     @Override
@@ -39,7 +42,7 @@ public final class IndexCommand {
     }
   }
 
-  /** Says that all keys from before {@link Begin} were added. */
+  /** Marks the indexes as complete, after all keys from before {@link Begin} were added. */
   public record End() implements StoreCommand<Void> {
 
     @Override

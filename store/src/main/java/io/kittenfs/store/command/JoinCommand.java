@@ -7,9 +7,10 @@ import io.kittenfs.store.record.Stored;
 import java.util.Optional;
 
 /**
- * Stores the object of an upload, which counts in place of its parts from then on.
+ * Stores the object that completes a multipart upload. From then on the object counts against the
+ * quota in place of the parts.
  *
- * @param part the key of any of them
+ * @param part the key of any of the parts
  * @param target the key of the object
  */
 public record JoinCommand(Key part, Key target, StoreCommand<Stored> put)

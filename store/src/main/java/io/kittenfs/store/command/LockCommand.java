@@ -13,9 +13,9 @@ import java.util.Optional;
  * Changes the period or the legal hold of a version. Returns its new metadata; empty if there is no
  * such version. A delete marker stays as it is.
  *
- * @param id the value of its {@link VersionId}; negative for the newest one
- * @param change the text of what {@link ObjectLock#changedBy} takes; or a minimum, if it has days
- *     after
+ * @param id the value of the version's {@link VersionId}; negative for the newest version
+ * @param change the text of a lock for {@link ObjectLock#changedBy}; a lock with {@link
+ *     ObjectLock#daysAfter} is instead a minimum to which the version's lock is raised
  * @param nowMillis the leader's clock, in milliseconds since 1970
  */
 public record LockCommand(

@@ -22,7 +22,8 @@ import java.util.Optional;
  * sees every record that a command writes or removes, and compares at the end, so it needs to know
  * nothing of the commands. A version may change its layer and its tags.
  *
- * <p>Only the copy of a slot that is owned counts. The one that a move has left behind is swept.
+ * <p>Only records of owned slots are checked, so that the records that a move has left behind can
+ * be swept.
  */
 final class LockGuard {
   private final StoreView view;
@@ -30,7 +31,7 @@ final class LockGuard {
   /** The locked versions that the command has touched, as they were before it. */
   private final Map<Version, Place> before = new LinkedHashMap<>();
 
-  /** Those that it has written, and not removed again. */
+  /** The locked versions that the command has written, and not removed again. */
   private final Map<Version, Place> after = new HashMap<>();
 
   private LockTimes times = LockTimes.UNKNOWN;
@@ -104,7 +105,7 @@ final class LockGuard {
         .filter(any -> state.showsAsOwner(generation));
   }
 
-  /** Whether this command could not remove an entry. */
+  /** Whether a lock forbids this command to remove an entry. */
   boolean protects(Layer layer, Metadata value) {
     return protects(new Place(layer, value, ObjectLock.of(value)));
   }
@@ -118,7 +119,7 @@ final class LockGuard {
         || (place.isPresent() && place.lock().daysAfter() > 0);
   }
 
-  /** The period that binds this command. */
+  /** The retention period that binds this command; empty if it has ended or is bypassed. */
   private Optional<ObjectLock.Period> period(Place place) {
     return place
         .lock()
@@ -141,7 +142,7 @@ final class LockGuard {
       return false;
     }
     Optional<ObjectLock.Period> next = is.lock().period();
-    // Twins pass their bytes on to each other.
+    // Twins pass their bytes on to each other, so the digest of a link may differ.
     boolean isLink =
         is.value().origin().is(Origin.Trait.LINK) || was.value().origin().is(Origin.Trait.LINK);
     return (isLink || is.value().digest().equals(was.value().digest()))

@@ -12,14 +12,17 @@ import java.time.Instant;
  *
  * @param passed periods have ended up to this time
  * @param cautious no period begins before this time
- * @param maxRetention in milliseconds; no period ends more than this after that time
+ * @param maxRetention in milliseconds; the longest period that may be set
  * @param heldUpTo versions that safe_write has deleted or replaced after this time are still held
  */
 public record LockTimes(long passed, long cautious, long maxRetention, long heldUpTo) {
-  /** Those of a command without any: no lock has ended. */
+  /** The times of a command that carries none: no lock has ended. */
   static final LockTimes UNKNOWN = new LockTimes(0, 0, Long.MAX_VALUE, 0);
 
-  /** A clock that is set back by less only lengthens periods by as much. */
+  /**
+   * How far the wall clock may be behind the cautious clock. A smaller lag only lengthens periods
+   * by as much.
+   */
   private static final long MAX_BEHIND_MILLIS = Duration.ofDays(1).toMillis();
 
   /**
@@ -41,7 +44,7 @@ public record LockTimes(long passed, long cautious, long maxRetention, long held
       throw new Refusal(
           ErrorCode.INVALID_REQUEST, LockRule.tooLong(Duration.ofMillis(maxRetention)));
     }
-    // A day, so that the time for which a machine was off does not shorten the limit at once.
+    // Allow a day, so that the time for which a machine was off does not shorten the limit at once.
     if (end.toEpochMilli() - cautious - MAX_BEHIND_MILLIS > maxRetention) {
       throw clocksDiffer(nowMillis);
     }

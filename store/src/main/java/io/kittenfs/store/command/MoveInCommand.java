@@ -23,7 +23,7 @@ public final class MoveInCommand {
    * Starts a generation that is not visible yet. It replaces an older import, and whatever was
    * released in an older epoch: the source that sends this has owned the slot since then.
    *
-   * @param slot its number
+   * @param slot the number of the slot
    * @param epoch the epoch in which this group will own the slot
    * @param move the number of the move at the source
    * @param peer the id of the source group
@@ -61,7 +61,7 @@ public final class MoveInCommand {
   /**
    * Begins and completes the import of an empty slot.
    *
-   * @param slot its number
+   * @param slot the number of the slot
    * @param epoch the epoch in which this group will own the slot
    * @param move the number of the move at the source
    * @param peer the id of the source group
@@ -84,7 +84,7 @@ public final class MoveInCommand {
   /**
    * Writes records, which keep their versions, and removes keys.
    *
-   * @param slot its number
+   * @param slot the number of the slot
    * @param epoch the epoch in which this group will own the slot
    * @param move the number of the move at the source
    * @param records the records and removals, in the order of the stream
@@ -129,7 +129,7 @@ public final class MoveInCommand {
    * if more data arrives from a stream that the source abandoned long ago. They become visible when
    * the slot is owned.
    *
-   * @param slot its number
+   * @param slot the number of the slot
    * @param epoch the epoch in which this group will own the slot
    * @param move the number of the move at the source
    */
@@ -148,7 +148,7 @@ public final class MoveInCommand {
    * import that is not sealed is dropped as if it were unknown: the copies on which the source
    * sealed it are lost.
    *
-   * @param slot its number
+   * @param slot the number of the slot
    * @param epoch the epoch in which this group will own the slot
    * @param move the number of the move at the source
    * @param lastVersion the last version of the source at its release
@@ -193,7 +193,7 @@ public final class MoveInCommand {
   /**
    * Abandons an import; it can never begin after this.
    *
-   * @param slot its number
+   * @param slot the number of the slot
    * @param epoch the epoch in which this group would have owned the slot
    * @param move the number of the move at the source
    */

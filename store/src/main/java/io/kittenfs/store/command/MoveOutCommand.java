@@ -14,7 +14,7 @@ public final class MoveOutCommand {
   /**
    * Starts to log changes for the destination.
    *
-   * @param slot its number
+   * @param slot the number of the slot
    * @param peer the id of the destination group
    * @param nowMillis the leader's clock, in milliseconds since 1970
    */
@@ -35,7 +35,7 @@ public final class MoveOutCommand {
    * Begins the move of an empty slot directly with its last step before the release: from now on,
    * writes are refused.
    *
-   * @param slot its number
+   * @param slot the number of the slot
    * @param peer the id of the destination group
    * @param nowMillis the leader's clock, in milliseconds since 1970
    */
@@ -58,7 +58,7 @@ public final class MoveOutCommand {
   /**
    * Refuses writes from now on.
    *
-   * @param slot its number
+   * @param slot the number of the slot
    * @param move the number that {@link Begin} or {@link FreezeEmpty} returned
    */
   public record Freeze(int slot, long move) implements StoreCommand<Void> {
@@ -77,7 +77,7 @@ public final class MoveOutCommand {
   /**
    * Abandons the move, as if it had never begun.
    *
-   * @param slot its number
+   * @param slot the number of the slot
    * @param move the number that {@link Begin} or {@link FreezeEmpty} returned
    */
   public record Abandon(int slot, long move) implements StoreCommand<Void> {
@@ -96,7 +96,7 @@ public final class MoveOutCommand {
   /**
    * Ends the ownership, and returns the store's last version, above which the successor continues.
    *
-   * @param slot its number
+   * @param slot the number of the slot
    * @param move the number that {@link Begin} or {@link FreezeEmpty} returned
    */
   public record Release(int slot, long move) implements StoreCommand<Long> {
@@ -115,7 +115,7 @@ public final class MoveOutCommand {
   /**
    * Drops the records of the slot after its successor has taken ownership.
    *
-   * @param slot its number
+   * @param slot the number of the slot
    * @param move the number that {@link Begin} or {@link FreezeEmpty} returned
    */
   public record Confirm(int slot, long move) implements StoreCommand<Void> {
@@ -135,7 +135,7 @@ public final class MoveOutCommand {
   /**
    * Takes the slot back after its successor never took it, and never will.
    *
-   * @param slot its number
+   * @param slot the number of the slot
    * @param move the number that {@link Begin} or {@link FreezeEmpty} returned
    */
   public record Reclaim(int slot, long move) implements StoreCommand<Void> {

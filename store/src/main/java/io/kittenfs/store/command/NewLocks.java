@@ -12,12 +12,12 @@ import java.util.Optional;
 /**
  * Decides which lock a version gets.
  *
- * @param rule that of its bucket
+ * @param rule the lock rule of the version's bucket
  * @param nowMillis the leader's clock, in milliseconds since 1970
- * @param hasMinimum whether a rule that renews is a minimum, as from format 6 on
+ * @param hasMinimum whether a rule that renews is a minimum for every new lock, as from format 6 on
  */
 record NewLocks(LockRule rule, LockTimes times, long nowMillis, boolean hasMinimum) {
-  /** A new value has the period that it asks for, or else the default of its bucket. */
+  /** Locks a new value with the period that it asks for, or else with the default of its bucket. */
   StoredRecord ofNew(StoredRecord value) {
     StoredRecord asked = ofSaved(value);
     ObjectLock lock = ObjectLock.of(asked.metadata());
@@ -50,8 +50,8 @@ record NewLocks(LockRule rule, LockTimes times, long nowMillis, boolean hasMinim
   }
 
   /**
-   * A restored version is a new value. But it keeps a lock that renews, which a thief may have
-   * turned off for its bucket.
+   * Locks a restored version like a new value, except that it keeps a lock that renews: an attacker
+   * may have turned renewal off for the bucket.
    */
   StoredRecord ofRestored(StoredRecord old) {
     int days = ObjectLock.of(old.metadata()).daysAfter();
@@ -60,14 +60,20 @@ record NewLocks(LockRule rule, LockTimes times, long nowMillis, boolean hasMinim
         : ofNew(old.with(ObjectLock.NONE));
   }
 
-  /** A version from a backup keeps its lock. One that has ended needs no bucket with locks. */
+  /**
+   * Checks the lock of a version from a backup, which keeps that lock. A lock that has ended is
+   * dropped if the bucket has no object lock.
+   */
   StoredRecord ofSaved(StoredRecord value) {
     StoredRecord saved = ofAnySaved(value);
     requireCompliance(ObjectLock.of(saved.metadata()));
     return saved;
   }
 
-  /** The same, also for a version whose period was changed after its days-after had ended. */
+  /**
+   * As {@link #ofSaved}, but also accepts a version whose period was changed after its days-after
+   * had ended.
+   */
   StoredRecord ofAnySaved(StoredRecord value) {
     ObjectLock lock = ObjectLock.of(value.metadata());
     if (lock.isNone()) {
@@ -111,7 +117,7 @@ record NewLocks(LockRule rule, LockTimes times, long nowMillis, boolean hasMinim
     }
   }
 
-  /** A value that is deleted or replaced begins its {@link ObjectLock#daysAfter}. */
+  /** Starts the period of {@link ObjectLock#daysAfter} for a value that is deleted or replaced. */
   StoredRecord ofRetired(StoredRecord value) {
     ObjectLock lock = ObjectLock.of(value.metadata());
     if (lock.daysAfter() == 0) {

@@ -30,7 +30,7 @@ record Part<T>(
     return weight.applyAsInt(type.cast(value));
   }
 
-  /** Lists of these elements. */
+  /** The encoding of lists of these elements. */
   static Part<?> ofList(Part<?> element) {
     return new Part<>(
         List.class,
@@ -39,7 +39,7 @@ record Part<T>(
         list -> Integer.BYTES + ((List<?>) list).stream().mapToInt(element::weigh).sum());
   }
 
-  /** Records of a class: their components, one after the other. */
+  /** The encoding of a record class: its components, one after the other. */
   static <R extends Record> Part<R> ofRecord(Class<R> type, Function<Type, Part<?>> partOf) {
     RecordComponent[] components = type.getRecordComponents();
     List<Part<?>> parts =

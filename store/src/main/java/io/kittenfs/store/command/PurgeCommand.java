@@ -15,18 +15,18 @@ import java.util.Set;
  * Goes on with the removal of former values that one {@link RemoveCommand} could not finish.
  * Returns the id below which to go on; 0 at the end.
  *
- * @param removal of all of a history, or of its held values
- * @param below only entries with a lower id, so that those that were added meanwhile stay
+ * @param removal removes a whole history, or its held values
+ * @param below only entries with a lower id, so that entries that were added meanwhile stay
  * @param nowMillis the leader's clock, in milliseconds since 1970
  */
 public record PurgeCommand(int slot, Key key, Removal removal, long below, long nowMillis)
     implements StoreCommand<Long> {
-  /** A command holds up the writes behind it, so it reads no more entries than this. */
+  /** The most entries that one command reads, because it holds up the writes behind it. */
   public static final int MAX_ENTRIES = 128;
 
   /**
-   * @param first one of the entries that it has removed
-   * @param next as the result of the command
+   * @param first one of the entries that the step has removed
+   * @param next the id below which to go on; 0 at the end
    */
   record Step(Optional<StoredRecord> first, long next) {}
 
@@ -36,7 +36,7 @@ public record PurgeCommand(int slot, Key key, Removal removal, long below, long 
     long next = purge(history).next();
     KeyHistory rest = history.entries();
     if (next == 0 && removal.kind() == Removal.Kind.FOREVER && rest.count(Layer.VERSIONS) == 1) {
-      // The marker under which they lay.
+      // Remove the last entry, too, if it is the delete marker that covered the purged versions.
       rest.newest(Set.of(Layer.VERSIONS)).filter(HistoryEntry::isMarker).ifPresent(history::remove);
     }
     assert history.isConsistent() : key;

@@ -77,7 +77,10 @@ public record PutCommand(
     return new Stored(stored, present.isEmpty());
   }
 
-  /** The same bytes with a time to live would hide a loss until undo has nothing left. */
+  /**
+   * The refusal of a time to live from a safe_write token. Storing the same bytes with a time to
+   * live would hide a loss until undo has nothing left.
+   */
   static Refusal wouldExpire() {
     return new Refusal(
         ErrorCode.CONFLICT,

@@ -39,7 +39,7 @@ record RememberedResult(int slot, Key request, byte[] digest, long nowMillis) {
   /**
    * The result of an earlier attempt, if there was one.
    *
-   * @throws Refusal KEY_REUSED when that was another request
+   * @throws Refusal KEY_REUSED when a different request used the same idempotency key
    */
   Optional<Stored> find(StoreTransaction transaction) {
     int generation = transaction.view().writable(slot).generation();

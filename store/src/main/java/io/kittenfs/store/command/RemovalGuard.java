@@ -15,18 +15,20 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Holds each command to the rule that a value goes for good only with a {@link Cause}. Like {@link
- * LockGuard}, it sees every record that a command writes or removes, and compares at the end. The
- * manual lists the causes in versions.md.
+ * Checks that a command removes a value for good only with a {@link Cause}. Like {@link LockGuard},
+ * it sees every record that a command writes or removes, and compares at the end. The manual lists
+ * the causes in versions.md.
  */
 final class RemovalGuard {
   /** Why a value may be removed for good. */
   enum Cause {
-    /** A request names it, or writes its key, which displaces the one value that undo keeps. */
+    /**
+     * A request names the value, or writes its key, which displaces the one value that undo keeps.
+     */
     ASKED,
-    /** Its time to live, its time for undo, or its time under a lifecycle rule is over. */
+    /** The value's time to live, its time for undo, or its time under a lifecycle rule is over. */
     PERIOD,
-    /** Undo keeps it, and the disk lacks the bytes that its removal frees. */
+    /** The value is kept for undo, and the disk needs the space that its removal frees. */
     NO_ROOM
   }
 
@@ -83,17 +85,17 @@ final class RemovalGuard {
     removed.clear();
   }
 
-  /** Notes that all values of an owned slot go. */
+  /** Notes that the command removes all values of an owned slot. */
   void dropSlot() {
     dropsSlot = true;
   }
 
-  /** Whether the command has removed no value, or has a cause to. */
+  /** Whether the command has removed no value, or has a cause for removing values. */
   boolean allows(StoreCommand<?> command) {
     return (!dropsSlot && written.containsAll(removed)) || hasCause(command);
   }
 
-  /** A command that wraps another one has the cause of that one. */
+  /** Whether a command, or a command that it wraps, may remove values. */
   private static boolean hasCause(StoreCommand<?> command) {
     return CAUSES.containsKey(command.getClass())
         || command.wrapped().filter(RemovalGuard::hasCause).isPresent();

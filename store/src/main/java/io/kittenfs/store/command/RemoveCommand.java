@@ -74,7 +74,10 @@ public record RemoveCommand(
     return history.delete(transaction.nextVersion(history.time().millis())).or(() -> present);
   }
 
-  /** If one command cannot remove all, it returns the newest entry: the rest lies below that. */
+  /**
+   * Removes the key with its history. If one command cannot remove everything, this returns the
+   * newest entry, below which a {@link PurgeCommand} goes on.
+   */
   private Optional<StoredRecord> forget(StoreTransaction transaction, History history) {
     Optional<StoredRecord> present = history.present();
     condition.require(present.map(StoredRecord::metadata));
@@ -116,7 +119,10 @@ public record RemoveCommand(
     return entry.map(HistoryEntry::readable);
   }
 
-  /** Without a secret, anybody can pose as a worker. But then no entry is from a token. */
+  /**
+   * Removes an entry despite its lock, but only one that a token has stored. In a cluster without a
+   * secret, anybody can pose as a worker and ask for this, but there no entry comes from a token.
+   */
   private Optional<StoredRecord> purge(LockGuard locks, History history) {
     Optional<HistoryEntry> entry =
         history
@@ -128,7 +134,10 @@ public record RemoveCommand(
     return entry.map(HistoryEntry::readable);
   }
 
-  /** A lifecycle rule passes over what must stay, and comes back the next day. */
+  /**
+   * Whether a lifecycle rule may remove an entry. The rule skips entries that must stay, and tries
+   * again the next day.
+   */
   private static boolean isUnneeded(LockGuard locks, History history, HistoryEntry entry) {
     Metadata old = entry.metadata();
     return !history.isNeeded(entry)

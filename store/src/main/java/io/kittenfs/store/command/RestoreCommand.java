@@ -18,7 +18,8 @@ import java.util.Optional;
  * An old version that cannot get {@linkplain Twins a twin} is restored by a put of its copy
  * instead.
  *
- * @param id of the value; 0 for the newest former one, so that a second command reverts the first
+ * @param id the id of the value; 0 for the newest former value, so that a second command reverts
+ *     the first
  * @param condition must hold for the present value, or nothing changes
  * @param nowMillis the leader's clock, in milliseconds since 1970
  */
@@ -42,7 +43,8 @@ public record RestoreCommand(int slot, Key key, long id, Precondition condition,
     StoredRecord restored = restore(transaction, history, wanted.get());
     Timeline timeline = restored.metadata().origin().timeline();
     if (id != 0 && timeline.expiringSince() != 0) {
-      // A time to live that was added later would delete it again.
+      // Drop a time to live that was added after the value was stored: it would delete the value
+      // again.
       HistoryEntry expiring = new HistoryEntry(Layer.VALUES, restored);
       restored = restored.withExpiry(Optional.empty()).with(timeline.expiringFrom(0));
       history.rewrite(expiring, restored);

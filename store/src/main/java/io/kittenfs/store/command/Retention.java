@@ -4,14 +4,16 @@ import io.kittenfs.store.record.Layer;
 import java.util.Optional;
 
 /**
- * What a command does with a value that it displaces, unless that becomes a version.
+ * What a command does with a value that it displaces, unless the value becomes an old version.
  *
  * @param keptIn empty if the value is dropped
  * @param author names the token that the command comes from; may be empty
  * @param isOfFormat4 whether the command acts as the {@link Format4Commands} do
  */
 record Retention(Optional<Layer> keptIn, String author, boolean isOfFormat4) {
-  /** That of a command by itself. */
+  /**
+   * The default, unless a wrapping command sets another retention: the displaced value is dropped.
+   */
   static final Retention NONE = new Retention(Optional.empty(), "", true);
 
   static Retention ofFormat4(Layer layer) {

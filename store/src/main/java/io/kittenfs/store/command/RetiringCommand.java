@@ -25,7 +25,7 @@ public record RetiringCommand<R>(Layer keptIn, String author, StoreCommand<R> ch
     return Optional.of(change);
   }
 
-  /** The command itself, whether it keeps, holds or drops a value. */
+  /** The command inside the wrappers that add lock times, or that keep, hold or drop a value. */
   static StoreCommand<?> unwrap(StoreCommand<?> command) {
     if (command instanceof TimedCommand<?> timed) {
       return unwrap(timed.change());

@@ -31,13 +31,13 @@ import java.util.Objects;
  * new one may only be submitted when all workers know it.
  */
 public final class StoreCodec implements CommandCodec {
-  /** Does not know {@link CheckpointCommand} and {@link DissolveCommand}. */
+  /** This version lacks {@link CheckpointCommand} and {@link DissolveCommand}. */
   private static final byte OLDEST_VERSION = 1;
 
-  /** Does not know {@link TouchCommand}. */
+  /** This version lacks {@link TouchCommand}. */
   private static final byte WITHOUT_TOUCH = 2;
 
-  /** Does not know the commands that use a {@link Layer}. */
+  /** This version lacks the commands that use a {@link Layer}. */
   private static final byte WITHOUT_UNDO = 3;
 
   /** The last version in directories of format 1. */

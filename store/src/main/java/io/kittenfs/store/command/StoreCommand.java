@@ -90,7 +90,7 @@ public sealed interface StoreCommand<R> extends Command<R>
     return false;
   }
 
-  /** The command that this one applies, if it only adds to another one. */
+  /** The command that this command wraps and applies, if there is one. */
   default Optional<StoreCommand<?>> wrapped() {
     return Optional.empty();
   }

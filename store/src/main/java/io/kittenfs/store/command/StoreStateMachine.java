@@ -26,8 +26,8 @@ public final class StoreStateMachine implements StateMachine {
   }
 
   /**
-   * Whether the store is known to have a format, which it keeps. Used only by the thread that
-   * applies.
+   * Whether the store is known to have its format row, which is never removed. Used only by the
+   * thread that applies commands.
    */
   private boolean hasFormat;
 

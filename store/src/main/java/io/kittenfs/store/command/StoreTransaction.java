@@ -90,7 +90,7 @@ final class StoreTransaction {
     this.retention = retention;
   }
 
-  /** This transaction for a command that treats the value that it displaces in this way. */
+  /** This transaction with another rule for what becomes of a displaced value. */
   StoreTransaction with(Retention other) {
     return new StoreTransaction(txn, listener, usage, locks, gaps, removals, events, other);
   }
@@ -281,7 +281,10 @@ final class StoreTransaction {
     listener.changed(txn.index(), view.lastVersion().version(), slot, Optional.of(key));
   }
 
-  /** The same for a change that needs a mark. */
+  /**
+   * Reports the change of a key that its record's version does not show, and stores a mark for it
+   * if the slot has a horizon.
+   */
   void changed(int slot, SlotState state, KeyHash hash, Key key, Mark mark, long nowMillis) {
     if (state.horizon() > 0) {
       put(
@@ -420,7 +423,10 @@ final class StoreTransaction {
     }
   }
 
-  /** The row of a blob has a byte if its record has a lock. */
+  /**
+   * Marks the blob of a record as live. The blob's row has one byte if the record has a lock, and
+   * is otherwise empty.
+   */
   private void own(StoredRecord record) {
     record
         .blob()
@@ -457,7 +463,7 @@ final class StoreTransaction {
         .ifPresent(when -> txn.delete(RowKeys.time(slot, generation, when, hash)));
   }
 
-  /** The time by which the generation lists the record, if it does. */
+  /** The time under which the record is listed in an index by time; empty if it is in none. */
   private static Optional<Instant> time(int generation, StoredRecord record) {
     return switch (Layer.of(generation)) {
       case VALUES -> record.metadata().expires();

@@ -16,8 +16,7 @@ public final class SweepCommand {
   /**
    * Removes some records of a dropped generation.
    *
-   * @param slot its number
-   * @param generation its number
+   * @param slot the number of the slot @param generation the number of the generation
    * @param hashes the hashes of some keys; those without a record are skipped
    */
   public record Records(int slot, int generation, List<KeyHash> hashes)
@@ -35,8 +34,7 @@ public final class SweepCommand {
   /**
    * Deletes a dropped generation that has no records left.
    *
-   * @param slot its number
-   * @param generation its number
+   * @param slot the number of the slot @param generation the number of the generation
    */
   public record Generation(int slot, int generation) implements StoreCommand<Void> {
     @Override
@@ -52,8 +50,8 @@ public final class SweepCommand {
   /**
    * Deletes the logged changes of a move that has ended.
    *
-   * @param slot its number
-   * @param move its number
+   * @param slot the number of the slot
+   * @param move the number of the move
    * @param databaseKeys the keys of the logged changes
    */
   public record Changes(int slot, long move, List<byte[]> databaseKeys)

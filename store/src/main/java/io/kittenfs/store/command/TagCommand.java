@@ -61,8 +61,8 @@ public record TagCommand(int slot, KeyHash hash, byte[] tags, long nowMillis)
   }
 
   /**
-   * Copies of earlier releases refuse to tag a value with a longer field, and all copies must do
-   * the same.
+   * Refuses a field that is too long for earlier releases. Their copies refuse to tag a value with
+   * such a field, and all copies must do the same.
    */
   private static void requireShort(String name, String value) {
     if (value.length() > (name.equals(RepresentationFields.METADATA) ? 3072 : 1024)) {

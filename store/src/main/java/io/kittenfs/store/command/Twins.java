@@ -11,9 +11,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Lets a restored version share its bytes with the one that it came from, so that going back takes
- * no room. Such versions form a ring. Exactly one has the bytes: the present value, if it is among
- * them.
+ * Lets a restored version share its bytes with the version that it came from, so that going back
+ * takes no room. Such versions are twins, and form a ring by their ids. Exactly one has the bytes:
+ * the present value, if it is among them. The others are links.
  */
 public final class Twins {
   /**
@@ -47,8 +47,8 @@ public final class Twins {
   }
 
   /**
-   * Takes the bytes out of the entry that has them, and returns a twin with them. The caller writes
-   * it.
+   * Turns the entry that has the bytes into a link, and returns the twin's record with those bytes.
+   * The caller writes that record.
    */
   StoredRecord moveBytes(HistoryEntry holder, StoredRecord link) {
     HistoryEntry current = current(holder);
@@ -56,9 +56,12 @@ public final class Twins {
     return link.withBytesOf(current.record());
   }
 
-  /** Removes an entry by an action, and leaves its bytes to a twin. */
+  /**
+   * Removes an entry with the given action, and closes the ring of its twins. If the entry has the
+   * bytes, a twin gets them.
+   */
   void leave(HistoryEntry listed, Consumer<HistoryEntry> removal) {
-    // The removal of another twin may have changed it.
+    // Read the entry again: the removal of another twin may have changed it.
     HistoryEntry entry = listed.hasTwins() ? current(listed) : listed;
     List<HistoryEntry> others = entry.hasTwins() ? history.entries().twins(entry) : List.of();
     removal.accept(entry);

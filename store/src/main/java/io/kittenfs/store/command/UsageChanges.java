@@ -28,7 +28,7 @@ final class UsageChanges {
   private final Transaction txn;
   private final StoreView view;
 
-  /** By bucket. Sorted, so that all copies refuse for the same reason. */
+  /** The changes by bucket. Sorted, so that all copies refuse for the same reason. */
   private final Map<String, Usage> changes = new TreeMap<>();
 
   private boolean obeysQuotas;
@@ -42,7 +42,10 @@ final class UsageChanges {
     this.view = new StoreView(txn::get);
   }
 
-  /** Has the command refused if it takes a bucket beyond its quota. Moves are never refused. */
+  /**
+   * Makes {@link #write} refuse the command if it takes a bucket beyond its quota. Moves never call
+   * this.
+   */
   void obeyQuotas() {
     obeysQuotas = true;
   }
@@ -141,7 +144,7 @@ final class UsageChanges {
           } else if (obeysQuotas) {
             view.quota(bucket).require(bucket, before.minus(Usage.of(0, credit)), change);
           }
-          // Records from before format 6 have added no overhead.
+          // At least zero, because records from before format 6 have added no overhead.
           Usage after =
               before
                   .plus(change)

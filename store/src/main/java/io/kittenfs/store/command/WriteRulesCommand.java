@@ -11,7 +11,7 @@ import java.util.TreeMap;
 /**
  * Replaces the {@link WriteRules} of a store, unless it has this version or a later one.
  *
- * @param buckets the names of all that have any
+ * @param buckets the names of all buckets that have rules
  * @param rows their rules, in the same order
  */
 public record WriteRulesCommand(long version, List<Key> buckets, List<byte[]> rows)

@@ -9,6 +9,7 @@
  * before it is owned elsewhere, and the master confirms a change only when the owners of all slots
  * have it. {@code UsageChanges} counts, and {@code QuotaGuard} asks the other groups. {@code
  * History} keeps versions, and {@code LockGuard} refuses any command that breaks a lock. {@code
- * GapRecorder} notes where a command makes a history forget; a slot takes these gaps along, too.
+ * GapRecorder} notes where a command removes a part of a history; a slot takes these gaps along,
+ * too.
  */
 package io.kittenfs.store.command;

@@ -24,13 +24,15 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The damage that was found in a store: damaged values, and the first problem with any other row. A
- * file keeps the fact over restarts, until a verification has found the details again. Thread-safe.
+ * marker file records across restarts that there is damage, until a verification has found the
+ * details again. Thread-safe.
  */
 public final class Damage {
   private static final Logger LOGGER = LoggerFactory.getLogger(Damage.class);
 
   /**
-   * Enough to show that the disk must be replaced. Each value is checked again at every heartbeat.
+   * The most damaged values that are tracked: enough to show that the disk must be replaced. Each
+   * is checked again at every heartbeat.
    */
   private static final int MAX_VALUES = 100;
 
@@ -47,7 +49,7 @@ public final class Damage {
   /** Whether damage was known before the store was opened, and has not been verified since. */
   private volatile boolean isUnverified;
 
-  /** Whether the file exists; guarded by this. */
+  /** Whether the marker file exists; guarded by this. */
   private boolean isMarked;
 
   /**

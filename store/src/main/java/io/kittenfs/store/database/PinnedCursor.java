@@ -22,7 +22,10 @@ public final class PinnedCursor implements Closeable {
     this.position = position;
   }
 
-  /** Opens a view of the current content of this database, and makes of it what closes it later. */
+  /**
+   * Opens a view of the current content of this database, and passes it to a function that creates
+   * its owner. The owner closes the view.
+   */
   public static <T> T open(Database database, ExportPins pins, Function<PinnedCursor, T> owner) {
     PinnedCursor pinned = open(database, pins);
     try {

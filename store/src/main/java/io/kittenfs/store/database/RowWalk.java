@@ -26,7 +26,7 @@ public final class RowWalk {
     this.next = prefix;
   }
 
-  /** Leaves out the rows up to a key, and that one. */
+  /** Skips the rows up to and including a key. */
   public void skipThrough(byte[] key) {
     byte[] after = Bytes.concat(key, new byte[1]);
     if (next != null && Arrays.compareUnsigned(after, next) > 0) {

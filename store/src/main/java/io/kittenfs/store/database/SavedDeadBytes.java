@@ -14,13 +14,16 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps the {@link DeadBytes} of a database while it is closed, so that the next start need not
  * read all rows to find them. The file has the number of commands, and then the count of each
- * family. It holds until the next command, so a crash needs no care.
+ * family. The file is valid only until the next command, so an outdated file is ignored after a
+ * crash.
  */
 public record SavedDeadBytes(StoreDatabases databases, Database database) {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(SavedDeadBytes.class);
 
-  /** Call this before the first command. Returns whether the file was valid. */
+  /**
+   * Loads the counts, and returns whether the file was valid. Call this before the first command.
+   */
   public boolean load() {
     byte[] families = RowKeys.diskFamilies();
     ByteBuffer saved;
@@ -38,7 +41,7 @@ public record SavedDeadBytes(StoreDatabases databases, Database database) {
     return true;
   }
 
-  /** Call this after the last command. */
+  /** Saves the counts. Call this after the last command. */
   public void save() {
     byte[] families = RowKeys.diskFamilies();
     try {

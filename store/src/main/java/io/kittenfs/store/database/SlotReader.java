@@ -35,8 +35,8 @@ public final class SlotReader {
   /**
    * The states and the counters of all slots, as of one moment.
    *
-   * @param rows the source of the others; nothing has changed while the database returns the same
-   *     object
+   * @param rows the rows from which the other components were read; nothing has changed while the
+   *     database returns the same object
    */
   private record Summary(
       Optional<NavigableMap<byte[], byte[]>> rows,
@@ -58,7 +58,6 @@ public final class SlotReader {
     this.slots = slots;
   }
 
-  /** The database that it reads. */
   public Database database() {
     return database;
   }

@@ -30,7 +30,8 @@ public final class SlotStatesCache {
       return known.get().states();
     }
     SlotStates states = SlotStates.read(cursor, slots);
-    // The format, which is set once, decides the state of a slot without a row.
+    // Cache only once the format row exists: it is set once, and decides the state of a slot
+    // without a row.
     if (version.isPresent() && cursor.get(RowKeys.format()) != null) {
       last = Optional.of(new Cached(version.getAsLong(), states));
     }

@@ -32,7 +32,7 @@ public final class StoreDatabases {
   private static final Logger LOGGER = LoggerFactory.getLogger(StoreDatabases.class);
   private static final String FIRST = "db";
 
-  /** Names a live database that turned out to be damaged, with the reason. */
+  /** The file that names a live database that turned out to be damaged, with the reason. */
   private static final String QUARANTINE = "QUARANTINE";
 
   private static final String LIVE = "LIVE";

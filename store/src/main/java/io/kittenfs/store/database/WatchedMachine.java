@@ -6,7 +6,7 @@ import io.kittenfs.log.Transaction;
 
 /**
  * A state machine that records when it cannot read a row it needs. Such a failure stops the log,
- * and the record explains why.
+ * and the recorded damage explains why.
  */
 public record WatchedMachine(StateMachine machine, Damage damage) implements StateMachine {
   @Override

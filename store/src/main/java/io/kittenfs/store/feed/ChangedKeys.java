@@ -21,7 +21,10 @@ import java.util.stream.Stream;
 
 /** The present states of the keys of one page, each once. Not thread-safe. */
 final class ChangedKeys {
-  /** Long keys make a page shorter. */
+  /**
+   * A key takes one more place of the page for each this many bytes, so long keys make a page
+   * shorter.
+   */
   private static final int BYTES_PER_KEY = 128;
 
   private final Map<Key, ListedKey> found = new LinkedHashMap<>();
@@ -41,11 +44,11 @@ final class ChangedKeys {
   }
 
   /**
-   * Adds a key if it has changed since a version. A value whose time is over counts until its
-   * removal.
+   * Adds a key if it has changed since a version. An expired value is reported as present until it
+   * is removed.
    *
-   * @param above 0 for any key with a value
-   * @param isKnown whether it is known to have changed, with or without a mark
+   * @param above the version; 0 for any key with a value
+   * @param isKnown whether the key is known to have changed, with or without a mark
    */
   void add(StoreView view, int generation, Key key, long above, boolean isKnown) {
     Optional<StoredRecord> value = view.record(key.slot(), generation, key.hash());
@@ -89,8 +92,8 @@ final class ChangedKeys {
   }
 
   /**
-   * A deletion takes the version before that of its mark, which leads to its marker or its kept
-   * value.
+   * Describes the deletion of a key. A deletion takes the version just before that of its mark,
+   * which identifies its delete marker or its kept value.
    */
   private static ListedKey removal(
       StoreView view, int generation, Key key, Optional<StoredRecord> mark) {
@@ -132,7 +135,7 @@ final class ChangedKeys {
     return change.hasOwnDates() ? change.written() : null;
   }
 
-  /** Whether it names a deleted key of which the consumer must not learn. */
+  /** Whether the page names a deleted key of which the consumer must not learn. */
   boolean hasClosedDeletion() {
     return hasClosedDeletion;
   }

@@ -10,12 +10,15 @@ import java.util.stream.IntStream;
 
 /** Sets the horizons of the slots of a store that leads. Thread-safe. */
 public record Horizons(CommandLog log, StoreView view, StoreOptions options, StoreClock clock) {
-  /** Lets all slots keep marks from now on. */
+  /** Sets a horizon in each owned slot that has none, so that it keeps marks from now on. */
   void begin() {
     submit(false, 0);
   }
 
-  /** Ends all cursors once after each recovery of the group, which may have lost changes. */
+  /**
+   * Invalidates all feed cursors once after each recovery of the group, which may have lost
+   * changes.
+   */
   public void accountForRecovery() {
     long recoveries = log.status().term() / LogStatus.TERMS_PER_RECOVERY;
     if (recoveries > view.recoveries()

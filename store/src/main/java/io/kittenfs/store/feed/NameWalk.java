@@ -14,11 +14,11 @@ import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 
-/** Visits the names of values and marks with a prefix, in one order. */
+/** Visits the keys with a prefix that have a value or a mark, merged into one sorted sequence. */
 record NameWalk(Cursor cursor, String prefix) {
   private static final int NAMES_IN_MEMORY = 250;
 
-  /** A step must end well within the time that other nodes wait for it. */
+  /** The most names of a step, which must end well within the time that other nodes wait for it. */
   private static final int NAMES_PER_STEP = 5_000;
 
   /**
@@ -33,7 +33,8 @@ record NameWalk(Cursor cursor, String prefix) {
       SortedMap<Key, Integer> names = new TreeMap<>();
       read(RowKeys::name, last, names);
       read(RowKeys::markName, last, names);
-      // Only the first names of both indexes together are without gaps.
+      // Visit only the first names of the union: beyond them, one index may have names that were
+      // not read yet.
       for (Map.Entry<Key, Integer> name : Iterables.limit(names.entrySet(), NAMES_IN_MEMORY)) {
         last = name.getKey().text();
         if (!visitor.test(name.getKey(), name.getValue())) {

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 
 /** Reads one page of changes: the recent ones, and then a step of one backlog. For a single use. */
 final class PageReader {
-  /** Each walk that has begun puts a key into the cursor. */
+  /** Limits the backlog walks in progress, because each puts a key into the consumer's cursor. */
   private static final int MAX_WALKS = 4;
 
   private final Database database;
@@ -47,7 +47,8 @@ final class PageReader {
     this.recent = recent;
     this.request = request;
     this.positions = request.cursor().slots().toArray(FeedPosition[]::new);
-    // As of one moment: the next owner of a slot continues only above the version at its release.
+    // Read the version and the slots as of one moment: the next owner of a slot continues only
+    // above the version at its release.
     StoreView now = new StoreView(database.residentRows()::get);
     this.newest = now.lastVersion().version();
     for (int slot = 0; slot < states.length; slot++) {
@@ -105,7 +106,10 @@ final class PageReader {
     return served.stream().filter(condition).collect(BitSet::new, BitSet::set, BitSet::or);
   }
 
-  /** A slot that has lost its horizon, or a store that is behind the consumer, has lost changes. */
+  /**
+   * Whether changes that the consumer needs are lost: the store is behind the consumer, or the slot
+   * has no horizon or one above the consumer's position.
+   */
   private boolean isGone(int slot, SlotState state) {
     return positions[slot].version() > newest
         || (request.durable()
@@ -146,7 +150,8 @@ final class PageReader {
   }
 
   /**
-   * Returns the version up to which all changes fit into the page. Several may have one version.
+   * Adds entries until the page is full, and returns the version up to which all changes are in the
+   * page. Entries with the same version are never split.
    */
   private long collect(List<RecentChanges.Entry> entries, ChangedKeys changes) {
     StoreView live = new StoreView(database::get);

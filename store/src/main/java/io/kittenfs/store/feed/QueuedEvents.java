@@ -40,7 +40,7 @@ import java.util.stream.IntStream;
  */
 public record QueuedEvents(
     Database database, CommandLog log, Scheduler scheduler, boolean isOnlyCopy) {
-  /** A page ends once the records of its events take so much. */
+  /** A page ends once the records of its events take this many bytes. */
   private static final int MAX_PAGE_BYTES = 128 << 10;
 
   /** Removes the events that are done, and reads the next ones. */
@@ -95,7 +95,10 @@ public record QueuedEvents(
     }
   }
 
-  /** The events of a frozen slot cannot be removed, so they would be sent again and again. */
+  /**
+   * Whether the events of a slot are delivered. Those of a frozen slot cannot be removed, so they
+   * would be sent again and again.
+   */
   private static boolean isRead(SlotState state) {
     return state.role() == SlotRole.OWNED || state.role() == SlotRole.MOVING;
   }
@@ -122,7 +125,8 @@ public record QueuedEvents(
           events.add(new EventPage.Entry(name.text(), null, null));
         }
       }
-      // Reading other rows has moved the cursor. A tilde follows all digits.
+      // Seek again, because reading other rows has moved the cursor. A tilde sorts after all
+      // digits, so it skips the rest of a queue.
       cursor.seek(
           row(counts.count(queue) < request.limit() ? name.text() + '\0' : queue.prefix() + '~'));
     }

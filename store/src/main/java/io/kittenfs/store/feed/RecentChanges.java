@@ -18,8 +18,8 @@ import java.util.function.ToLongFunction;
 
 /**
  * The keys of the last changes of a copy, in memory. A change is here before the database shows it,
- * so readers ignore those that are newer than the database. One that was never written only makes
- * them read a key in vain. Thread-safe.
+ * so readers ignore changes that are newer than the database. A change that was never written only
+ * makes them read a key in vain. Thread-safe.
  */
 public final class RecentChanges implements ChangeListener {
   private static final int MAX_BYTES = 1 << 20;
@@ -52,7 +52,7 @@ public final class RecentChanges implements ChangeListener {
     restart();
   }
 
-  /** Forgets all, because the database was opened or replaced. */
+  /** Forgets all changes, because the database was opened or replaced. */
   public synchronized void restart() {
     entries.clear();
     bytes = 0;
@@ -66,7 +66,7 @@ public final class RecentChanges implements ChangeListener {
 
   @Override
   public synchronized void changed(long index, long version, int slot, Optional<Key> key) {
-    // A batch that fails is applied again in parts.
+    // A batch that fails is applied again in parts, so drop the entries of its first attempt.
     while (!entries.isEmpty()
         && (entries.getLast().index() > index || entries.getLast().version() > version)) {
       bytes -= weight(entries.removeLast());
@@ -87,7 +87,7 @@ public final class RecentChanges implements ChangeListener {
   @Override
   public void committed() {
     if (!waiting.isEmpty()) {
-      // Not those that are added meanwhile.
+      // Iterate over a copy, so that waiters that are added meanwhile are not woken.
       List.copyOf(waiting).forEach(this::wake);
     }
   }

@@ -1,7 +1,7 @@
 /**
  * The feed of changes of one store.
  *
- * <p>How the feed misses nothing, though a PUT writes no further row and nodes keep nothing about
+ * <p>The feed misses no change, although a PUT writes no further row and nodes keep nothing about
  * consumers.
  *
  * <p><b>Versions are positions.</b> They rise in a store, are equal on its copies, and rise across
@@ -13,11 +13,11 @@
  * RecentChanges}). They cover a position unless something newer was dropped, or the slot has
  * arrived since. The leader reads the present state of those keys.
  *
- * <p><b>A backlog</b> is what they do not cover. The slot jumps to the newest version, and a walk
- * over the names finds the records above its old position ({@code PageReader}). Each page has
- * recent changes and a step of the walk, so memory does not overflow again meanwhile. A row for
- * each change would make catching up cheaper, but every PUT dearer, and would have to move with its
- * slot.
+ * <p><b>A backlog</b> is what the recent changes do not cover. The slot jumps to the newest
+ * version, and a walk over the names finds the records above its old position ({@code PageReader}).
+ * Each page has recent changes and a step of the walk, so memory does not overflow again meanwhile.
+ * A row for each change would make catching up cheaper, but every PUT more expensive, and would
+ * have to move with its slot.
  *
  * <p><b>Marks</b> record what the version of a record cannot show: deletions, expiry, a new time to
  * live, new tags. They are a layer, and cost a deletion four more rows.
@@ -32,7 +32,8 @@
  *
  * <p><b>Waiting.</b> A node with waiters holds one long poll for each group ({@code HintPolls}).
  * Its answers are only hints: a waiter reads its key again, a subscription its next page. After any
- * gap all do. So nothing is lost with a hint, and waiting needs no format.
+ * gap in the hints, all of them read again. So a lost hint loses no change, and waiting needs no
+ * stored format.
  *
  * <p>Tests: {@code FeedOfAStoreIT}, {@code WaitersIT}, {@code LostChangesIT}, and {@code
  * FeedMirror} in the simulation and in torture.

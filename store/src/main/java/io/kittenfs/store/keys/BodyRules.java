@@ -39,10 +39,13 @@ public final class BodyRules {
   /** Whether {@code file=} in a form names a file of this machine. */
   private final boolean hasImports;
 
-  /** Where such files are; if empty, they are refused. */
+  /** The directory of the files that may be imported; if empty, imports are refused. */
   private final Optional<ImportDirectory> imports;
 
-  /** For the MD5 and the SHA-256 of large values, on all cores but the receiver's. */
+  /**
+   * Limits the MD5 and SHA-256 computations of large values on other threads: two for each core,
+   * except for one core that receives.
+   */
   private final Semaphore cores =
       new Semaphore(2 * (Runtime.getRuntime().availableProcessors() - 1));
 
@@ -131,7 +134,7 @@ public final class BodyRules {
     return Optional.empty();
   }
 
-  /** Returns the name of the file. */
+  /** Copies the file that a form names to the output, and returns the name of the file. */
   private static String importFile(InputStream form, ImportDirectory directory, OutputStream out)
       throws IOException {
     byte[] encoded = form.readNBytes(MAX_NAME_BYTES + 1);
@@ -162,8 +165,8 @@ public final class BodyRules {
   }
 
   /**
-   * The buffer is no larger than the body: most bodies are small, and clearing a large buffer costs
-   * more than they do.
+   * Copies a body with a buffer no larger than the body: most bodies are small, and clearing a
+   * large buffer costs more than copying them.
    */
   private static void copy(long length, InputStream in, OutputStream out) throws IOException {
 

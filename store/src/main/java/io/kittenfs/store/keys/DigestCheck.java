@@ -38,12 +38,12 @@ final class DigestCheck implements AutoCloseable {
   private final Optional<Checksum> checksum;
   private final Semaphore cores;
 
-  /** Null unless the request wants it. */
+  /** Computes the MD5; null unless the request wants one that is not known already. */
   private ParallelDigest md5;
 
   /**
-   * @param writer of the value, which computes its SHA-256
-   * @param knownMd5 that of the value, if the source of the body checks it
+   * @param writer the writer of the value, which computes its SHA-256
+   * @param knownMd5 the MD5 of the value, if the source of the body checks it
    */
   DigestCheck(
       PutOptions options, ValueWriter writer, Optional<HashCode> knownMd5, Semaphore cores) {
@@ -64,7 +64,7 @@ final class DigestCheck implements AutoCloseable {
     return watched;
   }
 
-  /** The same for the destination of a body that is the value. */
+  /** Wraps the destination of a body that is itself the value, to compute the body's digests. */
   OutputStream body(OutputStream value) {
     OutputStream watched = value;
     for (DigestClaims.Claim claim : claims.ofBody()) {

@@ -10,7 +10,10 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 
-/** Values of a store that are copied into one, in their order, because they cannot be linked. */
+/**
+ * The concatenation of values of a store, as a body. Used to copy parts whose files cannot be
+ * linked.
+ */
 final class JoinedParts extends ReplayableBody {
   private final Store store;
   private final List<ValuePart> parts;
@@ -26,9 +29,9 @@ final class JoinedParts extends ReplayableBody {
   }
 
   /**
-   * Writes all of them.
+   * Writes all parts in their order.
    *
-   * @throws KittenException UNAVAILABLE when one has changed or is gone
+   * @throws KittenException UNAVAILABLE when a part has changed or is gone
    */
   @Override
   public void writeTo(OutputStream out) throws IOException {

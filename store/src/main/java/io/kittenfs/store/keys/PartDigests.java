@@ -18,11 +18,14 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A part of an upload is stored without a SHA-256 of its own; see {@link ValueDigests}. It gets one
- * when it is read as a key, as by a backup.
+ * Computes the SHA-256 of a part of an upload when the part is read as a key, as by a backup. A
+ * part is stored without a SHA-256 of its own; see {@link ValueDigests}.
  */
 final class PartDigests {
-  /** A reader waits for the SHA-256 of such a part, for about a second at most. */
+  /**
+   * The largest part that is stored without a SHA-256. A reader waits while it is computed, for
+   * about a second at most.
+   */
   private static final long MAX_BYTES = 128 << 20;
 
   private PartDigests() {}
@@ -39,7 +42,8 @@ final class PartDigests {
   }
 
   /**
-   * Describes a value with its SHA-256, and opens it only for that; empty if it is gone by then.
+   * Describes a value with its SHA-256. Opens the value only if the SHA-256 must be computed; empty
+   * if the value is gone by then.
    */
   static Optional<ValueInfo> describe(Metadata metadata, Function<Key, Optional<OpenValue>> open) {
     if (ValueDigests.isSha256(metadata.digest())) {

@@ -22,7 +22,7 @@ public interface StoreAccess {
   /** A use of a store that has a result. */
   @FunctionalInterface
   interface Call<R> {
-    /** Uses it; the store stays open until this returns. */
+    /** Uses the store, which stays open until this returns. */
     R with(Store store) throws IOException;
   }
 

@@ -29,7 +29,7 @@ import java.util.function.Supplier;
  */
 record StoreCalls(Store store, BodyRules bodies, KeyOperations singly) {
 
-  /** As {@link KeyOperations#runAll}; throws if this store does not answer for the first key. */
+  /** As {@link KeyOperations#runAll}; throws if this store does not serve the first key. */
   List<KeyOutcome> runAll(List<? extends KeyCall> calls) {
     List<QuotaGuard.Demand> demands =
         calls.stream().flatMap(call -> demand(call).stream()).toList();
@@ -58,7 +58,10 @@ record StoreCalls(Store store, BodyRules bodies, KeyOperations singly) {
     return submitted.stream().map(KeyOutcome::attempt).toList();
   }
 
-  /** The refusal of one write must not be taken for that of all: others are in the log by then. */
+  /**
+   * Submits a write, and turns a refusal into its outcome. The refusal must not fail the whole
+   * batch, because other writes are in the log by then.
+   */
   private static Supplier<KeyOutcome> tryToSubmit(PreparedWrite<KeyOutcome> write) {
     try {
       return write.submit();

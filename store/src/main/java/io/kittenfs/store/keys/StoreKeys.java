@@ -54,7 +54,7 @@ public final class StoreKeys implements KeyOperations {
   private final FrozenSlots frozen;
   private final IntSupplier worker;
 
-  /** The keys of a store that is nobody's copy. */
+  /** The keys of a store that reports no worker index in stale reads. */
   public StoreKeys(StoreAccess stores, BodyRules bodies) {
     this(stores, bodies, new FrozenSlots(), () -> SlotTable.NOBODY);
   }
@@ -66,7 +66,7 @@ public final class StoreKeys implements KeyOperations {
     this.worker = worker;
   }
 
-  /** The same keys as the copy of a worker, whose index stale reads report. */
+  /** These keys as the copy of the worker with this index, which stale reads report. */
   public StoreKeys onWorker(IntSupplier index) {
     return new StoreKeys(stores, bodies, frozen, index);
   }
@@ -95,7 +95,10 @@ public final class StoreKeys implements KeyOperations {
         });
   }
 
-  /** The age is taken after the read, which may have waited for the file of the value. */
+  /**
+   * Reads from this copy alone. The age is taken after the read, which may have waited for the file
+   * of the value.
+   */
   private Optional<Value> getStale(
       StaleView view, Key key, ReadOptions options, ReadSource.Listener listener) {
     Optional<OpenValue> value = options.wantsContent() ? view.get(key) : Optional.empty();
@@ -204,8 +207,8 @@ public final class StoreKeys implements KeyOperations {
   private Stored store(
       Store store, Key key, PutOptions options, ReplayableBody body, Optional<Key> joins)
       throws IOException {
-    // Before the body is requested: it may be large, and after a refusal it can go to another
-    // worker.
+    // Check before the body is requested: it may be large, and after a refusal it can still go to
+    // another worker.
     checkPut(store, key, options.change());
     try (QuotaGuard.Arrival arrival =
             store.buckets().quotas().arrival(key, options.fields(), options.change().holds());
@@ -226,12 +229,18 @@ public final class StoreKeys implements KeyOperations {
     }
   }
 
-  /** A repeated request gets its first result, even if its bucket is full by now. */
+  /**
+   * Whether the store remembers this request. A repeated request gets its first result, even if its
+   * bucket is full by now.
+   */
   static boolean isRepeat(Store store, Key key, ChangeOptions change) {
     return change.idempotencyKey().filter(once -> store.remembers(key, once)).isPresent();
   }
 
-  /** A repeated request may have met its condition the first time. */
+  /**
+   * Refuses a put early. With an idempotency key the condition is not checked, because a repeated
+   * request may have met it the first time.
+   */
   private static void checkPut(Store store, Key key, ChangeOptions change) {
     store.checkPut(
         key, change.idempotencyKey().isPresent() ? new Precondition.None() : change.condition());
@@ -256,7 +265,10 @@ public final class StoreKeys implements KeyOperations {
     }
   }
 
-  /** The bytes of joined parts count already. */
+  /**
+   * What a put needs of its bucket's quota. Completing an upload adds no bytes, because its parts
+   * count already.
+   */
   private static Optional<QuotaGuard.Demand> demand(Store store, Key key, PutRequest request) {
     if (request.times().isRepair()) {
       return Optional.empty();
@@ -370,8 +382,8 @@ public final class StoreKeys implements KeyOperations {
   }
 
   /**
-   * The keys must differ, except in removals by id. Throws if this store does not answer for the
-   * first one.
+   * Runs calls whose keys must differ, except in removals by id. Throws if this store does not
+   * serve the first key.
    */
   @Override
   public List<KeyOutcome> runAll(List<? extends KeyCall> calls) {

@@ -100,7 +100,7 @@ public final class CountersCheck {
           (key, value) -> {
             addRecord(tally(key), StoredRecord.decode(value));
             if (Layer.of(RowKeys.generationOf(key)) == Layer.ANSWERS) {
-              // These have no index of names.
+              // Remembered results have no index of names, so count each record as its own name.
               tally(key).names++;
             }
           });

@@ -13,7 +13,7 @@ import io.kittenfs.store.runtime.StoreOptions;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the {@link StoreGaps} of a store that leads, and keeps them true. Thread-safe. */
+/** Reads the {@link StoreGaps} of a store that leads, and keeps them up to date. Thread-safe. */
 public record GapUpdates(
     Database database, CommandLog log, StoreOptions options, StoreClock clock) {
   private static final int FORMAT = 6;
@@ -40,7 +40,7 @@ public record GapUpdates(
   /** The gaps that may concern keys with a prefix, in this copy. */
   public StoreGaps below(String prefix) {
     StoreView view = view();
-    // Before the state, into which the oldest gaps may move meanwhile.
+    // Read the gaps before the state, into which the oldest gaps may be merged meanwhile.
     List<Gap> gaps =
         (GapRows.folderOf(prefix).isEmpty()
                 ? GapRows.all(database.residentRows()).flatMap(List::stream)
@@ -59,7 +59,10 @@ public record GapUpdates(
         .orElse(StoreGaps.UNKNOWN);
   }
 
-  /** What must go along with a slot; empty if this store has never had a key. */
+  /**
+   * The gaps that must go along with a slot that moves away; empty if this store has never had a
+   * key.
+   */
   public Optional<StoreGaps> ofLeavingSlot() {
     catchUp();
     return view().hasFormat6() || view().lastVersion().version() > 0
@@ -69,7 +72,7 @@ public record GapUpdates(
 
   /** Takes the gaps of a store from which slots arrive. May be repeated. */
   public void merge(StoreGaps other) {
-    // If the source records gaps, all workers read them.
+    // If the source records gaps, all workers can read that format, so this store may begin, too.
     catchUp(!other.equals(StoreGaps.UNKNOWN));
     StoreView view = view();
     List<Gap> news =
@@ -83,7 +86,7 @@ public record GapUpdates(
           new GapsCommand.Merge(
               other.founded(), other.completeFrom(), other.undoFrom(), GapRows.encode(news)));
     }
-    // If the source has any, all workers read them.
+    // If the source has gaps of recoveries, all workers can read the command that adds them.
     if (!other.ofRecoveries().stream()
         .allMatch(gap -> view.gapsOfRecoveries().stream().anyMatch(own -> own.encloses(gap)))) {
       log.submitAndWait(new GapsCommand.Recovered(0, GapRows.encode(other.ofRecoveries())));

@@ -12,7 +12,10 @@ import java.util.function.LongSupplier;
  * its imports, and their records would take space and count against quotas forever. Thread-safe.
  */
 public final class ImportSilence {
-  /** Longer than a source waits for a step, and than it takes to restart or to elect a leader. */
+  /**
+   * The silence after which an import is abandoned. Longer than a source waits for a step, and than
+   * it takes to restart or to elect a leader.
+   */
   public static final Duration MAX = Duration.ofMinutes(1);
 
   private final LongSupplier nanoTime;

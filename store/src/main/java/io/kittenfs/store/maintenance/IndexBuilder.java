@@ -30,7 +30,7 @@ public final class IndexBuilder {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(IndexBuilder.class);
 
-  /** So that the janitor's other work, and the writes of clients, get their turns. */
+  /** Limits a run, so that the janitor's other work and the writes of clients get their turns. */
   private static final int STEPS_PER_RUN = 20;
 
   private final Database database;
@@ -92,7 +92,10 @@ public final class IndexBuilder {
     }
   }
 
-  /** A step that fails is repeated by the next run. */
+  /**
+   * Indexes the next names. The walk advances only on success, so the next run repeats a step that
+   * fails.
+   */
   private void step() {
     RowWalk walk = walks.element().copy();
     List<Key> former = new ArrayList<>();

@@ -78,10 +78,13 @@ public final class Janitor implements Leadership, AutoCloseable {
   private final GapUpdates gaps;
   private final ClockWatch watch;
 
-  /** Values that were deleted up to this time must go early, in milliseconds. */
+  /**
+   * Kept values that were deleted up to this time must be removed early to make room; in
+   * milliseconds since 1970.
+   */
   private final AtomicLong unwantedUpTo = new AtomicLong(NEVER);
 
-  /** Receives the size of each of those when it is gone. */
+  /** Receives the size of each kept value that was removed early. */
   private final LongConsumer givenUp;
 
   /** When the layers were last searched for old records, in milliseconds; used only by the task. */
@@ -90,7 +93,10 @@ public final class Janitor implements Leadership, AutoCloseable {
   /** The command index at which there was last nothing to do; used only by the task. */
   private long quietAt = NEVER;
 
-  /** Why the history could last not be corrected; used only by the task. */
+  /**
+   * Why the last correction of dates failed, so that each reason is logged once; used only by the
+   * task.
+   */
   private String lastFailure = "";
 
   /** The unreadable generations that were already logged; used only by the task. */
@@ -111,7 +117,7 @@ public final class Janitor implements Leadership, AutoCloseable {
 
   private volatile IdlePause idle;
 
-  /** Under {@link #changing}. */
+  /** Guarded by {@link #changing}. */
   private boolean closed;
 
   private record Generation(int slot, int generation) {}
@@ -169,8 +175,8 @@ public final class Janitor implements Leadership, AutoCloseable {
   }
 
   /**
-   * Imports of a move stay, because the source of the move may go on with them. Every other import
-   * ended together with the process that ran it.
+   * Aborts the imports that ended together with the process that ran them. Imports of a move stay,
+   * because the source of the move may go on with them.
    */
   private void abortImports() {
     StoreView view = new StoreView(database::get);
@@ -192,7 +198,10 @@ public final class Janitor implements Leadership, AutoCloseable {
         .toList();
   }
 
-  /** Waits for the current command. It ends soon, however the leadership was lost. */
+  /**
+   * Stops the work, and waits for its current command. That command ends soon, however the
+   * leadership was lost.
+   */
   @Override
   public void following() {
     changing.run(this::stop);
@@ -233,7 +242,7 @@ public final class Janitor implements Leadership, AutoCloseable {
     wake();
   }
 
-  /** Whether kept values are being given up. */
+  /** Whether kept values are being removed early to make room. */
   boolean isForgetting() {
     return unwantedUpTo.get() != NEVER && !isClosed() && options.keepDeleted().get().isPresent();
   }
@@ -317,7 +326,7 @@ public final class Janitor implements Leadership, AutoCloseable {
     }
   }
 
-  /** At most once a minute, because keys may expire all the time. */
+  /** Logs what was removed, at most once a minute, because keys may expire all the time. */
   private void report() {
     long now = clock.steady().getAsLong();
     if (expired + forgotten > 0 && now - reportedAt >= REPORT_PAUSE.toNanos()) {

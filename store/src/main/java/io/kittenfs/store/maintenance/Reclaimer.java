@@ -47,7 +47,9 @@ public final class Reclaimer implements AutoCloseable {
   private static final double MAX_DEAD_SHARE = 1.0 / 6;
   private static final double MIN_DEAD_SHARE = 0.01;
 
-  /** Dead rows are urgent when the room for writes is less than this many times their size. */
+  /**
+   * Removing dead rows is urgent when the room for writes is less than this many times their size.
+   */
   private static final int URGENT_ROOM_FACTOR = 4;
 
   /** While space is short, no more than this is left for LevelDB to rewrite at once. */
@@ -84,12 +86,12 @@ public final class Reclaimer implements AutoCloseable {
   /** Whether a write has been waiting for room since the last passes were planned. */
   private volatile boolean isAwaited;
 
-  /** Whether it lacks room, or has been waiting for a cursor for a while. */
+  /** Whether the compaction lacks room, or has been waiting for a cursor for a while. */
   private volatile boolean isStalled;
 
   private volatile boolean hasFailed;
 
-  /** Only the task changes it. */
+  /** The planned passes. Only the task changes the queue. */
   private final Queue<CompactionPass> passes = new ConcurrentLinkedQueue<>();
 
   // Only the task uses these.
@@ -122,8 +124,8 @@ public final class Reclaimer implements AutoCloseable {
   /**
    * Starts the work.
    *
-   * @param knowsDeadBytes whether the counts are those of the last stop. Otherwise all rows from
-   *     before the opening may be dead that the counters do not explain
+   * @param knowsDeadBytes whether the counts of dead bytes were saved at the last stop. Otherwise
+   *     all bytes that the counters of the slots do not explain may be dead
    */
   public void start(boolean knowsDeadBytes) {
     database.deadRuns().watch(RowKeys.nameFamilies());
@@ -170,7 +172,8 @@ public final class Reclaimer implements AutoCloseable {
 
   /**
    * Waits until a full disk has room to keep a deleted value, and returns whether it has. Waits
-   * only if dead rows give it cheaply: deleting is the way out, and must not crawl.
+   * only if removing dead rows frees room cheaply: deleting is how users free a full disk, so it
+   * must stay fast.
    */
   public boolean makesRoomToKeep() {
 
@@ -209,7 +212,10 @@ public final class Reclaimer implements AutoCloseable {
     return Math.max(1, tableBytes.getOrDefault(family, 0L));
   }
 
-  /** A compaction that meets a damaged table makes LevelDB refuse all writes. */
+  /**
+   * Whether compactions must not run. A compaction that meets a damaged table makes LevelDB refuse
+   * all writes.
+   */
   private boolean isSuspended() {
     return hasFailed || damage.mayAffectTables();
   }
@@ -313,14 +319,17 @@ public final class Reclaimer implements AutoCloseable {
       // Half the share, so that what a pass leaves does not make the next one due.
       due.forEach(family -> passes.add(compactor.pass(family, dueShare(family, room) / 2)));
       if (due.isEmpty()) {
-        // They take little space, but slow down the lists that end before them.
+        // Runs of dead names take little space, but slow down the lists that end before them.
         database.deadRuns().take().forEach(run -> passes.add(compactor.pass(run)));
         waitingSince = now;
       }
     }
   }
 
-  /** LevelDB has removed the dead records that its files are too small for. */
+  /**
+   * Lowers the count of dead records to what the files can still hold: LevelDB has removed the rest
+   * by itself.
+   */
   private void discountWhatIsGone() {
     long counted = dead.of(RECORDS);
     if (counted >= MIN_DEAD_BYTES) {
@@ -343,7 +352,10 @@ public final class Reclaimer implements AutoCloseable {
     return wasBusy;
   }
 
-  /** The native engine ends the process if the disk runs out during a compaction. */
+  /**
+   * Whether the disk has room for the next step. The native engine ends the process if the disk
+   * runs out during a compaction.
+   */
   private boolean hasRoom() {
     long free = space.free();
     long needed = compactor.roomNeeded(Math.max(0, database.diskBytes() - dead.of(RECORDS)));

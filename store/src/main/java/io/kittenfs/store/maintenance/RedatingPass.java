@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads all records of a store that leads, and has those with wrong dates {@linkplain Redating
- * redated}. It can be interrupted and repeated.
+ * Reads all records of a store that leads, and submits commands that {@linkplain Redating correct}
+ * their wrong dates. The pass can be interrupted and repeated.
  */
 record RedatingPass(Database database, CommandLog log, StoreClock clock, BooleanSupplier closed) {
   private static final Logger LOGGER = LoggerFactory.getLogger(RedatingPass.class);
@@ -66,7 +66,10 @@ record RedatingPass(Database database, CommandLog log, StoreClock clock, Boolean
     }
   }
 
-  /** The changes with later dates have come after this one. */
+  /**
+   * The latest date of any record before this time. All changes with later dates happened after
+   * that date.
+   */
   private long lastDateBefore(long millis) {
     LongAccumulator last = new LongAccumulator(Math::max, 0);
     for (RowWalk walk = new RowWalk(database, RowKeys.records());
@@ -125,7 +128,10 @@ record RedatingPass(Database database, CommandLog log, StoreClock clock, Boolean
         });
   }
 
-  /** A damaged record shows no dates to anybody. */
+  /**
+   * Decodes a record; empty if it is damaged. Nobody can read the dates of such a record, so they
+   * need no correction.
+   */
   private static Optional<StoredRecord> decode(byte[] row) {
     try {
       return Optional.of(Formats.decode(row, StoredRecord::decode));

@@ -13,8 +13,8 @@ import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.wire.Releases;
 
 /**
- * Brings the {@link WriteRules} into the log of a store that leads. They come from its worker's
- * view, or with a slot from a store that had later ones. Thread-safe.
+ * Brings the {@link WriteRules} into the log of a store that leads. The rules come from the
+ * worker's view of the cluster, or with a slot from a store that had newer rules. Thread-safe.
  */
 public record RuleUpdates(Database database, CommandLog log, StoreOptions options) {
   /** The rules that this copy obeys. */
@@ -26,7 +26,10 @@ public record RuleUpdates(Database database, CommandLog log, StoreOptions option
     return new StoreView(database::get).writeVersion();
   }
 
-  /** Takes the rules of the view if they are later ones, and returns the store's version. */
+  /**
+   * Adopts the rules of the worker's view if they are newer, and returns the version of the store's
+   * rules.
+   */
   @CanIgnoreReturnValue
   public long catchUp() {
     PrefixRules known = options.buckets().rules().get();
@@ -37,7 +40,7 @@ public record RuleUpdates(Database database, CommandLog log, StoreOptions option
     return version();
   }
 
-  /** Takes these rules, unless the store has later ones. */
+  /** Adopts these rules, unless the store has newer ones. */
   public void obey(WriteRules rules) {
     log.submitAndWait(
         rules.events().isEmpty() ? WriteRulesCommand.of(rules) : EventRulesCommand.of(rules));

@@ -50,8 +50,8 @@ import java.util.function.UnaryOperator;
 /**
  * The janitor's work on slots: removes expired keys, deleted values that were kept long enough, and
  * the logged changes of moves that have ended. In each family, the keys of one generation or one
- * move lie together, in the order in which they become due. So a part with nothing due takes only
- * one step. Not thread-safe.
+ * move lie together, in the order in which they become due. So such a part of a family takes only
+ * one seek if nothing in it is due. Not thread-safe.
  */
 final class SlotSweep {
   private static final int MAX_KEY_BYTES = 64;
@@ -65,7 +65,10 @@ final class SlotSweep {
   private final Scheduler scheduler;
   private final BooleanSupplier closed;
 
-  /** The command that removes what some keys of one part name; empty if none is needed. */
+  /**
+   * Creates the command that removes the rows that some index keys of one part name; empty if no
+   * command is needed.
+   */
   @FunctionalInterface
   private interface Removal {
     Optional<Command<?>> of(List<byte[]> batch);
@@ -95,7 +98,8 @@ final class SlotSweep {
 
   /**
    * Removes the keys that have expired only by the version of a clock that was ahead, and returns
-   * their number. Later keys with the same times stay, so this reads the record of each.
+   * their number. Keys that were written later stay even with the same expiry time, so this reads
+   * the record of each key.
    */
   long expireByVersion(long now) {
     ExpiryTime time = view.time(now);
@@ -254,8 +258,8 @@ final class SlotSweep {
   }
 
   /**
-   * Nothing is removed from a slot that is leaving, or from a generation that is no layer of the
-   * visible one.
+   * Whether the record of an index key may be removed: its slot accepts writes, and the record is
+   * in this layer of the visible generation.
    */
   private boolean isWritable(byte[] timeKey, Layer layer) {
     SlotState state = view.slot(RowKeys.slotOf(timeKey));
@@ -272,7 +276,7 @@ final class SlotSweep {
       try {
         CommandLog.await(scheduler, results.get(i));
       } catch (NotOwnerException e) {
-        // Its new owner does the same.
+        // The slot has moved, and its new owner sweeps it.
       } catch (KittenException e) {
         if (e.code() != ErrorCode.INTERNAL) {
           throw e;
@@ -331,7 +335,7 @@ final class SlotSweep {
       byte[] from,
       UnaryOperator<byte[]> partOf,
       Predicate<byte[]> isDue) {
-    // Not a RowWalk, because it skips parts.
+    // This loop cannot use a RowWalk, because it skips parts.
     try (Cursor cursor = database.cursor()) {
       cursor.seek(from);
       while (cursor.nextWithin(family)) {

@@ -22,8 +22,8 @@ import java.util.function.Supplier;
 
 /**
  * The space that a store can give back when its disk needs it: first that of dead rows, then that
- * of the values kept for undo. Only the leader can remove those, so any other copy asks it to.
- * Thread-safe.
+ * of the values kept for undo. Only the leader can remove kept values, so any other copy asks the
+ * leader. Thread-safe.
  */
 public final class StoreReserve implements SpaceGuard.Reserve, AutoCloseable {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
@@ -141,7 +141,10 @@ public final class StoreReserve implements SpaceGuard.Reserve, AutoCloseable {
     }
   }
 
-  /** Writes to other stores call here, and must not fail because this one is closed or damaged. */
+  /**
+   * Reads a figure, or returns a default on failure. Writes to other stores ask for these figures,
+   * and must not fail because this store is closed or damaged.
+   */
   private static <T> T orElse(T nothing, Supplier<T> reading) {
     try {
       return reading.get();

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 public final class UsageCount {
   private static final Logger LOGGER = LoggerFactory.getLogger(UsageCount.class);
 
-  /** So that the janitor's other work, and the writes of clients, get their turns. */
+  /** Limits a run, so that the janitor's other work and the writes of clients get their turns. */
   private static final int STEPS_PER_RUN = 40;
 
   private final Database database;
@@ -82,9 +82,9 @@ public final class UsageCount {
   }
 
   /**
-   * Compares the counters of all buckets together with those of the generations, which {@link
-   * Verification} compares with the records. A leader counts again if they differ; any other copy
-   * is damaged then.
+   * Compares the summed counters of all buckets with the counters of the generations, which {@link
+   * Verification} compares with the records. If they differ, a leader counts again, and any other
+   * copy is marked as damaged.
    */
   public void verify(Damage damage) {
     Optional<String> difference = difference();

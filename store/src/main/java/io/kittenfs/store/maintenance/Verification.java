@@ -25,10 +25,13 @@ import org.slf4j.LoggerFactory;
 public final class Verification implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(Verification.class);
 
-  /** The disk has other work for so long after a start. */
+  /** The delay of the verification after a start, when the disk has other work. */
   private static final Duration AFTER_START = Duration.ofMinutes(1);
 
-  /** Known damage is verified after a start even if verification is off; bytes per second. */
+  /**
+   * The read rate, in bytes per second, at which known damage is verified after a start even if
+   * verification is off.
+   */
   private static final long RECHECK_RATE = 8 << 20;
 
   private final Database database;
@@ -41,7 +44,9 @@ public final class Verification implements AutoCloseable {
   private final long started;
   private final AtomicBoolean isRequested = new AtomicBoolean();
 
-  /** Once the task has started, used only by it. */
+  /**
+   * Whether the counters must still be checked. Once the task has started, only the task uses this.
+   */
   private boolean isAfterPowerLoss;
 
   /**

@@ -54,7 +54,10 @@ import org.slf4j.LoggerFactory;
 final class VerificationPass {
   private static final Logger LOGGER = LoggerFactory.getLogger(VerificationPass.class);
 
-  /** Larger generations are not compared with their counters: see {@link RowWalk}. */
+  /**
+   * Generations with more bytes in the database are not compared with their counters, because that
+   * needs a long-lived cursor; see {@link RowWalk}.
+   */
   private static final long MAX_AT_ONE_MOMENT = 1L << 30;
 
   private static final int BUFFER_BYTES = 64 << 10;
@@ -113,7 +116,7 @@ final class VerificationPass {
     }
   }
 
-  /** Work that the closing has interrupted does not count. */
+  /** Records progress, unless the store is closing: the work may then have been interrupted. */
   private void pass(Stage stage, byte[] place) {
     if (!isClosed()) {
       progress.pass(stage, place);
@@ -133,7 +136,7 @@ final class VerificationPass {
           try (FileChannel file = FileChannel.open(table)) {
             read(file, bytes -> {});
           } catch (NoSuchFileException e) {
-            // Its content is in a newer file.
+            // A compaction has moved the rows of this table to a newer file.
           }
           pass(Stage.TABLES, name);
         }
@@ -278,7 +281,7 @@ final class VerificationPass {
     double unused = limiter.acquire(Math.max(1, cursor.key().length + cursor.value().length));
   }
 
-  /** Reads all other rows. Their content cannot be checked against anything. */
+  /** Reads all rows but the records. Their content cannot be checked against anything. */
   private void otherRows() {
     byte[] families = RowKeys.diskFamilies().clone();
     UnsignedBytes.sort(families);
@@ -359,7 +362,10 @@ final class VerificationPass {
     }
   }
 
-  /** The rest of a file that was begun before a restart is checked by its checksums alone. */
+  /**
+   * Whether the file of a blob is intact. If its check began before a restart, the rest is checked
+   * by its checksums alone.
+   */
   private boolean isWhole(BlobContent blob, BlobReader file) throws IOException {
     String name = blob.id().hex();
     long from = file.hasChecksums() ? Math.min(progress.verifiedBytes(name), file.size()) : 0;

@@ -36,11 +36,11 @@ final class VerificationProgress {
   }
 
   /**
-   * What is verified.
+   * How far a verification has come.
    *
-   * @param place the last one of that stage, in hex
-   * @param file a large value after that place; may be empty
-   * @param bytes how many of that file
+   * @param place the last verified place of the stage, in hex
+   * @param file the id of a partly verified large value after that place; may be empty
+   * @param bytes how many bytes of that file are verified
    */
   private record Position(Stage stage, String place, String file, long bytes) {
     static final Position START = new Position(Stage.TABLES, "", "", 0);
@@ -54,9 +54,10 @@ final class VerificationProgress {
    * The content of the file.
    *
    * @param due when the next verification begins
-   * @param position null unless one is unfinished
-   * @param isCleanRecheck whether that one began because of earlier damage, and has found none
-   * @param finished when the last complete one ended; null before the first
+   * @param position null unless a verification is unfinished
+   * @param isCleanRecheck whether the unfinished verification began because of earlier damage, and
+   *     has found none
+   * @param finished when the last complete verification ended; null before the first
    */
   private record Saved(Instant due, Position position, boolean isCleanRecheck, Instant finished) {}
 
@@ -65,12 +66,15 @@ final class VerificationProgress {
   private final StoreClock clock;
   private volatile Saved state;
 
-  /** The content of the file; null if it has no valid one. */
+  /** What the file holds now; null if it has no valid content. */
   private Saved saved;
 
   private long savedAt;
 
-  /** Whether {@link Damage} has all that the present verification has found. A restart loses it. */
+  /**
+   * Whether {@link Damage} has all that the present verification has found. A restart loses those
+   * findings.
+   */
   private boolean hasAllDamage;
 
   /** Reads the file. Without a valid one, the store counts as never verified. */
@@ -109,7 +113,10 @@ final class VerificationProgress {
     return state.position() != null;
   }
 
-  /** Whether the next one should begin. A clock that was ahead has put it off for too long. */
+  /**
+   * Whether the next verification should begin. A due time more than a day ahead comes from a wrong
+   * clock, and counts as reached.
+   */
   boolean isDue() {
     Instant now = now();
     return !now.isBefore(state.due()) || state.due().isAfter(now.plus(PACE));
@@ -121,8 +128,9 @@ final class VerificationProgress {
   }
 
   /**
-   * Prepares to go on. Until the next save, the file names the start: if an unreadable table
-   * crashes the process here, the next one reads the tables first, and does not crash again.
+   * Prepares to go on after a restart. Until the next save, the file holds the start position: if
+   * an unreadable table crashes the process now, the next process reads the tables first, and does
+   * not crash again.
    */
   void resume() {
     save(at(Position.START));
@@ -206,7 +214,7 @@ final class VerificationProgress {
     position().ifPresent(it -> save(at(it)));
   }
 
-  /** If this fails, the next start only repeats some work. */
+  /** Writes the file. If this fails, the next start only repeats some work. */
   private void save(Saved content) {
     if (content.equals(saved)) {
       return;

@@ -31,7 +31,7 @@ public final class BucketRows {
 
   private BucketRows() {}
 
-  /** The row of a bucket's counters. Without an overhead, it is that of format 5. */
+  /** The row of a bucket's counters. Without overhead bytes, the row is the same as in format 5. */
   public static byte[] encode(Usage usage) {
     ByteBuffer row =
         ByteBuffer.allocate(1 + (usage.overheadBytes() == 0 ? 6 : 7) * Long.BYTES)
@@ -68,7 +68,7 @@ public final class BucketRows {
     return row.array();
   }
 
-  /** Reads the rule for locks in that row. */
+  /** Reads the lock rule from the row with a bucket's rules. */
   public static LockRule lock(byte[] row) {
     if (row == null || row.length <= QUOTA_BYTES + 1) {
       return LockRule.OFF;
@@ -105,7 +105,7 @@ public final class BucketRows {
     return new Quota(in.getLong(), in.getLong());
   }
 
-  /** Reads the versioning in the same row. */
+  /** Reads the versioning from the row with a bucket's rules. */
   public static Versioning versioning(byte[] row) {
     return row == null || row.length == QUOTA_BYTES
         ? Versioning.OFF

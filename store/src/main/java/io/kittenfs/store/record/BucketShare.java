@@ -16,10 +16,15 @@ import java.util.Optional;
  * @param upload as in {@link PartKey}, if the record is a part
  */
 public record BucketShare(String bucket, Usage usage, Optional<String> upload) {
-  /** Counts what is in no bucket, so that all counters together equal those of the generations. */
+  /**
+   * The bucket name under which keys outside all buckets are counted, so that the counters of all
+   * buckets add up to those of the generations.
+   */
   public static final String OUTSIDE = "";
 
-  /** That of a present value. A part adds only bytes to its bucket. */
+  /**
+   * The share of a present value. A part of an upload adds only bytes to its bucket, and no object.
+   */
   public static BucketShare of(Key key, RepresentationFields fields, long size) {
     Optional<String> ofPart =
         key.text().startsWith(PartKey.PREFIX)
@@ -31,7 +36,7 @@ public record BucketShare(String bucket, Usage usage, Optional<String> upload) {
         : new BucketShare(BucketName.of(key).orElse(OUTSIDE), Usage.of(1, size), Optional.empty());
   }
 
-  /** That of a record in a layer that {@link #counts}. */
+  /** The share of a record in a layer that {@link #counts}. */
   public static BucketShare of(Layer layer, Metadata value) {
     if (value.origin().is(Origin.Trait.LINK) || value.origin().is(Origin.Trait.UNDONE)) {
       // Going back takes no room in the bucket.
@@ -49,7 +54,8 @@ public record BucketShare(String bucket, Usage usage, Optional<String> upload) {
   }
 
   /**
-   * Whether the records of a layer count. Kept values do not, since they give way by themselves.
+   * Whether the records of a layer count against quotas. Kept values do not, since they are removed
+   * when space is needed.
    */
   public static boolean counts(Layer layer) {
     return layer == Layer.VALUES || layer == Layer.HELD || layer == Layer.VERSIONS;

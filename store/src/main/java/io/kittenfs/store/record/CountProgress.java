@@ -4,17 +4,19 @@ import java.util.Arrays;
 
 /**
  * How far a store has counted the usage of its buckets. A count walks through the database: it
- * removes the old counters, which come first, and then adds each record. Changes of records behind
- * it update the counters. Commands move it, so it is the same in all copies. Immutable.
+ * removes the old counters, which come first, and then adds each record. Changes of records that
+ * the count has passed update the counters. Commands advance the count, so it is the same in all
+ * copies. Immutable.
  *
- * @param next the database key at which it goes on; shared, and also its row
+ * @param next the database key at which the count goes on; shared. These bytes are also the stored
+ *     form of the progress
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record CountProgress(byte[] next) {
-  /** A store that has never counted, as those of earlier releases. */
+  /** The progress of a store that has never counted, such as one of an earlier release. */
   public static final CountProgress NONE = new CountProgress(new byte[0]);
 
-  /** After all rows. */
+  /** The progress after all rows. */
   public static final CountProgress COMPLETE = new CountProgress(new byte[] {(byte) 0xff});
 
   static CountProgress decode(byte[] row) {

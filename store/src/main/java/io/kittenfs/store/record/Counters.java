@@ -55,7 +55,7 @@ public record Counters(long keys, long bytes, long blobBytes, long digestHigh, l
         sum);
   }
 
-  /** For assertions: whether any records have these counters. */
+  /** For assertions: whether any set of records could have these counters. */
   public boolean isPossible() {
     return keys == 0 ? equals(ZERO) : keys > 0 && blobBytes >= 0 && bytes >= blobBytes;
   }

@@ -45,7 +45,7 @@ public final class EventRows {
     return Arrays.copyOf(out.array(), out.position());
   }
 
-  /** Reads that row; null stands for no filters. */
+  /** Reads the row with a bucket's filters; null stands for no filters. */
   public static List<EventFilter> filters(byte[] row) {
     if (row == null) {
       return List.of();
@@ -73,7 +73,7 @@ public final class EventRows {
   /**
    * The content of a removal: format(1), type(1), key, id and author.
    *
-   * @param id that of the marker, or of the version that was removed; empty text for none
+   * @param id the id of the delete marker, or of the version that was removed; empty text for none
    */
   public static byte[] removed(EventType type, Key key, String id, String author) {
     ByteBuffer out = ByteBuffer.allocate(8 + key.utf8().length + Utf8.encodedLength(id + author));
@@ -82,7 +82,10 @@ public final class EventRows {
     return out.array();
   }
 
-  /** The record of an event with such content. Its version is its sequence. */
+  /**
+   * The record of an event, with content from {@link #created} or {@link #removed}. The record's
+   * version is the sequence number of the event.
+   */
   public static StoredRecord record(Key name, long sequence, byte[] content) {
     HashCode digest = Hashing.sha256().hashBytes(content);
     return new StoredRecord(
@@ -98,7 +101,7 @@ public final class EventRows {
         new InlineValue(content, 0, content.length, digest.asBytes()));
   }
 
-  /** Reads such a record. */
+  /** Reads the record of an event. */
   public static EventPage.Entry read(StoredRecord record) {
     Metadata event = record.metadata();
     InlineValue value = (InlineValue) record.value();
@@ -126,7 +129,7 @@ public final class EventRows {
     return new EventPage.Entry(event.key().text(), type, change);
   }
 
-  @SuppressWarnings("EnumOrdinal") // EventType keeps its order for this.
+  @SuppressWarnings("EnumOrdinal") // The order of EventType is part of the stored format.
   private static byte codeOf(EventType type) {
     return (byte) type.ordinal();
   }

@@ -13,11 +13,11 @@ import java.util.NavigableMap;
 import java.util.stream.Stream;
 
 /**
- * The rows with the {@link Gap}s of each folder at the top. For each gap: prefix(2+n) from(8)
- * to(8).
+ * The format of the rows with the {@link Gap}s of each top-level folder. For each gap: prefix(2+n)
+ * from(8) to(8).
  */
 public final class GapRows {
-  /** No bucket has a longer name. */
+  /** The longest folder name with a row of its own. No bucket has a longer name. */
   private static final int MAX_NAME_LENGTH = 63;
 
   private GapRows() {}

@@ -7,12 +7,13 @@ import java.util.Optional;
 import java.util.function.LongUnaryOperator;
 
 /**
- * The row that a store has from format 6 on. Its first three numbers are those of {@link
- * StoreGaps}. Immutable.
+ * The row that says how complete the histories of a store are, from format 6 on. Its first three
+ * numbers are as in {@link StoreGaps}. Immutable.
  *
- * @param completeFrom {@link Span#OPEN} after a loss, until the leader has dated it
- * @param recoveries how many recoveries of its group this reflects
- * @param newRows how many folders have got their first gap since the oldest were last given up
+ * @param completeFrom {@link Span#OPEN} after a loss, until the leader has dated the loss
+ * @param recoveries how many recoveries of the store's group this state reflects
+ * @param newRows how many folders have got their first gap since the oldest rows of gaps were last
+ *     dropped
  */
 public record GapState(
     long founded, long completeFrom, long undoFrom, long recoveries, int newRows) {
@@ -61,7 +62,7 @@ public record GapState(
         founded, millis, undoFrom, Math.max(recoveries, recoveriesOfGroup), newRows);
   }
 
-  /** Replaces each of its times. */
+  /** Applies a function to each of the three times. */
   public GapState withTimes(LongUnaryOperator other) {
     return new GapState(
         other.applyAsLong(founded),
@@ -71,7 +72,10 @@ public record GapState(
         newRows);
   }
 
-  /** A time that the store has surely reached: when it began, or else began to record gaps. */
+  /**
+   * A time that the store has surely reached: when its cluster began, or else when it began to
+   * record gaps.
+   */
   public long reached() {
     return founded > 0 || completeFrom == Span.OPEN ? founded : completeFrom;
   }

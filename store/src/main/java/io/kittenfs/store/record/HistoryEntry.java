@@ -16,8 +16,8 @@ public record HistoryEntry(Layer layer, StoredRecord record) {
   }
 
   /**
-   * As {@link Metadata#id}. A former value of an earlier release has only the version of the value
-   * that replaced it.
+   * The id of the entry, as {@link Metadata#id}. A former value of an earlier release has only the
+   * version of the value that replaced it, so its id is one less.
    */
   public long id() {
     return layer != Layer.VALUES && metadata().origin().born() == 0
@@ -33,7 +33,7 @@ public record HistoryEntry(Layer layer, StoredRecord record) {
     return metadata().isMarker();
   }
 
-  /** Whether it stays only as long as undo keeps it. */
+  /** Whether the entry is a kept or held value, which stays only for the time of undo. */
   public boolean isForUndo() {
     return layer == Layer.KEPT || layer == Layer.HELD;
   }
@@ -43,12 +43,12 @@ public record HistoryEntry(Layer layer, StoredRecord record) {
     return layer == Layer.VALUES ? record : record.withVersion(id());
   }
 
-  /** Whether it shares its bytes with other versions. */
+  /** Whether the entry shares its bytes with other versions. */
   public boolean hasTwins() {
     return metadata().origin().twin() != 0;
   }
 
-  /** Whether a twin has its bytes; see {@link KeyHistory#withBytes}. */
+  /** Whether a twin has the bytes of this entry; see {@link KeyHistory#withBytes}. */
   public boolean isLink() {
     return metadata().origin().is(Origin.Trait.LINK);
   }
@@ -78,7 +78,7 @@ public record HistoryEntry(Layer layer, StoredRecord record) {
     return (isOfFormat4 ? metadata().modified() : metadata().stored()).toEpochMilli();
   }
 
-  /** Whether it was the present value at a time, in milliseconds since 1970. */
+  /** Whether the entry was the present value at a time, in milliseconds since 1970. */
   public boolean wasPresentAt(long millis) {
     return spans().stream().anyMatch(span -> span.contains(millis));
   }

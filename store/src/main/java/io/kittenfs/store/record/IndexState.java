@@ -5,11 +5,11 @@ package io.kittenfs.store.record;
  * releases lack. Commands change it, so it is the same in all copies.
  */
 public enum IndexState {
-  /** There are none. */
+  /** The indexes do not exist. */
   NONE,
-  /** Each change keeps them up to date, but older keys may be missing. */
+  /** Each change keeps the indexes up to date, but older keys may be missing. */
   BUILDING,
-  /** Lists can use them. */
+  /** Lists can use the indexes. */
   COMPLETE;
 
   /** The row of a state other than {@link #NONE}. */

@@ -7,17 +7,20 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What a store does about the last time that its clock went back behind its history. Immutable.
+ * How a store handles the latest jump of its clock back behind the date of its last change.
+ * Immutable.
  *
- * <p>Either the clock was ahead before, or it is behind now. If it is believed, the changes that
- * are dated later are {@linkplain Redating redated}. Otherwise the store keeps all dates, and gives
- * new changes the last one. Those are redated once the clock has passed that date.
+ * <p>Either the clock was ahead before, or it is behind now. If the clock is trusted now, the
+ * changes with later dates are {@linkplain Redating redated}. Otherwise the store keeps all dates,
+ * and gives new changes the last date. These new changes are redated once the clock has passed that
+ * date.
  *
  * @param from the date of the last change before the jump; all times are milliseconds since 1970
- * @param to what the clock said after it
- * @param after as in {@link Redating}; this and the rest are 0 while the clock is doubted
- * @param unknown likewise; it begins with 0 if the records must show its start
- * @param lastVersion likewise
+ * @param to the time of the clock after the jump
+ * @param after as in {@link Redating}; this and the next two are 0 while the clock is doubted
+ * @param unknown as in {@link Redating}; it begins with 0 if its start must be found from the
+ *     records
+ * @param lastVersion as in {@link Redating}
  * @param isNews false if the operator has confirmed the clock, and so knows of the jump
  */
 public record JumpState(
@@ -27,7 +30,10 @@ public record JumpState(
 
   private static final byte FORMAT = 1;
 
-  /** They are stored by their position. */
+  /**
+   * The stages of handling a jump. They are stored by their position, so their order must not
+   * change.
+   */
   public enum Stage {
     SETTLED,
     DOUBTED,
@@ -66,7 +72,7 @@ public record JumpState(
         .array();
   }
 
-  /** The state after a look at the clock. */
+  /** The state after comparing the clock with the date of the last change. */
   public JumpState next(LastVersion last, long nowMillis, boolean isBelieved) {
     if (stage == Stage.REDATING) {
       return this;

@@ -20,15 +20,15 @@ import java.util.stream.Stream;
 
 /**
  * Reads the values of one key in all layers, the newest first. Each entry takes one seek in each
- * layer that has several. It remembers what it has read, so use another one after a change. Not
- * thread-safe.
+ * layer that has several. An instance caches what it has read, so create a new one after a change.
+ * Not thread-safe.
  */
 public final class KeyHistory {
   /** The present value and all former ones. */
   public static final ImmutableSet<Layer> ALL =
       Sets.immutableEnumSet(Layer.VALUES, Layer.KEPT, Layer.HELD, Layer.VERSIONS);
 
-  /** Those that S3 knows. */
+  /** The layers that S3 knows: the present value and the old versions. */
   public static final ImmutableSet<Layer> VERSIONS =
       Sets.immutableEnumSet(Layer.VALUES, Layer.VERSIONS);
 
@@ -40,7 +40,7 @@ public final class KeyHistory {
     /** The value of the first row with a prefix from a key on; null if there is none. */
     byte[] first(byte[] prefix, byte[] from);
 
-    /** That of a cursor, which it moves. */
+    /** A seek that uses a cursor, and moves it. */
     static Seek of(Cursor cursor) {
       return (prefix, from) -> {
         cursor.seek(from);
@@ -57,8 +57,8 @@ public final class KeyHistory {
   private final Map<Layer, Optional<HistoryEntry>> unordered = new EnumMap<>(Layer.class);
 
   /**
-   * @param name that of the key in an index of former values
-   * @param generation that of the present values
+   * @param name the key's entry in an index of former values
+   * @param generation the generation of the present values
    */
   public KeyHistory(StoreView view, Seek seek, NameEntry name, int generation, KeyHash hash) {
     this.view = view;
@@ -68,12 +68,12 @@ public final class KeyHistory {
     this.hash = hash;
   }
 
-  /** That of a key in a generation of its slot. */
+  /** The history of a key in a generation of its slot. */
   public static KeyHistory of(StoreView view, Seek seek, int slot, int generation, Key key) {
     return new KeyHistory(view, seek, view.formerName(slot, key), generation, key.hash());
   }
 
-  /** How many former values it has in a layer. */
+  /** How many former values the key has in a layer. */
   public int count(Layer layer) {
     return name.count(layer.in(generation));
   }
@@ -90,7 +90,7 @@ public final class KeyHistory {
     return next(Long.MAX_VALUE, layers);
   }
 
-  /** The newest one with an id below this one. */
+  /** The newest entry of some layers with an id below this one. */
   public Optional<HistoryEntry> next(long id, Set<Layer> layers) {
     List<HistoryEntry> candidates = new ArrayList<>();
     for (Layer layer : layers) {
@@ -130,7 +130,8 @@ public final class KeyHistory {
   }
 
   /**
-   * The other versions with the same bytes, in the order of their ring: the last names this one.
+   * The other versions with the same bytes, in the order of their ring: the last one points back to
+   * the given entry.
    */
   public List<HistoryEntry> twins(HistoryEntry entry) {
     List<HistoryEntry> twins = new ArrayList<>();
@@ -181,7 +182,10 @@ public final class KeyHistory {
         .map(record -> new HistoryEntry(layer, record));
   }
 
-  /** Without this check, a seek might pass the deleted rows of many other keys. */
+  /**
+   * Whether a layer may have entries of this key under their ids. Without this check, a seek might
+   * pass the deleted rows of many other keys.
+   */
   private boolean hasOrdered(Layer layer) {
     return (layer == Layer.HELD || layer == Layer.VERSIONS) && count(layer) > 0;
   }
@@ -195,7 +199,8 @@ public final class KeyHistory {
     if (found.isEmpty() || found.get().address().equals(hash.withId(found.get().id()))) {
       return found;
     }
-    // The unordered entry lies among the others.
+    // The row that was found is the unordered entry, whose address lies among the others, so skip
+    // it.
     byte[] its = RowKeys.record(name.slot(), layer.in(generation), found.get().address());
     return first(layer, Arrays.copyOf(its, its.length + 1));
   }

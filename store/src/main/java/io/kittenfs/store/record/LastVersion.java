@@ -6,9 +6,10 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * The highest version that a store has given or taken over, and what it shows about the time.
- * Versions always rise. They are milliseconds since 1970 until a clock is set back. Then they
- * continue from the last one, which is kept as the turn, until the clock has caught up. Immutable.
+ * The highest version that a store has assigned or taken over, and what it shows about the time.
+ * Versions always rise. They are milliseconds since 1970 until a clock is set back. Then they count
+ * up from the last version, which is kept as {@code turn}, until the clock has caught up.
+ * Immutable.
  *
  * <p>As a row: version(8), then turn(8) if there is a turn or a date, then date(8) if there is one.
  *
@@ -21,7 +22,7 @@ public record LastVersion(long version, long turn, long date) {
   /** The accepted difference between the clocks of nodes that lead a group one after another. */
   private static final int CLOCKS_APART_MILLIS = 2_000;
 
-  /** A turn whose time has ended no key. */
+  /** A value of {@code turn} so early that its time expires no key. */
   private static final long NOTHING_REACHED = 1;
 
   static LastVersion decode(byte[] row) {
@@ -45,7 +46,7 @@ public record LastVersion(long version, long turn, long date) {
     return dateOf(version);
   }
 
-  /** The time of a version that the present command has given. */
+  /** The time of a version that the current command has assigned, in milliseconds since 1970. */
   public long dateOf(long given) {
     return date == 0 ? given / Metadata.PER_MILLI : date;
   }
@@ -73,8 +74,8 @@ public record LastVersion(long version, long turn, long date) {
   }
 
   /**
-   * Dates the following changes by a clock that is behind the versions. The time that those have
-   * reached no longer ends any key.
+   * Dates the following changes by a clock that is behind the versions. The time that the versions
+   * have reached no longer expires any key.
    */
   public LastVersion datedBy(long nowMillis) {
     return new LastVersion(version, NOTHING_REACHED, nowMillis);

@@ -34,15 +34,16 @@ public enum Layer {
   /** Events that wait for a webhook, each under the hash of its own name. */
   EVENTS(1 << 26, 8);
 
-  /** Those with the history of keys. */
+  /** The layers with the former values of keys. */
   public static final ImmutableSet<Layer> FORMER = Sets.immutableEnumSet(KEPT, HELD, VERSIONS);
 
   private final int bit;
   private final byte code;
 
   /**
-   * @param bit generations count up from 0, so none has it
-   * @param code of the records in a {@link TransferFormat}
+   * @param bit marks the layer in a generation number; generations count up from 0, so none reaches
+   *     this bit
+   * @param code identifies the layer's records in a {@link TransferFormat}
    */
   Layer(int bit, int code) {
     this.bit = bit;
@@ -52,7 +53,7 @@ public enum Layer {
   /**
    * The number of this layer's generation.
    *
-   * @param generation that of the values
+   * @param generation the generation of the present values
    */
   public int in(int generation) {
     return generation | bit;

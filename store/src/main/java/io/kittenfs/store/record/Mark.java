@@ -17,13 +17,13 @@ public enum Mark {
   DELETED('d'),
   EXPIRED('e'),
 
-  /** Its time to live or its tags have changed. */
+  /** The key's time to live or its tags have changed. */
   TOUCHED('t');
 
   /** How long marks are kept. */
   public static final Duration LIFETIME = Duration.ofDays(7);
 
-  /** A slot keeps as many marks as it has keys, or so many if that is more. */
+  /** A slot keeps as many marks as it has keys, but at least this many. */
   public static final int MIN_PER_SLOT = 1_000;
 
   private final byte code;
@@ -49,7 +49,7 @@ public enum Mark {
         new InlineValue(value, 0, 1, digest.asBytes()));
   }
 
-  /** Whether a record is of this mark. */
+  /** Whether a record stores this mark. */
   public boolean isIn(StoredRecord record) {
     return record.value() instanceof InlineValue value && value.array()[value.offset()] == code;
   }

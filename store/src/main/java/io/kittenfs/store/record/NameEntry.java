@@ -20,7 +20,7 @@ import java.util.Arrays;
 public record NameEntry(int slot, int[] generations, int[] counts) {
   private static final int WITH_COUNTS = 1 << 15;
 
-  /** That of a key that no generation holds. */
+  /** The entry of a key that no generation holds. */
   public static NameEntry empty(int slot) {
     return new NameEntry(slot, new int[0], new int[0]);
   }

@@ -18,7 +18,7 @@ import java.util.Set;
  * stored(8) written(8).
  */
 final class OriginFormat {
-  /** By their bits, from the lowest. */
+  /** The traits in the order of their bits, from the lowest. */
   private static final ImmutableList<Origin.Trait> TRAITS =
       ImmutableList.of(
           Origin.Trait.HAS_ID,
@@ -87,7 +87,7 @@ final class OriginFormat {
     out.putLong(span.from()).putLong(span.to());
   }
 
-  /** Throws any RuntimeException when it is damaged. */
+  /** Reads an origin. Throws any RuntimeException when the bytes are damaged. */
   static Origin decode(ByteBuffer in) {
     long born = in.getLong();
     int bits = in.get();

@@ -12,7 +12,9 @@ public record Overhead(String bucket, long bytes) {
   /** About what the header of a record and its rows in the indexes take. Part of format 6. */
   private static final int OF_RECORD = 200;
 
-  /** The key is in the record and in an index. */
+  /**
+   * The overhead of a record. The key counts twice, because it is in the record and in an index.
+   */
   public static long bytesOf(Key key, RepresentationFields fields) {
     return OF_RECORD + 2L * key.utf8().length + fields.size();
   }
@@ -21,7 +23,10 @@ public record Overhead(String bucket, long bytes) {
     return of(record.metadata().key(), record.metadata().fields(), record.value());
   }
 
-  /** The description of an upload counts towards the bucket of its target, which is its value. */
+  /**
+   * The overhead of a value. The description of an upload counts towards the bucket of the upload's
+   * target key, which is the description's value.
+   */
   public static Overhead of(Key key, RepresentationFields fields, StagedValue value) {
     if (value instanceof InlineValue inline && UploadName.idIn(key).isPresent()) {
       String target =

@@ -6,15 +6,16 @@ import io.kittenfs.model.Timeline;
 import java.util.List;
 
 /**
- * Replaces the dates that a wrong clock has left in records. Of such a change, only a span is known
- * in which it happened. So the former value counts as present until that span begins, and the new
- * one from its end. Periods run from its end, too, so that none ends early. Immutable.
+ * Replaces the dates that a wrong clock has left in records. A change with such a date is only
+ * known to have happened within a span. So the former value counts as present until that span
+ * begins, and the new value from its end. Periods run from its end, too, so that none ends early.
+ * Immutable.
  *
  * <p>Times are in milliseconds since 1970.
  *
- * @param after later dates are wrong
- * @param unknown the span in which those changes happened
- * @param lastVersion that of the store when it noticed this
+ * @param after dates after this time are wrong
+ * @param unknown the span in which the changes with wrong dates happened
+ * @param lastVersion the store's last version when it noticed the jump
  * @param lastDate the date of the store's last change, which is right
  */
 public record Redating(long after, Span unknown, long lastVersion, long lastDate) {
@@ -60,7 +61,10 @@ public record Redating(long after, Span unknown, long lastVersion, long lastDate
     return isWrong(date) ? unknown.to() : date;
   }
 
-  /** A record that was changed since may have right dates after the unknown span. */
+  /**
+   * Whether a date comes from the wrong clock. A record that was changed since the jump may have
+   * right dates after the unknown span.
+   */
   private boolean isWrong(long date) {
     return date > after && date != Span.OPEN && (date <= unknown.to() || date > lastDate);
   }

@@ -102,7 +102,7 @@ public final class RowKeys {
     return family('n');
   }
 
-  /** The prefix of the name index of kept values. */
+  /** The prefix of the name index of former values: kept and held ones, and old versions. */
   public static byte[] keptNames() {
     return family('k');
   }
@@ -112,7 +112,7 @@ public final class RowKeys {
     return family('e');
   }
 
-  /** The prefix of all times in the other layers. */
+  /** The prefix of the index by time of the layers other than the present values. */
   public static byte[] timesOfOthers() {
     return family('x');
   }
@@ -184,7 +184,7 @@ public final class RowKeys {
     return Layer.of(generation) == Layer.VALUES ? 'e' : 'x';
   }
 
-  /** The milliseconds since 1970 in such a key. */
+  /** The milliseconds since 1970 in a key that {@link #time} has made. */
   public static long timeOf(byte[] databaseKey) {
     return ByteBuffer.wrap(databaseKey).getLong(GENERATION_BYTES);
   }
@@ -246,12 +246,12 @@ public final class RowKeys {
     return prefixed('n', utf8);
   }
 
-  /** The same in the index of kept values. */
+  /** As {@link #name}, in the index of former values: kept and held ones, and old versions. */
   public static byte[] keptName(byte[] utf8) {
     return prefixed('k', utf8);
   }
 
-  /** The same in the index of deleted keys. */
+  /** As {@link #name}, in the index of deleted keys. */
   public static byte[] deletedName(byte[] utf8) {
     return prefixed('o', utf8);
   }
@@ -297,7 +297,7 @@ public final class RowKeys {
         databaseKey, prefix.length, databaseKey.length - prefix.length, StandardCharsets.US_ASCII);
   }
 
-  /** The key of the version of the quotas, 8 bytes. */
+  /** The key of the version of the bucket rules, 8 bytes. */
   public static byte[] writeVersion() {
     return ascii("mquotas");
   }
@@ -312,7 +312,7 @@ public final class RowKeys {
     return ascii("mgaps");
   }
 
-  /** The key of the gaps of a folder at the top, or the prefix of such keys. */
+  /** The key of the gaps of a top-level folder, or the prefix of such keys. */
   public static byte[] gaps(String folder) {
     return ("mgaps/" + folder).getBytes(StandardCharsets.UTF_8);
   }
@@ -356,7 +356,7 @@ public final class RowKeys {
     return prefixed('q', utf8);
   }
 
-  /** The key of the number of recoveries of its group that the horizons reflect. */
+  /** The key of the number of recoveries of the store's group that the horizons reflect. */
   public static byte[] recoveries() {
     return "mrecoveries".getBytes(StandardCharsets.US_ASCII);
   }

@@ -19,8 +19,8 @@ import java.util.OptionalInt;
  * @param peer the id of the other group in that move; {@link #NOBODY} for none
  * @param generation the visible one; IMPORTING: the one being filled; NONE: none that exists
  * @param nextGeneration the number of the next new generation; never falls
- * @param horizon the slot has a {@link Mark} for each such change above this version; 0 if it keeps
- *     none
+ * @param horizon above this version, the slot has a {@link Mark} for each change that needs one; 0
+ *     if it keeps none
  */
 public record SlotState(
     SlotRole role,
@@ -36,10 +36,10 @@ public record SlotState(
   /** The format without an owner: generation(4) nextGeneration(4). */
   private static final byte FORMAT_OF_ONE_OWNER = 1;
 
-  /** role(1) epoch(8) move(8) peer(4) generation(4) nextGeneration(4). */
+  /** The format role(1) epoch(8) move(8) peer(4) generation(4) nextGeneration(4). */
   private static final byte FORMAT = 2;
 
-  /** The same, then horizon(8). */
+  /** As {@link #FORMAT}, followed by horizon(8). */
   private static final byte FORMAT_WITH_HORIZON = 3;
 
   private static final int ENCODED_BYTES = 2 + 2 * Long.BYTES + 3 * Integer.BYTES;

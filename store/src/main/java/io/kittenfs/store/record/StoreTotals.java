@@ -10,9 +10,9 @@ import java.util.NavigableMap;
  *
  * @param values the present values and the old versions, also on their way to or from another store
  * @param kept the deleted and replaced values that are kept for undo
- * @param held further such values, which do not give way
+ * @param held the held values, which stay even on a full disk
  * @param dropped the records that are being swept away
- * @param all these, and the results of writes
+ * @param the records of all layers, including the remembered results of writes
  */
 public record StoreTotals(
     Counters values, Counters kept, Counters held, Counters dropped, Counters all) {

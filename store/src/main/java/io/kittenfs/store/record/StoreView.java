@@ -112,7 +112,7 @@ public final class StoreView {
     return read(RowKeys.recoveries(), row -> row == null ? 0 : Longs.fromByteArray(row));
   }
 
-  /** How far this store is with its newer indexes. */
+  /** How far this store is with the indexes of deleted keys and of uploads. */
   public IndexState indexes() {
     return read(RowKeys.indexes(), IndexState::decode);
   }
@@ -122,7 +122,7 @@ public final class StoreView {
     return read(RowKeys.countProgress(), CountProgress::decode);
   }
 
-  /** Whether it counts overhead, but may have older records that have added none. */
+  /** Whether this store counts overhead, but may have older records that have added none. */
   public boolean mayLackOverhead() {
     return gapState().filter(state -> state.founded() == 0).isPresent()
         && source.apply(RowKeys.overheadCounted()) == null;
@@ -143,7 +143,10 @@ public final class StoreView {
     return read(RowKeys.quota(bucket), BucketRows::quota);
   }
 
-  /** The versioning that writes to a key obey here. A mirror can always make its state anew. */
+  /**
+   * The versioning that writes to a key obey here. The state of a mirror has no versions, because
+   * the mirror can always rebuild it.
+   */
   public Versioning versioning(Key key) {
     return writeVersion() == 0 || InternalKeys.isMirrorState(key)
         ? Versioning.OFF
@@ -152,7 +155,7 @@ public final class StoreView {
             .orElse(Versioning.OFF);
   }
 
-  /** The same for locks. */
+  /** The lock rule that writes to a key obey here. */
   public LockRule lockRule(Key key) {
     return versioning(key) == Versioning.OFF
         ? LockRule.OFF
@@ -193,22 +196,28 @@ public final class StoreView {
         : present;
   }
 
-  /** The version of those quotas and states; 0 if there never were any. */
+  /** The version of the bucket rules that writes obey here; 0 if there never were any. */
   public long writeVersion() {
     return read(RowKeys.writeVersion(), row -> row == null ? 0 : Longs.fromByteArray(row));
   }
 
-  /** Whether it has rows of format 5. Commands in older logs must not act as if it had. */
+  /**
+   * Whether this store has rows of format 5. Until it has, commands must act as they did when older
+   * logs were written.
+   */
   public boolean needsFormat5() {
     return indexes() != IndexState.NONE || counted().hasBegun() || writeVersion() > 0;
   }
 
-  /** Whether its commands act as format 6 says. A command turns that on, so all copies agree. */
+  /**
+   * Whether the commands of this store act as format 6 defines. A command turns that on, so all
+   * copies agree.
+   */
   public boolean hasFormat6() {
     return source.apply(RowKeys.gapState()) != null;
   }
 
-  /** Empty before format 6. */
+  /** How complete the histories of this store are; empty before format 6. */
   public Optional<GapState> gapState() {
     return read(RowKeys.gapState(), GapState::decode);
   }
@@ -254,12 +263,12 @@ public final class StoreView {
     return generation(slot, layer.in(slot(slot).generation())).counters();
   }
 
-  /** The number of records in all other layers of the slot. */
+  /** The number of records in all layers of the slot except that of the present values. */
   public long keysAside(int slot) {
     return countersAside(slot).keys();
   }
 
-  /** The counters of those layers together. */
+  /** The summed counters of all layers of the slot except that of the present values. */
   public Counters countersAside(int slot) {
     return counters(slot, Layer.KEPT)
         .plus(counters(slot, Layer.HELD))

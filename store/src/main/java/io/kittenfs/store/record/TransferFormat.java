@@ -54,7 +54,7 @@ public final class TransferFormat {
    * The metadata of a record, which precedes its value.
    *
    * @param metadata has the size and the digest of the value that follows
-   * @param layer that of the record
+   * @param layer the layer of the record
    */
   public record Header(Metadata metadata, Layer layer) implements Item {}
 
@@ -88,7 +88,7 @@ public final class TransferFormat {
   /**
    * Writes the metadata of a record. The caller must write the value next.
    *
-   * @param layer that of the record
+   * @param layer the layer of the record
    * @throws IOException when the receiver fails
    */
   public static void writeHeader(DataOutputStream out, StoredRecord record, Layer layer)

@@ -6,8 +6,8 @@ import java.nio.ByteBuffer;
 /**
  * The parts of one upload in a store. Immutable.
  *
- * @param isJoined whether their object exists. It counts in their place then, so an upload needs
- *     its room only once
+ * @param isJoined whether the upload is complete. Its object then counts in place of the parts, so
+ *     an upload needs its room only once
  */
 public record UploadUsage(long bytes, boolean isJoined) {
   /** What the parts add to their bucket. */
@@ -15,7 +15,7 @@ public record UploadUsage(long bytes, boolean isJoined) {
     return isJoined ? Usage.ZERO : BucketShare.ofParts(bytes);
   }
 
-  /** What they add to {@link BucketShare#OUTSIDE} instead. */
+  /** What the parts add to {@link BucketShare#OUTSIDE} once they are joined. */
   public Usage outside() {
     return isJoined ? Usage.of(0, bytes) : Usage.ZERO;
   }

@@ -45,9 +45,9 @@
  *
  * <h2>The past</h2>
  *
- * <p>Each value knows when it was present ({@code HistoryEntry.spans}), and only that answers a
- * question about a time. The order of entries does not, since some may be removed or added later,
- * nor do the dates that clients give.
+ * <p>Each value knows when it was present ({@code HistoryEntry.spans}), and only these spans show
+ * what a key held at a time. The order of entries does not, since some may be removed or added
+ * later, nor do the dates that clients give.
  *
  * <p>A command that forgets a span leaves a gap. There is no tombstone for each key: it would keep
  * the name, and take room when a full disk needs it. Instead each folder at the top has one
@@ -61,7 +61,7 @@
  * <h2>Indexes</h2>
  *
  * <p>Records lie by hash, so each kind of list has an index of names, in which a page reads only
- * what it returns. Those of deleted keys and of uploads follow from the records ({@code
+ * what it returns. The indexes of deleted keys and of uploads follow from the records ({@code
  * ListIndexes}), so moves and backups need not carry them. Commands turn them on and build them
  * ({@code IndexCommand}), so all copies have the same {@code IndexState}. A snapshot with them has
  * a format that earlier releases refuse.

@@ -24,12 +24,18 @@ import java.util.concurrent.CompletableFuture;
  */
 public record ClockWatch(
     StoreView view, CommandLog log, StoreOptions options, StoreClock clock, Runnable wakeJanitor) {
-  /** Leaves room for later versions, which end in the year 2248. */
+  /**
+   * The latest time to which versions may skip. It leaves room for later versions, which end in the
+   * year 2248.
+   */
   private static final Instant LAST_SKIP = Instant.parse("2200-01-01T00:00:00Z");
 
-  /** Tells the store of a jump, ahead of the commands that follow. Does not wait for the log. */
+  /**
+   * Submits a command if the clock has jumped, ahead of the commands that follow. Does not wait for
+   * the log.
+   */
   public CompletableFuture<?> check() {
-    // Before the clock, or a pause of this thread would look like a jump.
+    // Read the store before the clock, or a pause of this thread would look like a jump.
     LastVersion last = view.lastVersion();
     JumpState state = view.jumpState();
     long now = clock.millisForDating();
@@ -47,7 +53,10 @@ public record ClockWatch(
         && clock.objection().get().isEmpty();
   }
 
-  /** A new worker knows no earlier time, but the store knows when it began. */
+  /**
+   * Whether the clock is trusted. A new worker knows no earlier time to compare with, so the clock
+   * must also not be far behind the time when the store began.
+   */
   private boolean isBelieved(long now) {
     ClockTrust trust = clock.trust().get();
     return trust == ClockTrust.CONFIRMED
@@ -56,7 +65,7 @@ public record ClockWatch(
                 .isFarAhead());
   }
 
-  /** Prepares for a version from the future, so that its time ends no key here. */
+  /** Prepares for a version from the future, so that its time expires no key here. */
   public void expect(long version) {
     long now = clock.millisForDating();
     Instant time = Metadata.timeOf(version);
@@ -71,9 +80,10 @@ public record ClockWatch(
   }
 
   /**
-   * Refuses a question about a past time while the history has wrong dates.
+   * Refuses a read of a past time while the history has wrong dates.
    *
-   * @throws KittenException UNAVAILABLE if that passes by itself, and otherwise GONE
+   * @throws KittenException UNAVAILABLE if the store corrects the dates by itself, and otherwise
+   *     GONE
    */
   public void requireRightDates() {
     Optional<KittenException> doubt = doubt();

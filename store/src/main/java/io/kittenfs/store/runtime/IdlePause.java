@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** Lets a job of a store run seldom while nothing is written. Used by that job. */
 public final class IdlePause {
-  /** After so many runs without a write, the pause is so many times as long. */
+  /** After this many runs without a write, the pause becomes this many times as long. */
   private static final int FACTOR = 15;
 
   private final Signal writes;

@@ -18,8 +18,9 @@ import java.util.function.Supplier;
  * far ahead would permanently move the time of every copy forward. Thread-safe.
  *
  * @param source the wall clock, which also dates files
- * @param checked its time for commands and sweeps
- * @param firstComparison completes when commands and reads need not wait for that check any longer
+ * @param checked the wall clock's time as checked for commands and sweeps
+ * @param firstComparison completes when commands and reads need not wait for the first check any
+ *     longer
  * @param steady as {@link System#nanoTime}, a clock that is never set
  * @param cautious the time in milliseconds since 1970 by a clock that runs only while its worker
  *     does, and that no wall clock sets
@@ -37,7 +38,10 @@ public record StoreClock(
     Supplier<ClockTrust> trust,
     Supplier<Optional<String>> objection,
     Scheduler scheduler) {
-  /** Enough for three heartbeats, and less than a request waits for a worker. */
+  /**
+   * The longest wait for the first check of the clock: enough for three heartbeats, and less than a
+   * request waits for a worker.
+   */
   public static final Duration MAX_WAIT = Duration.ofSeconds(4);
 
   /** A clock that is compared with no other. */
@@ -99,7 +103,10 @@ public record StoreClock(
     return objection.get().isPresent() ? OptionalLong.empty() : checked.get().forDeleting();
   }
 
-  /** The time by which locks and held values end: the one that both clocks have reached. */
+  /**
+   * The time by which locks and held values end: the earlier of the wall clock and the cautious
+   * clock. Empty while sweeps must wait.
+   */
   public OptionalLong millisForReleasing() {
     OptionalLong wall = millisForDeleting();
     return wall.isEmpty()

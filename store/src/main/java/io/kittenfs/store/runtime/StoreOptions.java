@@ -16,8 +16,8 @@ import java.util.function.Supplier;
  * @param verifyRate the maximum read rate of the verification of the disk, in bytes per second; 0
  *     for no verification
  * @param pause the time after which the store looks for background work again
- * @param keepDeleted how long deleted and replaced values are kept, asked for each; zero if they
- *     are not; empty while it is unknown: then new ones are not kept, and the others stay
+ * @param keepDeleted how long deleted and replaced values are kept, queried at each use; zero if
+ *     they are not; empty while it is unknown: then new ones are not kept, and the others stay
  * @param commonFormat the newest format that all workers of its cluster read; 0 while unknown
  */
 public record StoreOptions(
@@ -69,7 +69,7 @@ public record StoreOptions(
         slots, owned, inlineMax, verifyRate, pause, keepDeleted, others, commonFormat);
   }
 
-  /** These options for a store whose cluster reads a format. */
+  /** These options with the newest format that all workers of the cluster read. */
   public StoreOptions withFormat(IntSupplier format) {
     return new StoreOptions(
         slots, owned, inlineMax, verifyRate, pause, keepDeleted, buckets, format);

@@ -112,7 +112,8 @@ public final class Submitter {
    * @throws KittenException as {@link #requireWritable}
    */
   public long nowMillis() {
-    // First, because the leader may have a better clock.
+    // Check the role before the clock: the leader may have a better clock, so a follower should
+    // name it.
     log.requireLeader();
     CompletableFuture<?> unused = watch.check();
     return clock.millisForCommand();

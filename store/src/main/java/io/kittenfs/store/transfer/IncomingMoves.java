@@ -113,7 +113,7 @@ public final class IncomingMoves {
     return own(arrivals, lastVersion, 0);
   }
 
-  /** The same for slots with this {@link Slots#horizon} at the source. */
+  /** As {@link #own(Collection, long)}, for slots with this {@link Slots#horizon} at the source. */
   public List<SlotArrival> own(Collection<SlotArrival> arrivals, long lastVersion, long horizon) {
     submitter.watch().expect(lastVersion);
     Map<SlotArrival, Boolean> owned =

@@ -71,7 +71,7 @@ public final class RecordReceiver implements Closeable {
       } else if (item instanceof TransferFormat.Lost lost) {
         Metadata metadata = lost.header().metadata();
         StagedValue missing = values.withoutFile(metadata.size(), metadata.digest().asBytes());
-        // By itself, since it has nothing to stage.
+        // Write this record in a batch of its own, since it has no file to stage.
         write();
         writer.accept(
             List.of(IncomingRecord.of(lost.header().layer(), new StoredRecord(metadata, missing))));

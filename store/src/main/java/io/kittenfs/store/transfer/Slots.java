@@ -94,12 +94,18 @@ public final class Slots {
     return incoming;
   }
 
-  /** The rules of writes. A store gets them before a slot, so that each owner obeys them. */
+  /**
+   * The bucket rules that writes obey. A store gets them before it gets a slot, so that each owner
+   * obeys them.
+   */
   public RuleUpdates rules() {
     return rules;
   }
 
-  /** What its histories lack. A store gets the gaps of another one before a slot of it. */
+  /**
+   * The gaps in this store's histories. A store gets the gaps of another store before it gets a
+   * slot from there.
+   */
   public GapUpdates gaps() {
     return gaps;
   }
@@ -127,7 +133,7 @@ public final class Slots {
       try {
         return write.get();
       } catch (SlotFrozenException e) {
-        // By the next move.
+        // The next move has frozen the slot again, so wait once more.
       }
     }
     throw refusal;
@@ -268,7 +274,7 @@ public final class Slots {
     return view.slot(slot).horizon();
   }
 
-  /** Ends all cursors of the feed, because changes of a slot may be lost. */
+  /** Invalidates all cursors of the feed, because changes of a slot may be lost. */
   public void endCursors(int slot) {
     if (horizon(slot) > 0) {
       submitter.submit(new HorizonCommand(slot, slot, true, 0, submitter.nowMillis()));

@@ -74,7 +74,7 @@ public final class StoreImport implements Closeable {
     }
   }
 
-  /** If the store is closed or has failed, its next opening does this. */
+  /** Drops the new generation. If the store is closed or has failed, its next opening drops it. */
   private void abort() {
     try {
       submitter.submit(new ImportCommand.Abort(slot, generation));
