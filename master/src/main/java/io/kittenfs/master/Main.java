@@ -114,7 +114,8 @@ public final class Main implements Callable<Integer> {
   private List<String> join = List.of();
 
   /**
-   * Runs until the process is stopped. The exit code is 2 for wrong flags, 1 when it cannot start.
+   * Runs until the process is stopped. The exit code is 2 for wrong flags, 1 when the master cannot
+   * start.
    */
   public static void main(String[] arguments) {
     NodeProcess.run(() -> commandLine(new Main(), System.getenv()), arguments);
@@ -187,7 +188,9 @@ public final class Main implements Callable<Integer> {
         "--replicas", String.valueOf(asked), text -> RebalanceRoutes.checkedCopies(asked));
   }
 
-  /** Refuses a time in which a worker is not down yet. */
+  /**
+   * Refuses a {@code --replace-after} that is shorter than the time after which a worker is down.
+   */
   private Duration longEnough() {
     if (replaceAfter.compareTo(Liveness.DOWN_AFTER) < 0) {
       throw invalid(

@@ -119,9 +119,9 @@ public final class MasterServer implements Closeable {
   }
 
   /**
-   * Does the same on this machine.
+   * Starts a master on the given machine.
    *
-   * @param local the workers in this process, whose stores it uses directly
+   * @param local the workers in this process, whose stores the master uses directly
    */
   public static MasterServer start(
       MasterSettings settings, InstantSource clock, Machine machine, LocalWorkers local)
@@ -132,7 +132,8 @@ public final class MasterServer implements Closeable {
   /**
    * Starts the master of a server.
    *
-   * @param disks among which the registry moves if one fails; empty without several
+   * @param disks the disks among which the registry moves if one fails; empty unless the server has
+   *     several
    */
   public static MasterServer start(
       MasterSettings settings,
@@ -159,7 +160,7 @@ public final class MasterServer implements Closeable {
       Optional<FailoverDatabase.Places> disks,
       Closer parts)
       throws IOException {
-    // First, so that a node that cannot listen leaves no directory behind.
+    // The port is taken first, so that a node that cannot listen leaves no directory behind.
     Port port = parts.register(machine.listen(settings.http()));
     Scheduler scheduler = machine.scheduler();
     NodeTls tls = parts.register(new NodeTls(settings.http().tls(), scheduler));
@@ -180,7 +181,7 @@ public final class MasterServer implements Closeable {
                 scheduler));
     Executor calls = new ThreadShare(scheduler.threads("master-call"), MAX_CONCURRENT_CALLS);
     EventHistory history = new EventHistory(clock);
-    // Both are set later, too.
+    // These two references are also set later, once the routes and the proxy exist.
     AtomicReference<Supplier<Traffic>> traffic = new AtomicReference<>(() -> Traffic.NONE);
     AtomicReference<MasterProxy> ownProxy = new AtomicReference<>();
     StatsHistory figures = new StatsHistory(clock, () -> traffic.get().get());
@@ -223,7 +224,7 @@ public final class MasterServer implements Closeable {
     if (disks.isEmpty()) {
       parts.register(new StoreReopener(node, settings.data(), machine)).start();
     }
-    // It uses the last known map while the store is closed.
+    // This client uses the last known map while the store is closed.
     ClusterClient keys =
         new ClusterClient(
             client,
@@ -346,7 +347,7 @@ public final class MasterServer implements Closeable {
     if (!settings.newCluster()) {
       node.beginGraceIfEmpty();
     }
-    // Closed first, because the HTTP service waits for open feeds.
+    // These three are closed before the HTTP service, which would wait for open feeds.
     parts.register(proxy);
     parts.register(ofEvents);
     parts.register(ofRebalances);
@@ -363,7 +364,7 @@ public final class MasterServer implements Closeable {
     return server;
   }
 
-  /** The URL at which it listens. */
+  /** The URL at which this master listens. */
   public String url() {
     return url;
   }
@@ -386,7 +387,7 @@ public final class MasterServer implements Closeable {
     }
   }
 
-  /** What it knows of its cluster. */
+  /** This master's view of its cluster. */
   public ClusterView view() {
     return node.view();
   }
@@ -396,7 +397,7 @@ public final class MasterServer implements Closeable {
     return node.use(MasterStore::election).role();
   }
 
-  /** All its routes; see {@link Port.Service#routes}. */
+  /** All routes of this master; see {@link Port.Service#routes}. */
   List<String> routes() {
     return http.routes();
   }

@@ -45,9 +45,10 @@ public final class CredentialRoutes {
    * @param name of the token; omitted without one
    * @param prefixes empty for all keys
    * @param hasCa whether there is a {@code /ca.pem}
-   * @param buckets those of {@code --buckets} that the sender may read
-   * @param user its name; omitted unless the token is a user
-   * @param webhooks their names; omitted without any, and except for an admin
+   * @param buckets the buckets of {@code --buckets} that the sender may read
+   * @param user the user's name; omitted unless the token is a user
+   * @param webhooks the names of the webhooks; omitted if there are none, or if the sender is no
+   *     admin
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record Sender(
@@ -64,9 +65,9 @@ public final class CredentialRoutes {
       @JsonInclude(JsonInclude.Include.NON_EMPTY) Set<String> webhooks) {}
 
   /**
-   * What a sender with a session also learns.
+   * The part of the answer that describes the sender's session.
    *
-   * @param accessKey that of its parent
+   * @param accessKey the access key of the session's parent
    */
   record Login(Session.Kind kind, String accessKey, Instant expiresAt) {}
 
@@ -123,7 +124,9 @@ public final class CredentialRoutes {
     return tls.isServed() && tls.hasOwnAuthorities();
   }
 
-  /** Not the file of {@code --tls-ca} itself, which may also hold a private key. */
+  /**
+   * Sends only the certificates, because the file of {@code --tls-ca} may also hold a private key.
+   */
   private void sendAuthorities(Exchange exchange) throws IOException {
     if (!hasCa()) {
       throw new KittenException(

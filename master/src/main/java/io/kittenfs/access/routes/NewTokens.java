@@ -79,7 +79,7 @@ public final class NewTokens {
       List<Grant.Given> grants,
       List<String> policies,
       String parent) {
-    /** Whether these stand in place of its rights and prefixes. */
+    /** Whether the request has grants or policies, which replace rights and prefixes. */
     boolean hasGrants() {
       return grants != null || policies != null;
     }
@@ -104,7 +104,10 @@ public final class NewTokens {
     return make(wanted(exchange, FIELDS), now);
   }
 
-  /** The same for a key that a user or a person makes, and that never exceeds them. */
+  /**
+   * Creates the key that a user or a person requests for themselves. The key is a child of the
+   * owner, so it never has more rights than the owner.
+   */
   Made readOwnKey(Exchange exchange, AccessToken owner, Instant now) throws IOException {
     Made made = make(wanted(exchange, FIELDS_OF_OWN_KEY).below(owner), now);
     return new Made(made.token(), made.known().named(owner.nameOfKey(made.known().name())));
@@ -151,7 +154,7 @@ public final class NewTokens {
             .with(wanted.account()));
   }
 
-  /** A token with new keys and all else of another. */
+  /** A token with new keys that copies everything else from the old token. */
   Made successorOf(AccessToken old, Instant now) {
     String token = AccessToken.newText(random);
     return new Made(
@@ -166,7 +169,7 @@ public final class NewTokens {
             .with(old.account()));
   }
 
-  /** The user with the password in the body of a request. */
+  /** A copy of the user with the new password from the body of the request. */
   AccessToken withPassword(AccessToken user, Exchange exchange) throws IOException {
     record Body(String password, Boolean loginOnly) {}
     String usage = "Send {\"password\": \"…\"}.";

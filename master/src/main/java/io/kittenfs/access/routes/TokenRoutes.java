@@ -46,7 +46,7 @@ public final class TokenRoutes {
   private final MasterSettings settings;
 
   /**
-   * @param workers passes changes on
+   * @param workers sends changed tokens to the other nodes
    */
   public TokenRoutes(
       MasterNode node,
@@ -77,7 +77,10 @@ public final class TokenRoutes {
         .delete(OWN_KEYS + "/{id}", exchange -> deleteOwnKey(exchange, control));
   }
 
-  /** The rights and prefixes of a token with an account only sum up what it may do. */
+  /**
+   * Describes a token for the API. If the token has an account, its rights and prefixes are only a
+   * summary of what it may do.
+   */
   private static TokenInfo document(
       AccessToken known,
       TokenResolver resolver,
@@ -140,7 +143,7 @@ public final class TokenRoutes {
     if (parent != null && resolver().withId(parent).isEmpty()) {
       throw KittenException.invalid("The parent is the id of a token. GET /tokens lists all.");
     }
-    // CreateToken names the token that has its access key.
+    // If the access key is taken, CreateToken refuses with the name of the token that has the key.
     boolean isTaken =
         node.tokens().stream()
             .anyMatch(it -> !it.wasDeleted() && it.accessKey().equals(known.accessKey()));

@@ -38,7 +38,9 @@ public final class TokenUseRoutes {
     exchange.status(204);
   }
 
-  /** Saves the uses at this master, or sends them to the one that acts. */
+  /**
+   * Saves the uses if this master answers requests itself; else sends them to the acting master.
+   */
   public void report(TokenUses.Report report) {
     String other = node.use(MasterStore::election).role().target();
     if (other == null) {

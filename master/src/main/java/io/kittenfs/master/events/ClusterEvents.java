@@ -36,7 +36,7 @@ import org.slf4j.helpers.MessageFormatter;
 public final class ClusterEvents {
   private static final Logger LOGGER = LoggerFactory.getLogger(ClusterEvents.class);
 
-  /** By the index of their worker. Guarded by this. */
+  /** The reports of each worker, by its index. Guarded by this. */
   private final Map<Integer, GivenUpReports> givenUp = new HashMap<>();
 
   private ClusterOverview before;
@@ -97,7 +97,10 @@ public final class ClusterEvents {
     before = now;
   }
 
-  /** Continues with this overview, without reporting what another master has reported. */
+  /**
+   * Continues from this overview without reporting the differences, which another master has
+   * reported.
+   */
   public synchronized void startOver(ClusterOverview now) {
     before = now;
   }

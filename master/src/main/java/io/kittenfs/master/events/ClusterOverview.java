@@ -15,7 +15,8 @@ import java.util.TreeMap;
  * The state of a cluster at one time, with what {@link ClusterEvents} compares. Immutable.
  *
  * @param workers the workers that are not removed, by index
- * @param bytesMoved by the last rebalance, counted from the start of the master if that was later
+ * @param bytesMoved the bytes moved by the last rebalance, counted from the start of the master if
+ *     that was later
  */
 public record ClusterOverview(
     ClusterFacts facts, Map<Integer, WorkerStatus> workers, long bytesMoved) {
@@ -56,8 +57,8 @@ public record ClusterOverview(
   }
 
   /**
-   * When it ended; null until every worker that is not down has sent a heartbeat since, because
-   * only then the figures are complete.
+   * When the last rebalance ended; null until every worker that is not down has sent a heartbeat
+   * since, because only then are the figures complete.
    */
   Instant rebalanceEnd() {
     Instant end = facts.snapshot().rebalance().endedAt();

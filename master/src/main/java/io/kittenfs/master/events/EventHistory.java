@@ -45,7 +45,8 @@ public final class EventHistory {
    * @param time when this master noticed it
    * @param type machine-readable, such as {@code worker-down}
    * @param text human-readable, as in the log
-   * @param prefix of the keys that it is about, which its readers must be allowed to read
+   * @param prefix the prefix of the keys that the event is about; only those who may read these
+   *     keys see the event
    */
   public record Event(
       long id,

@@ -7,14 +7,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Decides when the values of undo that one worker has given up become an event. Each event has the
- * worker's totals, so it is also true for a master that has just started. Not thread-safe.
+ * Decides when to write an event about the deleted or replaced values that one worker has erased
+ * early to make room. Each event has the worker's totals, so it is also true for a master that has
+ * just started. Not thread-safe.
  */
 final class GivenUpReports {
-  /** On a disk that stays full, values give way all the time, and would displace other events. */
+  /**
+   * The least time between events. On a disk that stays full, values are erased all the time, and
+   * their events would displace all others.
+   */
   private static final Duration INTERVAL = Duration.ofMinutes(1);
 
-  // Each is null before the first.
+  // The totals that were last seen and last reported; null until there are any.
   private GivenUp seen;
   private GivenUp reported;
 

@@ -41,10 +41,10 @@ public final class ProblemEvents {
   private static final class Ongoing {
     final long since;
 
-    /** The texts that it has had since it was due, without their numbers. */
+    /** The texts of the problem since it became due for an event, without their numbers. */
     final Set<String> wordings = new HashSet<>();
 
-    /** As in its last event; null without one. */
+    /** The problem as in its last event; null if it has had no event. */
     FoundProblem reported;
 
     FoundProblem latest;
@@ -91,7 +91,10 @@ public final class ProblemEvents {
         });
   }
 
-  /** Returns whether the latest text is due, and differs from the earlier ones in its words. */
+  /**
+   * Records the latest text. Returns whether the problem is due for an event, and the text differs
+   * from the earlier ones in more than numbers.
+   */
   private static boolean noteWording(Ongoing state, long now) {
     FoundProblem problem = state.latest;
     return (!problem.type().isNormalForSeconds() || now - state.since >= LASTING.toNanos())

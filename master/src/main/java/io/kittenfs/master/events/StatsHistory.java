@@ -29,7 +29,9 @@ public final class StatsHistory {
   /** The last report of each worker, by its index. */
   private final Map<Integer, Report> reports = new HashMap<>();
 
-  /** The same for each master, by its URL; empty text for this one. */
+  /**
+   * The last reported traffic of each master, by its URL; the empty string stands for this master.
+   */
   private final Map<String, Traffic> masters = new HashMap<>(Map.of("", Traffic.NONE));
 
   private record Report(String process, Traffic traffic) {}
@@ -45,14 +47,15 @@ public final class StatsHistory {
   }
 
   /**
-   * Ten seconds.
+   * The figures of ten seconds.
    *
-   * @param time their beginning
+   * @param time the start of the step
    * @param reads how many requests read keys
    * @param writes how many requests wrote keys
-   * @param failures how many of them failed because of this cluster, with a status from 500 on
-   * @param p50Ms the time in milliseconds within which half of them were answered; 0 for none
-   * @param p99Ms the same for 99 % of them
+   * @param failures how many requests failed because of this cluster, with a status from 500 on
+   * @param p50Ms the time in milliseconds within which half of the requests were answered; 0 for
+   *     none
+   * @param p99Ms the time in milliseconds within which 99 % were answered
    * @param fullestDisk the share of the fullest disk that is in use, from 0 to 1
    */
   record Step(
@@ -65,7 +68,8 @@ public final class StatsHistory {
       double fullestDisk) {}
 
   /**
-   * @param ownTraffic the requests that this node has answered, which count too
+   * @param ownTraffic the requests that this node has answered, which are added to the workers'
+   *     requests
    */
   public StatsHistory(InstantSource clock, Supplier<Traffic> ownTraffic) {
     this.clock = clock;
@@ -101,13 +105,16 @@ public final class StatsHistory {
     return ownTraffic.get();
   }
 
-  /** Forgets the last reports, because another master has had those since then. */
+  /** Forgets the last reports, because later ones have gone to another master. */
   public synchronized void startOver() {
     reports.clear();
     masters.clear();
   }
 
-  /** What a worker answered since its last report. What it did before the first is unknown. */
+  /**
+   * The requests that a worker answered since its previous report. The first report is only a
+   * baseline, because the time of its requests is unknown.
+   */
   private static Traffic news(Report before, Report latest) {
     if (before == null) {
       return Traffic.NONE;
@@ -121,7 +128,8 @@ public final class StatsHistory {
     long millis = clock.millis();
     Instant step = Instant.ofEpochMilli(millis - Math.floorMod(millis, STEP_MILLIS));
     Sum last = Iterables.getLast(sums, null);
-    // A clock that was set back changes nothing that is past.
+    // If the clock was set back, figures go to the latest step, so that earlier steps stay
+    // unchanged.
     if (last != null && !last.time.isBefore(step)) {
       return last;
     }

@@ -41,7 +41,7 @@ record BrokenLinks(ClusterFacts facts) {
     return problem(worker, failingCallers(worker), "it", worker.member().address().url().port());
   }
 
-  /** The same for its Raft port. */
+  /** The problem that other workers cannot connect to this worker's Raft port; empty if all can. */
   Optional<FoundProblem> toRaftPort(MemberFacts worker) {
     List<MemberFacts> callers =
         facts.members().values().stream().filter(it -> it.findsRaftClosed(worker.index())).toList();

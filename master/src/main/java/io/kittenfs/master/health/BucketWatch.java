@@ -25,9 +25,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * The usage of buckets, for problems and metrics. It asks the groups only when somebody wants it.
- * Those must not hang with a silent worker, so they get a recent answer if a new one takes long.
- * Thread-safe.
+ * The usage of buckets, for problems and metrics. The groups are asked only on demand. Callers must
+ * not hang on a silent worker, so they get a recent answer if a new one takes long. Thread-safe.
  */
 public final class BucketWatch implements Closeable {
   private static final Duration RECENT = Duration.ofSeconds(30);
@@ -47,7 +46,8 @@ public final class BucketWatch implements Closeable {
   /**
    * The figures for metrics.
    *
-   * @param bucketsKnown false while groups count or do not answer; there are no buckets then
+   * @param bucketsKnown false while groups are still counting or do not answer; the list is empty
+   *     then
    * @param bucketsOmitted whether there are more buckets than these
    * @param bucket the first thousand by name, and all with a quota
    */
@@ -68,7 +68,7 @@ public final class BucketWatch implements Closeable {
     this.queue = new TaskQueue(scheduler, "bucket-usage");
   }
 
-  /** The figures of now, or recent ones. */
+  /** The current figures, or recent ones if the groups are slow to answer. */
   public Figures figures() {
     boolean unused =
         scheduler.awaitUninterruptibly(ask(), recent().isPresent() ? WAIT_WITH_RECENT : MAX_WAIT);
@@ -120,7 +120,10 @@ public final class BucketWatch implements Closeable {
     return rules.get().writeRules().quotas().keySet();
   }
 
-  /** Adds the buckets that have used nine tenths of their quota, and the risks. Does not wait. */
+  /**
+   * Adds the buckets that have used nine tenths of their quota, and the warnings about risky bucket
+   * settings. Does not wait.
+   */
   public void addProblems(ProblemList.Builder list) {
     Set<String> limited = bucketsWithQuota();
     Figures usage = recent().orElse(Figures.UNKNOWN);

@@ -17,9 +17,9 @@ public final class CertificateProblems {
   private CertificateProblems() {}
 
   /**
-   * Adds them to a list.
+   * Adds the problems to a list.
    *
-   * @param own those of this master
+   * @param own this master's certificates that end soon
    */
   public static void addTo(
       ProblemList.Builder list, List<CertificateEnd> own, MasterPeers peers, ClusterFacts facts) {

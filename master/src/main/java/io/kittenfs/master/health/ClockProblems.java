@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 final class ClockProblems {
   private ClockProblems() {}
 
-  /** One for all workers, since a clock seldom jumps on only one of them. */
+  /** One problem for all workers, since a clock seldom jumps on only one of them. */
   static Optional<FoundProblem> of(ClusterFacts facts) {
     return facts.members().values().stream()
         .flatMap(ClockProblems::jump)

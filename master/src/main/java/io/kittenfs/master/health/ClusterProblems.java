@@ -40,7 +40,7 @@ public final class ClusterProblems {
 
   private static final String MASTER_FIRST = "Solve the problem of the master's disk first.";
 
-  /** The types that a master learns of only from the heartbeats of a worker. */
+  /** The types of problems that a master learns of only from the heartbeats of a worker. */
   private static final ImmutableSet<ProblemType> FROM_HEARTBEATS =
       ImmutableSet.<ProblemType>builder()
           .addAll(Stream.of(DiskFault.Cause.values()).map(DiskProblems::typeOf).toList())
@@ -138,7 +138,10 @@ public final class ClusterProblems {
     found.add(new FoundProblem(type, subject(worker), text, remedy));
   }
 
-  /** Adds a problem that may lie with a worker's disk, and names that. */
+  /**
+   * Adds a problem that a worker's disk may have caused, and names the worker's directory in the
+   * text.
+   */
   private void addAt(int worker, ProblemType type, String text, String remedy) {
     add(worker, type, text + facts.member(worker).map(DiskProblems::directory).orElse(""), remedy);
   }
@@ -514,7 +517,10 @@ public final class ClusterProblems {
     }
   }
 
-  /** A cluster in one zone is taken to be meant so. */
+  /**
+   * Reports groups with two copies in one zone, unless the whole cluster is in one zone, which is
+   * assumed to be intended.
+   */
   private void checkZones() {
     RegistrySnapshot now = facts.snapshot();
     List<Integer> groups =

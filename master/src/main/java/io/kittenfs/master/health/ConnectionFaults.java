@@ -28,7 +28,10 @@ import java.util.function.Supplier;
  * #poll}.
  */
 public final class ConnectionFaults {
-  /** A worker that is busy or restarts may fail once. */
+  /**
+   * After this many failures in a row a worker is unreachable. One that is busy or restarts may
+   * fail once.
+   */
   private static final int CERTAIN = 2;
 
   private final Function<NodeAddress, CompletableFuture<?>> health;
@@ -37,7 +40,7 @@ public final class ConnectionFaults {
   private final Duration pause;
   private final Map<Integer, Failure> failures = new ConcurrentHashMap<>();
 
-  /** The workers that answer, although they are down. */
+  /** The workers that answer requests, but have sent this master no heartbeat. */
   private final Set<Integer> strays = ConcurrentHashMap.newKeySet();
 
   private volatile Foreigner foreigner;
@@ -51,7 +54,7 @@ public final class ConnectionFaults {
 
   /**
    * @param health asks a worker for its health
-   * @param endingCertificates those of this master that end soon
+   * @param endingCertificates returns this master's certificates that end soon
    * @param nanoTime a clock for the pauses, as {@link System#nanoTime}
    * @param pause between two requests to a worker
    */
@@ -75,7 +78,7 @@ public final class ConnectionFaults {
     }
   }
 
-  /** The address of a node of another cluster that takes this for one of its masters. */
+  /** The address of a node of another cluster that mistakes this master for one of its masters. */
   Optional<String> foreigner() {
     return Optional.ofNullable(foreigner)
         .filter(last -> nanoTime.getAsLong() - last.time() < Liveness.DOWN_AFTER.toNanos())
@@ -131,7 +134,7 @@ public final class ConnectionFaults {
     }
   }
 
-  /** Any other failure is an answer, too. */
+  /** Only a failure to connect is counted; any other failure shows that the worker answers. */
   private void answered(int worker, Throwable failure) {
     if (failure instanceof NodeUnreachableException cause) {
       failures.merge(

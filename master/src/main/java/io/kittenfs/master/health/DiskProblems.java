@@ -15,7 +15,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The faults of disks that workers report, and their remedies. Those that keep the data come first.
+ * The faults of disks that workers report, and their remedies. Remedies that keep the data come
+ * first.
  */
 final class DiskProblems {
   private final ClusterFacts facts;
@@ -42,7 +43,10 @@ final class DiskProblems {
         byDisk.values().stream().sorted(Comparator.comparing(DiskFault::directory)).toList();
   }
 
-  /** A worker that is up speaks for itself: its disk may have moved to another machine. */
+  /**
+   * Whether a reported fault is believed. Reports about another worker are ignored while that
+   * worker is up, because its disk may have moved to another machine.
+   */
   private boolean counts(MemberFacts reporter, DiskFault fault) {
     return Objects.equals(fault.worker(), reporter.index())
         || (!facts.isDown(reporter.index())
@@ -59,7 +63,7 @@ final class DiskProblems {
     return faults.isEmpty();
   }
 
-  /** One for each disk with a fault. */
+  /** One problem for each disk with a fault. */
   List<FoundProblem> all() {
     return faults.stream()
         .map(

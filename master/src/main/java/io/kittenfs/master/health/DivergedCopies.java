@@ -13,7 +13,7 @@ import java.util.Optional;
 final class DivergedCopies {
   private DivergedCopies() {}
 
-  /** Empty if no copy of this group has diverged. */
+  /** The problem of this group; empty if none of its copies has diverged. */
   static Optional<FoundProblem> of(ClusterFacts facts, Group group) {
     List<Integer> workers =
         facts.members().values().stream()

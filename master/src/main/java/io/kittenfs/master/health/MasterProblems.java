@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** The problems of the masters, as {@link ClusterProblems} are those of the workers. */
+/** Finds the problems of the masters; {@link ClusterProblems} finds those of the workers. */
 public final class MasterProblems {
   private MasterProblems() {}
 
   /**
-   * Adds them to a list, the worst first.
+   * Adds the problems to a list, the worst first.
    *
    * @param own the settings of this master
    */
@@ -84,7 +84,10 @@ public final class MasterProblems {
         });
   }
 
-  /** A machine that is down is reported once, by its worker. */
+  /**
+   * Whether a worker on a master's host is not up. A machine that is down is reported only once, as
+   * a problem of its worker.
+   */
   private static boolean hasSilentWorker(ClusterFacts facts, String master) {
     String host = NodeUrl.parse(master).host();
     return facts.snapshot().workers().stream()

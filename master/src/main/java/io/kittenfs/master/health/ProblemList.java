@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 public record ProblemList(
     ImmutableList<FoundProblem> found, ImmutableSetMultimap<ProblemType, String> unknown) {
-  /** The most problems of one type that are named about buckets. */
+  /** The most problems about buckets that are listed for each type. */
   public static final int MAX_BUCKETS = 20;
 
   private static final String ALL_SUBJECTS = "*";
@@ -74,7 +74,7 @@ public record ProblemList(
         || unknown.containsEntry(earlier.type(), earlier.subject());
   }
 
-  /** The same without the problems about prefixes that a reader may not read. */
+  /** This list without the problems about prefixes that a reader may not read. */
   public ProblemList visibleTo(Predicate<String> mayRead) {
     return new ProblemList(
         found.stream()
@@ -83,7 +83,7 @@ public record ProblemList(
         unknown);
   }
 
-  /** The problems that are no warnings, as the routes return them. */
+  /** The problems that are not warnings, as the routes return them. */
   public List<ClusterProblem> faults() {
     return named(type -> !type.isWarning());
   }
@@ -106,9 +106,9 @@ public record ProblemList(
   }
 
   /**
-   * The figures of the metric: for each type its problems, each as the list of the prefixes that
-   * its readers must be allowed to read. Planned work is left out, and so is a type without a
-   * problem that could not be checked.
+   * The figures for the metric of problems, by type. Each problem is given as the list of the
+   * prefixes that a reader must be allowed to read to see it. Planned work is left out. So is a
+   * type that could not be checked and has no known problem.
    */
   public Map<String, List<List<String>>> figures() {
     Map<String, List<List<String>>> byType = new TreeMap<>();

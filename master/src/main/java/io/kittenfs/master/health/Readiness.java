@@ -20,7 +20,7 @@ public final class Readiness {
     this.table = facts.table();
   }
 
-  /** The reason why not, human-readable; empty when all can. */
+  /** Why some key cannot be read or written, human-readable; empty when the cluster is ready. */
   public static Optional<String> problem(ClusterFacts facts) {
     return new Readiness(facts).problem();
   }

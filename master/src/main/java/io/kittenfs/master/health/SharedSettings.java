@@ -20,7 +20,7 @@ import java.util.TreeSet;
  *
  * @param flags such as {@code --one=1 --other=2}. A master of 1.2.0 compares this text with its
  *     own, so nothing may be added to it
- * @param others by name; none from 1.2.0
+ * @param others the other settings, by name; a master of 1.2.0 reports none
  */
 public record SharedSettings(String flags, Map<String, String> others) {
   private static final String WEBHOOKS = "--webhook";
@@ -36,7 +36,7 @@ public record SharedSettings(String flags, Map<String, String> others) {
    * The settings of this master.
    *
    * @param secret signs passwords, tokens and URLs, so that they cannot be guessed from a report.
-   *     Without one anybody can fetch reports, and those are left out
+   *     Without a secret anybody can fetch reports, so these settings are left out
    */
   public static SharedSettings of(String flags, S3Settings s3, Optional<ClusterSecret> secret) {
     Map<String, String> values = new TreeMap<>();

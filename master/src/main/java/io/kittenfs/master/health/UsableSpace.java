@@ -46,8 +46,9 @@ final class UsableSpace {
   }
 
   /**
-   * A worker with a capacity is limited by that, and by the file system that it may share with
-   * others. Workers that cannot name their disks are taken to share one if the sizes are equal.
+   * A worker with a capacity is limited by its capacity, and by the file system that it may share
+   * with others. Workers that cannot name their disks are assumed to share one if the sizes are
+   * equal.
    */
   private static Stream<Share> shares(MemberFacts worker) {
     String host = worker.member().address().url().host();
@@ -64,7 +65,10 @@ final class UsableSpace {
         (long) ((double) room(shares) * SlotTable.SLOTS / slots), shares.get(0).worker().index());
   }
 
-  /** Without the space of values that are kept for undo, since some of those may be held. */
+  /**
+   * The room on a disk. The space of values that are kept for undo is not counted as room, since
+   * some of them may be held.
+   */
   private static long room(List<Share> shares) {
     return shares.stream().mapToLong(Share::room).min().orElseThrow();
   }

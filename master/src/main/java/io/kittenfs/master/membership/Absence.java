@@ -10,7 +10,7 @@ import java.util.Optional;
  * copy that opens and fails repeatedly is absent the whole time. The time in which it is being
  * replaced with the leader's copy is excluded, since that may take long. Immutable.
  *
- * @param since when it began, moved forward by the excluded time
+ * @param since when the absence began, moved forward by the excluded time
  * @param back since when the copy takes part again; null while it does not
  * @param renewing when the worker last reported that the copy is being replaced; null when it is
  *     not
@@ -22,7 +22,7 @@ record Absence(Instant since, Instant back, Instant renewing) {
   /**
    * The absence after a heartbeat.
    *
-   * @param before the absence before it; null for none
+   * @param before the previous absence; null for none
    * @param copy the heartbeat's report of the copy; empty when it has none
    * @param now the time of the heartbeat
    * @return empty when the copy is not absent

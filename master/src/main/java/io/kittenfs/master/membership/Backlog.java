@@ -9,9 +9,9 @@ import java.util.Optional;
  * What the copy of a group on one worker lacks: entries of the log, or the files of large values,
  * which travel outside the log. Immutable.
  *
- * @param files how many files it lacks; 0 if it lacks only entries, or has not reported
- * @param countsFrom when it becomes a missing copy. A copy that was complete has some seconds, in
- *     which it lacks only recent writes; any other may lack old ones.
+ * @param files how many files the copy lacks; 0 if it lacks only entries, or has not reported
+ * @param countsFrom from when the copy is reported as missing. A copy that was complete gets some
+ *     seconds, because it lacks only recent writes; any other copy may lack old ones.
  * @param mostFiles the most files that it has lacked, from which its progress is measured
  * @param mostFilesAt when it last lacked that many
  */
@@ -22,7 +22,7 @@ public record Backlog(long files, Instant countsFrom, long mostFiles, Instant mo
   /**
    * The backlog after a heartbeat; empty if the copy is complete.
    *
-   * @param before that after the previous heartbeat, if there was one
+   * @param before the backlog after the previous heartbeat, if there was one
    * @param wasComplete whether the previous heartbeat was recent, and had a complete copy
    * @param leader the last report of the group's leader, if it has one
    */
@@ -52,7 +52,10 @@ public record Backlog(long files, Instant countsFrom, long mostFiles, Instant mo
         && (copy.leads() || leader.map(it -> copy.applied() >= it.applied()).orElse(wasComplete));
   }
 
-  /** How long its files will take at the rate so far; empty until the first has arrived. */
+  /**
+   * How long the missing files will take to arrive at the rate so far; empty until the first has
+   * arrived.
+   */
   Optional<Duration> timeLeft(Instant now) {
     return mostFiles == files
         ? Optional.empty()

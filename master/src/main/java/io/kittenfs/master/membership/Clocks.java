@@ -23,8 +23,9 @@ public record Clocks(Map<Integer, Long> offsets, Long median) {
   }
 
   /**
-   * The clocks of those among these workers that are not down. The others count for the majority:
-   * when the master's clock jumps, all seem down, and the first to report may have jumped with it.
+   * The clocks of those among these workers that are not down. Workers that are down still count
+   * when the majority is determined: when the master's clock jumps, all seem down, and the first to
+   * report may have jumped with it.
    */
   static Clocks of(Collection<MemberFacts> workers) {
     Map<Integer, Long> offsets = new HashMap<>();
@@ -63,9 +64,9 @@ public record Clocks(Map<Integer, Long> offsets, Long median) {
   }
 
   /**
-   * Compares the wall clock of this master.
+   * Compares the wall clock of this master with the median of the workers' clocks.
    *
-   * @param steadyMillis its monotonic clock at the same moment
+   * @param steadyMillis this master's monotonic clock at the same moment
    */
   public CheckedTime check(long wallMillis, long steadyMillis) {
     if (median == null) {
@@ -83,7 +84,8 @@ public record Clocks(Map<Integer, Long> offsets, Long median) {
   }
 
   /**
-   * Whether a worker may lead replicated groups by its clock; true while that is unknown.
+   * Whether a worker's clock is good enough to lead replicated groups; true while its skew is
+   * unknown.
    *
    * @param leads whether it leads one already; a new leader must be closer to the median
    */

@@ -170,9 +170,9 @@ public record ClusterFacts(
   }
 
   /**
-   * The claims of a group that are older than what is known of its own slots, each with a later
-   * epoch under which the group continues with its older data. Empty until every group has a leader
-   * that reports its slots, since another group may have them.
+   * The claims of a group on its own slots that are older than the registry's records, each with a
+   * later epoch under which the group continues with its older data. Empty until every group has a
+   * leader that reports its slots, since another group may have these slots.
    */
   public List<SlotRange> outdated(int group, List<SlotRange> claims) {
     return groups().stream().allMatch(this::hasReportingLeader)

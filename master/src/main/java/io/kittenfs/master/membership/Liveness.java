@@ -50,7 +50,7 @@ public final class Liveness {
    * @param backlogs what its copies lack, by the id of the group
    * @param upSince since when it has sent heartbeats without a break
    * @param returnedAt when it last started or came back; {@link Instant#MIN} if that was before
-   *     this master's time
+   *     this master received heartbeats
    * @param fullAt when it last reported a full disk; {@link Instant#MIN} for never
    */
   record Heard(
@@ -79,7 +79,8 @@ public final class Liveness {
    *
    * @param memberOf the replicated groups of which its sender is a member, or will become one, by
    *     the id under which it votes
-   * @param leaders those of these groups that have values, with the report of each one's leader
+   * @param leaders the groups in {@code memberOf} that own slots, with the report of each one's
+   *     leader
    */
   void heard(
       int index,
@@ -111,7 +112,8 @@ public final class Liveness {
   }
 
   /**
-   * A worker that only turns to a new master was not away, so what others say of it counts at once.
+   * When a worker that was not up has returned. A worker that only switches to a new master was not
+   * away, so other workers' reports about it apply at once.
    */
   private static Instant returnedAt(
       Heartbeat heartbeat, Heard before, MemberState was, Instant now) {
@@ -124,7 +126,7 @@ public final class Liveness {
   }
 
   /**
-   * @param before null unless the worker has sent heartbeats until now
+   * @param before the previous report; null if there is none, or if the worker was down
    */
   private static Map<Integer, Backlog> backlogs(
       Heard before, Heartbeat heartbeat, Map<Integer, Optional<GroupReport>> leaders, Instant now) {
@@ -186,7 +188,7 @@ public final class Liveness {
     return new MemberFacts(worker, state(last, now), last, figures, since);
   }
 
-  /** The time by which heartbeats are recorded. */
+  /** The current time on the clock with which heartbeats are recorded. */
   Instant now() {
     return clock.instant();
   }

@@ -10,7 +10,8 @@ import java.util.OptionalInt;
  * @param grace how long a master that knows no worker waits for existing ones to report, before it
  *     assigns new indices
  * @param noNewWorker how long no new worker must have joined before slots get their first groups
- * @param noNewMember the same for replicated groups, which a later worker cannot join at once
+ * @param noNewMember the corresponding wait before the first replicated groups, which a later
+ *     worker cannot join at once
  * @param pause the time between two steps of the master while something is in progress
  * @param founders how many workers start a new cluster together, if that is known. Once they are
  *     all there, the master waits for no others.
@@ -39,17 +40,17 @@ public record MasterTimes(
           Duration.ofMillis(50),
           OptionalInt.empty());
 
-  /** The same with another {@link #grace}. */
+  /** A copy with another {@link #grace}. */
   public MasterTimes withGrace(Duration other) {
     return new MasterTimes(other, noNewWorker, noNewMember, pause, founders);
   }
 
-  /** The same with another {@link #pause}. */
+  /** A copy with another {@link #pause}. */
   public MasterTimes withPause(Duration other) {
     return new MasterTimes(grace, noNewWorker, noNewMember, other, founders);
   }
 
-  /** The same for a new cluster that starts with this many workers. */
+  /** A copy for a new cluster that starts with this many workers. */
   public MasterTimes withFounders(int workers) {
     return new MasterTimes(grace, noNewWorker, noNewMember, pause, OptionalInt.of(workers));
   }

@@ -36,7 +36,7 @@ public final class MemberDirectory {
   /**
    * Lists the workers of a registry.
    *
-   * @param liveness their heartbeats
+   * @param liveness the workers' heartbeats
    * @param newUuid creates the ids of sessions
    */
   public MemberDirectory(
@@ -142,7 +142,7 @@ public final class MemberDirectory {
 
   /**
    * The clocks of the workers that are not down, possibly a few heartbeats old. Computing the
-   * median takes a look at all clocks, and it hardly changes between two heartbeats.
+   * median reads all clocks, and the median hardly changes between two heartbeats.
    */
   public Clocks recentClocks() {
     if (repliesSinceClocks.getAndIncrement() * 16 >= registry.snapshot().workers().size()) {

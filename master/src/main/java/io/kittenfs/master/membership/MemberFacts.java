@@ -43,20 +43,20 @@ public record MemberFacts(
   /** Within this time, workers notice that another one is back. */
   private static final Duration RETURN_NOTICED = Duration.ofSeconds(3);
 
-  /** Whether it has not reported to this master yet and still has time to do so. */
+  /** Whether the worker has not reported to this master yet and still has time to do so. */
   public boolean isPending() {
     return last == null && state != MemberState.DOWN;
   }
 
   /**
-   * Whether it is not down and its store of cluster keys is open, so that its solo group can take
-   * slots.
+   * Whether the worker is not down and its store of cluster keys is open, so that its solo group
+   * can take slots.
    */
   public boolean takesSlots() {
     return last != null && last.slots() != null && state != MemberState.DOWN;
   }
 
-  /** The progress of its moves; empty when it has no orders, or is down. */
+  /** The progress of the worker's moves; empty when it has no orders, or is down. */
   public Optional<MoveProgress> moves() {
     return state == MemberState.DOWN ? Optional.empty() : reported(Heartbeat::moves);
   }
@@ -65,7 +65,7 @@ public record MemberFacts(
     return Optional.ofNullable(last).map(Liveness.Heard::heartbeat).map(field);
   }
 
-  /** Its last report on its copy of this replicated group; empty before the first. */
+  /** The worker's last report on its copy of this replicated group; empty before the first. */
   public Optional<GroupReport> reportOf(int group) {
     return reported(Heartbeat::groups).stream()
         .flatMap(List::stream)
@@ -73,24 +73,24 @@ public record MemberFacts(
         .findAny();
   }
 
-  /** As {@link #reportOf}, but empty when it is not up. */
+  /** As {@link #reportOf}, but empty when the worker is not up. */
   public Optional<GroupReport> copyOf(int group) {
     return state == MemberState.UP ? reportOf(group) : Optional.empty();
   }
 
-  /** The id under which it votes in replicated groups; empty when it cannot vote. */
+  /** The id under which the worker votes in replicated groups; empty when it cannot vote. */
   public Optional<PeerId> vote() {
     return member.voting().map(Member.Vote::peer);
   }
 
-  /** Whether it is up and its copy of this replicated group takes part. */
+  /** Whether the worker is up and its copy of this replicated group takes part. */
   public boolean takesPartIn(int group) {
     return copyOf(group).filter(GroupReport::takesPart).isPresent();
   }
 
   /**
-   * Since when its copy of this replicated group does not take part; empty while it does, or is
-   * being replaced with the leader's.
+   * Since when the worker's copy of this replicated group does not take part; empty while the copy
+   * takes part, or is being replaced with the leader's.
    */
   public Optional<Instant> awaySince(int group) {
     return Optional.ofNullable(last)
@@ -99,48 +99,55 @@ public record MemberFacts(
         .map(Absence::since);
   }
 
-  /** What its copy of this replicated group lacks, unless that is only the most recent writes. */
+  /**
+   * What the worker's copy of this replicated group lacks, unless that is only the most recent
+   * writes.
+   */
   public Optional<Backlog> backlogOf(int group) {
     return Optional.ofNullable(last)
         .map(known -> known.backlogs().get(group))
         .filter(backlog -> !last.figures().lastSeen().isBefore(backlog.countsFrom()));
   }
 
-  /** How long it will take to fetch the files of a backlog; empty while that is unknown. */
+  /** How long the worker will take to fetch the files of a backlog; empty while that is unknown. */
   public Optional<Duration> timeFor(Backlog backlog) {
     return backlog.timeLeft(last.figures().lastSeen());
   }
 
-  /** Whether its copy of this replicated group has failed for good, or does not exist. */
+  /** Whether the worker's copy of this replicated group has failed for good, or does not exist. */
   public boolean lacksCopyOf(int group) {
     return reportOf(group).map(GroupReport::failed).orElse(true);
   }
 
-  /** Whether its copy of this group had changes that the group lacks, by its last report. */
+  /**
+   * Whether the worker's copy of this group had changes that the group lacks, by its last report.
+   */
   public boolean hasDivergedFrom(Group group) {
     return reportOf(group.id()).filter(copy -> copy.isOf(group) && copy.hasDiverged()).isPresent();
   }
 
-  /** Whether it is not down and reports the slots of this group, which is its own or replicated. */
+  /**
+   * Whether the worker is not down and reports the slots of this group, which is its solo group or
+   * a replicated one.
+   */
   public boolean speaksFor(int group) {
     return group == index()
         ? takesSlots()
         : state != MemberState.DOWN && reportOf(group).filter(GroupReport::leads).isPresent();
   }
 
-  /** Whether it has sent no heartbeat to this master. */
+  /** Whether the worker has sent no heartbeat to this master. */
   public boolean hasNeverReported() {
     return last == null;
   }
 
-  /** Its index. */
   public int index() {
     return member.index();
   }
 
   /**
-   * Whether slots may be moving from it to a group, by its last report. A worker without a report
-   * may be sending to any group.
+   * Whether slots may be moving from the worker to a group, by its last report. A worker without a
+   * report may be sending to any group.
    */
   public boolean maySend(int group) {
     return last == null
@@ -154,8 +161,8 @@ public record MemberFacts(
   }
 
   /**
-   * Since when it has sent no heartbeat to this master, at the earliest since this master started.
-   * Empty when it is not down.
+   * Since when the worker has sent no heartbeat to this master, at the earliest since this master
+   * started. Empty when it is not down.
    */
   public Optional<Instant> silentSince() {
     return state == MemberState.DOWN
@@ -164,16 +171,16 @@ public record MemberFacts(
   }
 
   /**
-   * The time of its last heartbeat, or the start of this master if there never was one. Empty when
-   * it is not down.
+   * The time of the worker's last heartbeat, or the start of this master if there never was one.
+   * Empty when the worker is not down.
    */
   public Optional<Instant> downSince() {
     return state == MemberState.DOWN ? Optional.of(since()) : Optional.empty();
   }
 
   /**
-   * Since when it is up or, if it is not up, the time of its last heartbeat. For a worker that
-   * never reported, the start of this master.
+   * Since when the worker is up or, if it is not up, the time of its last heartbeat. For a worker
+   * that never reported, the start of this master.
    */
   private Instant since() {
     if (state == MemberState.UP) {
@@ -182,24 +189,24 @@ public record MemberFacts(
     return lastKnown.lastSeen() == null ? started : lastKnown.lastSeen();
   }
 
-  /** The last reported state of its disk; null when none was reported. */
+  /** The last reported state of the worker's disk; null when none was reported. */
   public DiskSpace disk() {
     return reported(Heartbeat::disk).orElse(null);
   }
 
-  /** How loaded its disk is; empty before its first report. */
+  /** How loaded the worker's disk is; empty before its first report. */
   public Optional<DiskLoad> load() {
     return reported(Heartbeat::disk).map(DiskSpace::load);
   }
 
-  /** Whether it refuses writes for lack of space. */
+  /** Whether the worker refuses writes for lack of space. */
   public boolean isFull() {
     return reported(Heartbeat::disk).filter(DiskSpace::full).isPresent();
   }
 
   /**
-   * Whether it does, or did a moment ago. Compactions make a disk cross the limit back and forth,
-   * and leaders must not change each time.
+   * Whether the worker refuses writes for lack of space, or did in the last 30 seconds. Compactions
+   * make a disk cross the limit back and forth, and leaders must not change each time.
    */
   public boolean wasRecentlyFull() {
     return last != null && last.fullAt().isAfter(last.figures().lastSeen().minus(RECENTLY_FULL));
@@ -216,12 +223,14 @@ public record MemberFacts(
     return full > 0 && 2 * (active.size() - full) <= group.members().size();
   }
 
-  /** Whether it is up, and has just had an answer from this worker. */
+  /** Whether this worker is up, and has just had an answer from the worker with the given index. */
   public boolean reaches(int worker) {
     return isUpAndLists(Reach::answering, worker);
   }
 
-  /** Whether it cannot call another worker, although both have been up for some seconds. */
+  /**
+   * Whether this worker cannot call another worker, although both have been up for some seconds.
+   */
   public boolean cannotCall(MemberFacts other) {
     return isUpAndLists(Reach::silent, other.index())
         && other.state == MemberState.UP
@@ -229,7 +238,10 @@ public record MemberFacts(
             .allMatch(up -> last.figures().lastSeen().isAfter(up.plus(RETURN_NOTICED)));
   }
 
-  /** Whether it is up, and cannot connect to the Raft port of a worker that answers otherwise. */
+  /**
+   * Whether this worker is up, and cannot connect to the Raft port of a worker that answers
+   * otherwise.
+   */
   public boolean findsRaftClosed(int worker) {
     return isUpAndLists(Reach::raftClosed, worker);
   }
@@ -239,17 +251,19 @@ public record MemberFacts(
         && reported(Heartbeat::reach).map(list).filter(it -> it.contains(worker)).isPresent();
   }
 
-  /** Its certificates that end soon, as of its last heartbeat. */
+  /** The worker's certificates that end soon, as of its last heartbeat. */
   public List<CertificateEnd> endingCertificates() {
     return reported(Heartbeat::endingCertificates).orElse(List.of());
   }
 
-  /** The version of its program; empty while unknown. */
+  /** The version of the worker's program; empty while unknown. */
   public Optional<String> version() {
     return reported(Heartbeat::version);
   }
 
-  /** Its copies of replicated groups that stopped because of a fault in the copy itself. */
+  /**
+   * The worker's copies of replicated groups that stopped because of a fault in the copy itself.
+   */
   public List<GroupReport> stoppedCopies() {
     return reported(Heartbeat::groups).stream()
         .flatMap(List::stream)
@@ -267,17 +281,17 @@ public record MemberFacts(
   }
 
   /**
-   * How far its wall clock is ahead of this master's monotonic clock, in milliseconds; empty while
-   * unknown.
+   * How far the worker's wall clock is ahead of this master's monotonic clock, in milliseconds;
+   * empty while unknown.
    */
   Optional<Long> clockOffset() {
     return reported(Heartbeat::clockOffsetMs);
   }
 
   /**
-   * Its status, for users.
+   * The worker's status, for users.
    *
-   * @param slots how many slots the groups own that it leads
+   * @param slots how many slots are owned by the groups that the worker leads
    * @param clocks the clocks of all workers
    */
   WorkerStatus status(int slots, Clocks clocks) {

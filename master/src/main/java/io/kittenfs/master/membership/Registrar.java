@@ -38,7 +38,8 @@ public final class Registrar {
   private volatile Instant lastJoin;
 
   /**
-   * Until then a master that knows nothing waits for existing workers, and assigns no new index.
+   * Until this time, a master that knows nothing waits for existing workers, and assigns no new
+   * index.
    */
   private volatile Instant graceEnd = Instant.MIN;
 
@@ -83,7 +84,7 @@ public final class Registrar {
    *
    * @param heartbeat with a view
    * @param probed the result of the probe that an earlier answer to this heartbeat asked for; empty
-   *     at first. It stays valid whatever has changed since: it is about one process, and
+   *     at first. The result stays valid whatever has changed since: it is about one process, and
    *     everything else is checked again.
    * @return the index; or, with nothing changed, that the worker must ask again or that a process
    *     must be probed
@@ -101,7 +102,10 @@ public final class Registrar {
     return known.orElseGet(() -> directory.atOnce(() -> submit(heartbeat, silent)));
   }
 
-  /** If all workers that the cluster starts with are new, none has an index to report. */
+  /**
+   * Ends the grace period early once all workers that the cluster starts with wait for an index:
+   * then no existing worker is left to report.
+   */
   private void endGraceIfFoundersAreComplete(Heartbeat heartbeat) {
     if (heartbeat.index() == null && !isGraceOver() && registry.snapshot().isEmpty()) {
       waiting.add(heartbeat.uuid());

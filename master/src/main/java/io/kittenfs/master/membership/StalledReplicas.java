@@ -21,7 +21,7 @@ final class StalledReplicas {
   /** Far longer than an election, or than a leader takes to reach a member that has restarted. */
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  /** By the index of the worker and the id of the group. */
+  /** The lags, by the index of the worker and the id of the group. */
   private final Map<Integer, Map<Integer, Lag>> lags = new ConcurrentHashMap<>();
 
   /** A position at which a copy was behind its leader, and when that was first seen. */

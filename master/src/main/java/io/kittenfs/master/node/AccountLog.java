@@ -45,7 +45,7 @@ final class AccountLog {
     return new RequestNotes.Sender(token.id(), token.name()).author();
   }
 
-  /** Has no secret. The old token is null for a new one. */
+  /** Describes a token without its secrets. The old token is null if the token is new. */
   private static String describe(AccessToken token, AccessToken old) {
     Account account = token.account();
     Map<String, Object> parts = new LinkedHashMap<>();

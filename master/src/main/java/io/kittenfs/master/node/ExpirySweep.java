@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Applies the lifecycle rules, while this master acts. The keys that it deletes can be brought back
- * like any other; old versions go for good.
+ * like any other; old versions are removed permanently.
  */
 public final class ExpirySweep implements Closeable {
   private static final Logger LOGGER = LoggerFactory.getLogger(ExpirySweep.class);
@@ -152,7 +152,10 @@ public final class ExpirySweep implements Closeable {
     }
   }
 
-  /** Counts all that were deleted before it throws the failure of another. */
+  /**
+   * Deletes the due keys or versions. All successful deletions are counted before the first failure
+   * is thrown.
+   */
   private void delete(List<DueRemovals.Due> due, LongAdder deleted) {
     List<KeyOutcome> outcomes = keys.runAll(due.stream().map(DueRemovals.Due::call).toList());
     due.clear();

@@ -11,13 +11,19 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The directory of a master, around its registry. Thread-safe. */
+/**
+ * The data directory of a master, which remembers whether its registry ever had a cluster.
+ * Thread-safe.
+ */
 final class MasterDirectory {
   private static final Logger LOGGER = LoggerFactory.getLogger(MasterDirectory.class);
 
   private final Path path;
 
-  /** Exists once the registry has had a cluster, and so tells a lost registry from a new one. */
+  /**
+   * A file that exists once the registry has had a cluster, and so distinguishes a lost registry
+   * from a new one.
+   */
   private final Path mark;
 
   private final boolean hadCluster;
@@ -30,12 +36,18 @@ final class MasterDirectory {
     this.hadCluster = isMarked && !settings.newCluster();
   }
 
-  /** Whether only a worker of the old cluster may fill the registry. */
+  /**
+   * Whether the registry has lost its cluster, so that only a worker of that cluster may fill it
+   * again.
+   */
   boolean hasLost(RegistrySnapshot now) {
     return hadCluster && now.view().cluster() == null;
   }
 
-  /** Notes that the registry has a cluster. It tries once for each opening. */
+  /**
+   * Writes the mark file once the registry has a cluster. A failed write is not repeated until the
+   * store is opened again.
+   */
   void note(RegistrySnapshot now) {
     if (!isMarked && now.view().cluster() != null) {
       isMarked = true;

@@ -53,7 +53,7 @@ public final class MasterNode implements Closeable {
   /**
    * Calls a function with the store, which stays open meanwhile.
    *
-   * @throws KittenException UNAVAILABLE when it is closed
+   * @throws KittenException UNAVAILABLE when the store is closed
    */
   public <R> R use(Function<MasterStore, R> use) {
     return find(use)
@@ -85,7 +85,10 @@ public final class MasterNode implements Closeable {
     return known == null ? ClusterView.EMPTY : known.snapshot().view();
   }
 
-  /** Gives an existing cluster time to make itself known, counted from now. */
+  /**
+   * If the registry is empty, restarts the grace period in which the workers of an existing cluster
+   * can report.
+   */
   public void beginGraceIfEmpty() throws IOException {
     boolean unused =
         store.use(
@@ -102,8 +105,8 @@ public final class MasterNode implements Closeable {
   }
 
   /**
-   * The tokens. Refuses with UNAVAILABLE while they are unknown, because clients repeat no denied
-   * request.
+   * The tokens. Refuses with UNAVAILABLE while they are unknown, because clients do not retry a
+   * denied request.
    */
   public List<AccessToken> tokens() {
     requireRegistry();
@@ -111,8 +114,8 @@ public final class MasterNode implements Closeable {
   }
 
   /**
-   * The rules for prefixes. Refuses like {@link #tokens} if they open something that may be private
-   * by now.
+   * The rules for prefixes. If they make a prefix public, it refuses like {@link #tokens} while
+   * they may be outdated, because the prefix may be private by now.
    */
   public PrefixRules rules() {
     PrefixRules rules = view().prefixRules();

@@ -14,7 +14,7 @@ import java.util.OptionalInt;
 /**
  * How a master runs.
  *
- * @param http where it listens
+ * @param http where the master listens
  * @param data the master's directory
  * @param engine the LevelDB engine
  * @param fsync when changes become durable
@@ -49,12 +49,12 @@ public record MasterSettings(
   /** The default of {@code keepDeleted}. */
   public static final Duration KEEP_DELETED = Duration.ofDays(1);
 
-  /** The same with other times. */
+  /** A copy with other times. */
   public MasterSettings withTimes(MasterTimes other) {
     return with(http, other);
   }
 
-  /** The same with other settings of its HTTP service. */
+  /** A copy with other settings of the HTTP service. */
   public MasterSettings withHttp(HttpSettings other) {
     return with(other, times);
   }

@@ -93,7 +93,9 @@ public final class MasterStore implements Closeable {
   private final SharedSettings shared;
   private final Duration keepDeleted;
 
-  /** Keeps a new session from looking like a clear in the events. */
+  /**
+   * Keeps the events from seeing the new session of a takeover, which they would report as a clear.
+   */
   private final Mutex observing;
 
   private final OptionalInt askedCopies;
@@ -208,7 +210,7 @@ public final class MasterStore implements Closeable {
           });
       parts.figures().startOver();
       if (registry.snapshot().registryGroup().isEmpty()) {
-        // Without a group, workers may know later indices.
+        // Without a registry group, workers may have indices that this master does not know yet.
         registrar.beginGrace();
       }
     }
@@ -362,7 +364,8 @@ public final class MasterStore implements Closeable {
   }
 
   /**
-   * Also called later, because a master without state learns the number of copies from its workers.
+   * Warns once if {@code --replicas} is ignored. Each step calls this too, because a master without
+   * state learns the number of copies from its workers.
    */
   private void warnOfCopies() {
     ClusterView view = registry.snapshot().view();
@@ -407,7 +410,8 @@ public final class MasterStore implements Closeable {
   }
 
   private ClusterOverview overview() {
-    // Not facts(): in the middle of a clear all workers would seem to be removed.
+    // Uses consistentFacts(), because in the middle of a clear facts() would show all workers as
+    // removed.
     return ClusterOverview.of(directory.consistentFacts(), rebalancer.moved().bytes());
   }
 

@@ -14,9 +14,10 @@ import java.util.random.RandomGenerator;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes it last that other settings for single sign-on have ended a person's rights, so that the
- * earlier settings bring no session back. The person's keys stay, without rights until their next
- * login, because the settings may have been a mistake. Runs while this master acts.
+ * When changed settings for single sign-on end a person's rights, records that in the registry, so
+ * that restoring the earlier settings brings no session back. The person's keys stay, without
+ * rights until their next login, because the settings may have been a mistake. Runs while this
+ * master acts.
  */
 public final class PeopleSweep implements Closeable {
   private static final Duration FIRST_DELAY = Duration.ofSeconds(1);

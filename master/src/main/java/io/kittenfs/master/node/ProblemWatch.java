@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * Assembles the one list of problems, for each request and every second. The routes, the metric and
- * the events all get it from here. Thread-safe.
+ * the events all get the list from here. Thread-safe.
  */
 public final class ProblemWatch implements Closeable {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -79,7 +79,10 @@ public final class ProblemWatch implements Closeable {
         });
   }
 
-  /** A standby gets no heartbeats, and forwards the requests. A closed master forwards none. */
+  /**
+   * Whether this master answers requests itself. A standby gets no heartbeats and forwards
+   * requests; a master whose store is closed forwards none.
+   */
   private boolean answersRequests() {
     return node.find(store -> store.election().role().answersItself()).orElse(true);
   }

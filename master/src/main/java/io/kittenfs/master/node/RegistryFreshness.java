@@ -18,8 +18,8 @@ record RegistryFreshness(
     Election election) {
   /**
    * Whether a newer state may arrive in a moment. An emptied master may be about to copy the
-   * registry of another one. One that decides alone may be from a backup, which only workers can
-   * tell it.
+   * registry of another one. A master that decides alone may have been restored from a backup,
+   * which it learns only from its workers.
    */
   boolean mayLearnMore() {
     RegistrySnapshot now = registry.snapshot();

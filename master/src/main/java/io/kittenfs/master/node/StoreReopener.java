@@ -27,7 +27,7 @@ public final class StoreReopener implements Closeable {
   private final FileSystems fileSystems;
   private final Job job;
 
-  // Only the job uses these.
+  // Only the job uses these two fields.
   private PinnedDirectory opened;
   private boolean isDue;
 

@@ -20,8 +20,8 @@ import java.util.function.IntPredicate;
  */
 public final class ViewChanges {
   /**
-   * The version that last changed each member, by index. The next fields are the same for groups
-   * (by id), slots, and tokens with rules.
+   * The version that last changed each member, by index. The next fields hold such versions for
+   * groups (by id), slots, and tokens with rules.
    */
   private final Map<Integer, Long> members = new HashMap<>();
 

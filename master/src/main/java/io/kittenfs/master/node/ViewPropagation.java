@@ -77,7 +77,10 @@ public final class ViewPropagation {
     }
   }
 
-  /** A change on top of an outdated registry would outrank the newer rules that workers have. */
+  /**
+   * Waits while a newer state may arrive, and refuses if the registry may be outdated. A change on
+   * top of an outdated registry would outrank the newer rules that workers have.
+   */
   private void awaitNewestState(MasterNode node) {
     long end = scheduler.nanoTime() + MasterTimes.DEFAULT.grace().toNanos();
     while (scheduler.nanoTime() - end < 0 && node.use(store -> store.freshness().mayLearnMore())) {
@@ -90,7 +93,10 @@ public final class ViewPropagation {
             });
   }
 
-  /** Whether a worker answers in time, and with an older view. */
+  /**
+   * Whether a worker answers before the deadline and still has an older view, so that waiting for
+   * it is useful.
+   */
   private boolean mayCatchUp(Member worker, ClusterFacts facts, long end) {
     Duration left = Duration.ofNanos(end - scheduler.nanoTime());
     try {

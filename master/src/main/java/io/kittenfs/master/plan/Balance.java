@@ -11,13 +11,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A distribution of slots that is improved one slot at a time. A slot weighs what it has and what
- * it is expected to get. The cost of a disk rises so steeply with its fill that the lowest sum has
- * about the lowest fill of the fullest disk; unlike that maximum, the sum also falls when one of
- * two equally full disks is relieved. Used by one thread.
+ * A distribution of slots that is improved one slot at a time. The weight of a slot is its size
+ * plus its expected growth. The cost of a disk rises so steeply with its fill that the lowest sum
+ * has about the lowest fill of the fullest disk; unlike that maximum, the sum also falls when one
+ * of two equally full disks is relieved. Used by one thread.
  */
 final class Balance {
-  /** Above this, the cost of a disk would overflow. */
+  /** Above this fill, the cost of a disk would overflow. */
   private static final double MAX_FILL = 1e4;
 
   /** Keeps rounding errors from moving slots back and forth. */
@@ -63,7 +63,10 @@ final class Balance {
     }
   }
 
-  /** A group with its slots. The last is the largest, and of equal ones one that moves anyway. */
+  /**
+   * A group with its slots, sorted by size. Among slots of equal size, those that move anyway come
+   * last, and so are tried first.
+   */
   private final class Share {
     final int group;
     final List<Integer> workers;
@@ -86,7 +89,8 @@ final class Balance {
   /**
    * Begins with the table, but gives the slots of groups outside the layout to those in it.
    *
-   * @param candidates the disks of which it adds groups as it needs them; empty for no groups
+   * @param candidates the disks from which further groups are formed as needed; empty to add no
+   *     groups
    */
   Balance(SlotTable table, Layout layout, List<Integer> candidates) {
     this.layout = layout;
@@ -101,7 +105,8 @@ final class Balance {
         count++;
       }
     }
-    // With all the room as growth, a disk that one slot has filled would look like any other.
+    // Expects only half of the room to fill. With all the room as growth, a disk that one slot has
+    // filled would look like any other.
     double expected = Math.max((layout.bestCapacity() - stored) / 2, Math.max(1e-3, stored / 1000));
     this.growth = expected / Math.max(1, count);
     double leastCapacity = (stored + expected) / MAX_FILL;
@@ -185,7 +190,8 @@ final class Balance {
     for (Share to : shares) {
       double gain = -change(from.members, to.members, -weight(slot));
       double cost = change(to.members, from.members, weight(slot));
-      // In this order, so that a large gain does not round away the difference of small costs.
+      // Subtracts gain from gain and cost from cost, so that a large gain does not round away the
+      // difference of small costs.
       boolean isBetter = best == null || (gain - bestGain) + (bestCost - cost) > 0;
       if (gain > cost * MIN_GAIN && isBetter && fits(slot, from.members, to)) {
         best = to;

@@ -15,7 +15,8 @@ import java.util.function.IntToDoubleFunction;
  * The disks over which slots are spread. Immutable.
  *
  * @param disks by the index of their worker
- * @param groups the disks of each group that may own slots, by id; all have as many
+ * @param groups the disks of each group that may own slots, by id; all groups have the same number
+ *     of disks
  * @param slotBytes the size of each slot
  * @param tolerance by how much the fullest disk may stay fuller than possible, which saves moves
  */
@@ -30,10 +31,10 @@ public record Layout(
   /**
    * A disk; sizes are in bytes.
    *
-   * @param zone what fails together with it
-   * @param capacity how much it can hold, with what it has
-   * @param room how much it can take before anything has left it
-   * @param sheds whether slots may leave for its sake
+   * @param zone the zone of its worker; the disks of a zone fail together
+   * @param capacity how much the disk can hold, including what it has
+   * @param room how much more the disk can take before any slot has left it
+   * @param sheds whether slots may be moved to relieve this disk
    */
   public record Disk(String zone, double capacity, double room, boolean sheds) {
     /** A disk of which only the size matters. */

@@ -24,7 +24,7 @@ public final class Planner {
   /** A group costs memory and smaller batches, so it must lower the fill by more than this. */
   private static final double GROUP_TOLERANCE = 0.015;
 
-  /** Or it must save more than this share of the moves. */
+  /** A group is also worth its cost if it saves more than this share of the moves. */
   private static final double MOVE_TOLERANCE = 0.08;
 
   private Planner() {}
@@ -37,7 +37,8 @@ public final class Planner {
    * <p>Each source moves its slots in rising order. LevelDB finds the end of a slot by skipping to
    * the next row that is not deleted, so in falling order it would pass all slots that have left.
    *
-   * @param limit after about this many moves it stops, unless more slots must leave their groups
+   * @param limit after about this many moves the planning stops, unless more slots must leave their
+   *     groups
    */
   public static List<Move> plan(SlotTable table, Layout layout, int limit) {
     if (layout.groups().isEmpty()) {
@@ -47,12 +48,15 @@ public final class Planner {
         improved(() -> new Balance(table, layout, List.of()), layout, limit).moves());
   }
 
-  /** The same without a limit. */
+  /** Plans the moves without a limit on their number. */
   public static List<Move> plan(SlotTable table, Layout layout) {
     return plan(table, layout, Integer.MAX_VALUE);
   }
 
-  /** Finds the lowest fill, and then goes only as far towards it as the tolerance asks. */
+  /**
+   * Finds the lowest possible fill in a trial, and then moves slots only until the fill is within
+   * the tolerance of it.
+   */
   private static Balance improved(Supplier<Balance> start, Layout layout, int limit) {
     double lowest = 0;
     if (layout.tolerance() > 0) {
@@ -81,7 +85,7 @@ public final class Planner {
    * The disks of further groups with which the layout would hold noticeably more, or get there with
    * fewer moves; the most useful first.
    *
-   * @param candidates the disks that may be in them
+   * @param candidates the disks that may be in the new groups
    * @param limit the most groups to return
    */
   public static List<List<Integer>> furtherGroups(

@@ -11,7 +11,7 @@
  *   <li>With equal disks, all groups get equal shares, and changes of members even out the copies.
  *   <li>With unequal ones, shares follow the sizes. Members change only when they must. The planner
  *       asks for further groups where the present ones cannot fill the disks.
- *   <li>If a disk is tight, or would be, they follow what the disks can hold now, and slots count
+ *   <li>If a disk is tight, or would be, shares follow what the disks can hold now, and slots count
  *       with their bytes.
  * </ul>
  *
@@ -49,8 +49,8 @@
  *       already sent to it.
  *   <li>The leader adds it when its copy is open, or removes one when all others have everything.
  *       The order names the members it expects. If the group has others by now, nothing happens. A
- *       leader that is to leave hands over first, and its successor removes it: Ratis would close
- *       it while it holds a lock that its requests need.
+ *       leader that must leave hands over first, and its successor removes it: Ratis would close
+ *       the leader while holding a lock that the leader's requests need.
  *   <li>Each member reports the last entry about members, with its index. The master takes the
  *       highest.
  *   <li>A former member gives its copy up when all others have everything, unless its own log shows

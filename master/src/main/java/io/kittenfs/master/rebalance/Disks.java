@@ -25,18 +25,21 @@ import java.util.function.Supplier;
 
 /**
  * The sizes and the fill of the workers' disks, as plans need them. Shares follow the sizes, which
- * stay the same when other files come and go. The free space counts only for a disk that is tight.
+ * stay the same when other files come and go. The free space matters only for a disk that is tight.
  */
 final class Disks {
-  /** Disks whose sizes differ by less count as equal, as those of different makers do. */
+  /**
+   * Disks whose sizes differ by less than this factor are treated as equal, because sizes vary
+   * between makers.
+   */
   private static final double SAME_SIZE = 1.03;
 
-  /** A disk is tight when its slots could grow by less than this. */
+  /** A disk is tight when its slots could grow by less than this share of their size. */
   private static final double TIGHT = 0.25;
 
   private final ClusterFacts facts;
 
-  /** By worker, for those that have reported theirs and are not being drained. */
+  /** The sizes by worker, for the workers that have reported a disk and are not being drained. */
   private final SortedMap<Integer, Double> sizes = new TreeMap<>();
 
   private final Supplier<double[]> slotBytes = Suppliers.memoize(this::estimateSlots);
@@ -88,7 +91,7 @@ final class Disks {
 
   /**
    * How many bytes the other disks lack, at least, for the data of this worker and of those that
-   * are being drained. Not positive if that may fit.
+   * are being drained. Zero or negative if the data may fit.
    */
   long missingWithout(int worker) {
     if (!facts.members().values().stream().allMatch(it -> it.load().isPresent())) {
@@ -202,8 +205,9 @@ final class Disks {
   }
 
   /**
-   * Whether a worker may get a copy of this group for the balance of equal disks. After a relief,
-   * that would undo it. Then only a worker without other copies gets one, if it has enough room.
+   * Whether a worker may get a copy of this group for the balance of equal disks. After a rebalance
+   * by free space, that would undo the relief of tight disks. Then only a worker without other
+   * copies gets one, if it has enough room.
    */
   boolean mayBalance(int worker, Group group) {
     return !facts.snapshot().rebalance().byRoom()
@@ -248,8 +252,8 @@ final class Disks {
   }
 
   /**
-   * While slots leave a group, the estimate is too low: empty ones go first. Its copy is then at
-   * most all that a member has.
+   * An upper estimate of the size of a group's copy. While slots leave a group, the usual estimate
+   * is too low, because empty slots go first. The copy is then at most all that a member has.
    */
   private double mostBytesOf(Group group) {
     boolean isShrinking =
@@ -274,7 +278,10 @@ final class Disks {
             .noneMatch(worker -> maySucceed(worker, group, staying));
   }
 
-  /** Workers report their large slots. The others are taken to share the rest equally. */
+  /**
+   * Estimates the size of each slot. Workers report their large slots; the other slots are assumed
+   * to share the remaining bytes equally.
+   */
   private double[] estimateSlots() {
     double[] bytes = new double[SlotTable.SLOTS];
     Map<Integer, Double> averages = new HashMap<>();
@@ -311,7 +318,7 @@ final class Disks {
   }
 
   /**
-   * The layout in which they follow what the disks can hold now.
+   * The layout in which shares follow what the disks can hold now.
    *
    * @param isRelief whether only tight disks give slots away
    */
@@ -322,7 +329,8 @@ final class Disks {
             worker ->
                 new Layout.Disk(
                     zone(worker),
-                    // A full member counts files that it could not fetch.
+                    // Capped at the size, because a full member also counts files that it could not
+                    // fetch.
                     Math.max(0, Math.min(used(worker) + room(worker), sizes.get(worker))),
                     room(worker),
                     !isRelief || needsRelief(worker))),

@@ -149,7 +149,8 @@ public record GroupOrders(
   }
 
   /**
-   * Waits for the copy to open, because Ratis may never retry a new member that was still opening.
+   * Whether the copy of a joining member is open. The change waits for that, because Ratis may
+   * never retry a new member that was still opening.
    */
   private boolean isThere(PeerId joiner, Group group) {
     return copies.apply(joiner.worker(), group.id()).filter(GroupReport::takesPart).isPresent();

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * The member that the master prefers as the leader of a replicated group: a pure function of its
- * members' reports. The present leader has the last word.
+ * members' reports. The present leader makes the final decision.
  */
 final class LeaderPlacement {
   private LeaderPlacement() {}

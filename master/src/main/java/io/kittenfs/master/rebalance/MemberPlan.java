@@ -24,8 +24,9 @@ import java.util.stream.Stream;
 /**
  * Decides which members join and leave replicated groups, one per group at a time. A group with too
  * few members gets one, and a group with too many loses one. A member keeps its vote until its
- * successor has one, since even a silent member may return. Only one that cannot return leaves as
- * soon as its successor has begun a copy, so that it no longer counts for the majority. Immutable.
+ * successor has one, since even a silent member may return. Only a member that cannot return leaves
+ * as soon as its successor has begun a copy, so that it no longer counts for the majority.
+ * Immutable.
  */
 public final class MemberPlan {
   private final InstantSource clock;
@@ -43,20 +44,26 @@ public final class MemberPlan {
     this.automatic = automatic;
   }
 
-  /** A new planned change of a group's members, and the one that it replaces; null for none. */
+  /**
+   * A new planned change of a group's members, and the planned change that it replaces; null for
+   * none.
+   */
   record Step(int group, Group.Change before, Group.Change after) {}
 
   /** Why a member should leave, the most urgent reason first. */
   private enum Reason {
-    /** Its worker is alive but lost its voting id, and votes under another one. */
+    /** The member's worker is alive but lost its voting id, and votes under another one. */
     VOTE_LOST,
-    /** Its worker was removed for good, or a new one has its address. */
+    /** The member's worker was removed for good, or a new worker has its address. */
     REMOVED,
-    /** Its worker has sent no heartbeat for too long. */
+    /** The member's worker has sent no heartbeat for too long. */
     SILENT,
-    /** Its worker is alive, but its copy has not taken part for too long, and has not diverged. */
+    /**
+     * The member's worker is alive, but its copy has not taken part for too long, and has not
+     * diverged.
+     */
     AWAY,
-    /** Its worker is being drained. */
+    /** The member's worker is being drained. */
     DRAINING;
 
     boolean isLoss() {
@@ -200,7 +207,10 @@ public final class MemberPlan {
           .map(Group.Change::adding);
     }
 
-    /** Whether a worker in the place of a member adds a zone, or balances copies and costs none. */
+    /**
+     * Whether replacing a member with another worker adds a zone, or balances the copies without
+     * losing a zone.
+     */
     private boolean isBetter(Group group, PeerId other, PeerId member) {
       int gained = zonesAfter(group, other, member) - zonesAfter(group, null, null);
       return gained > 0
@@ -242,8 +252,8 @@ public final class MemberPlan {
 
     /**
      * The member that leaves when there is one too many: the one with the most urgent reason, else
-     * one that shares its zone, else the smallest full one, else one with many copies that is not
-     * the preferred leader.
+     * one that shares its zone with another member, else the full member with the smallest disk,
+     * else one with many copies that is not the preferred leader.
      */
     private PeerId last(Group group) {
       return group.peers().stream()
@@ -319,7 +329,8 @@ public final class MemberPlan {
     }
 
     private Optional<PeerId> best(Group group, PeerId leaver) {
-      // For a complete group, it is decided later who leaves.
+      // If the group is complete, the member that leaves is chosen later, so no zone is ruled out
+      // yet.
       List<Integer> staying =
           group.peers().stream().filter(peer -> !peer.equals(leaver)).map(PeerId::worker).toList();
       List<Integer> apart = staying.size() < group.copies() ? staying : List.of();

@@ -23,7 +23,7 @@ public final class MissingReplicas {
 
   /**
    * A description of the missing copies; empty when every value has the configured number of
-   * copies. A copy counts only once its worker was heard.
+   * copies. A copy is counted only once its worker has reported to this master.
    */
   public static Optional<String> of(ClusterFacts facts) {
     return joined(
@@ -106,7 +106,10 @@ public final class MissingReplicas {
                 "Worker " + worker.index() + " has not reported its copies to this master yet.");
   }
 
-  /** A worker whose directory was set back has a new peer ID, and must join its groups again. */
+  /**
+   * Whether a member has not reported its copy under the peer ID that the group knows. A worker
+   * whose directory was set back has a new peer ID, and must join its groups again.
+   */
   private static boolean isUnheard(MemberFacts worker, Group group) {
     return !group.isDissolved()
         && (worker.isPending()

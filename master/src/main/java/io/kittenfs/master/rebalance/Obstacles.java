@@ -122,7 +122,7 @@ public final class Obstacles {
   /**
    * Why the disks cannot take what should move; empty when they can.
    *
-   * @param moves those that are left of the plan
+   * @param moves the remaining moves of the plan
    */
   static Optional<String> toDisks(ClusterFacts facts, Collection<Move> moves) {
     Disks disks = new Disks(facts);
@@ -150,7 +150,8 @@ public final class Obstacles {
   static Optional<String> toShares(ClusterFacts facts) {
     Disks disks = new Disks(facts);
     if (!disks.areEqual()) {
-      // An unequal disk rightly gets no copies while those of other machines limit the cluster.
+      // A disk of unequal size may rightly get no copies, if the disks of other machines limit the
+      // cluster's capacity.
       return Optional.empty();
     }
     List<Integer> outside =
@@ -207,7 +208,7 @@ public final class Obstacles {
 
   /**
    * Why the slots of a worker's group cannot all move away until an operator acts; empty when they
-   * can, or while that is unknown.
+   * can, or while this is unknown.
    *
    * @throws io.kittenfs.error.KittenException NOT_FOUND when there is no such worker
    */

@@ -23,7 +23,7 @@ import java.util.TreeMap;
 
 /** Describes the rebalance for {@code GET /rebalance}. */
 record RebalanceProgress(ClusterFacts facts) {
-  /** The status by these facts and measurements. */
+  /** The status of the rebalance, from the facts and these measurements. */
   RebalanceStatus status(RebalanceMeter.Reading meter) {
     RegistrySnapshot now = facts.snapshot();
     Rebalance rebalance = now.rebalance();

@@ -11,8 +11,8 @@ import io.kittenfs.master.membership.MasterTimes;
  */
 public record RebalanceRules(boolean automatic, int maxGroups, MasterTimes times) {
   /**
-   * One group for three workers, since each has all data anyway and more groups only split the
-   * batches of writes. One for each worker if there are more.
+   * As {@code maxGroups}, selects the default: one group for three workers, since each has all data
+   * anyway and more groups only split the batches of writes. One for each worker if there are more.
    */
   public static final int DEFAULT_GROUPS = 0;
 
@@ -21,7 +21,7 @@ public record RebalanceRules(boolean automatic, int maxGroups, MasterTimes times
     return maxGroups == DEFAULT_GROUPS ? 3 * workers : maxGroups;
   }
 
-  /** How many replicated groups so many workers with equal disks should have. */
+  /** How many replicated groups this many workers with equal disks should have. */
   int groupsFor(int workers) {
     if (maxGroups == DEFAULT_GROUPS) {
       return workers <= 3 ? 1 : workers;

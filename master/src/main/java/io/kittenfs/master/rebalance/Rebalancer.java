@@ -43,9 +43,9 @@ import java.util.stream.Stream;
 
 /**
  * Assigns slots to groups and plans their moves, as {@link NextStep} decides. The workers make the
- * moves, which they are ordered to in the replies to their heartbeats. Requests that change
- * something and the steps of the master run one at a time; requests that only read wait for none.
- * Safe for use by many threads.
+ * moves; they get their orders in the replies to their heartbeats. Requests that change something
+ * and the steps of the master run one at a time; requests that only read wait for none. Safe for
+ * use by many threads.
  */
 public final class Rebalancer {
   private static final long REPLAN_SECONDS = 2;
@@ -60,8 +60,8 @@ public final class Rebalancer {
   private final RebalanceMeter meter = new RebalanceMeter();
 
   /**
-   * The facts for which the last plan had nothing new; null before that. Guarded by {@link
-   * #deciding}.
+   * The facts for which the last plan had nothing new; null until there was such a plan. Guarded by
+   * {@link #deciding}.
    */
   private Considered balanced;
 
@@ -70,7 +70,7 @@ public final class Rebalancer {
    *
    * @param snapshot compared by identity: a new object after each change
    * @param progress the progress of each worker that can take slots
-   * @param period rises with the time while a disk is tight
+   * @param period rises every few seconds while a disk is tight, so that the plan is made again
    */
   private record Considered(
       RegistrySnapshot snapshot, SortedMap<Integer, MoveProgress> progress, long period) {}
@@ -118,7 +118,8 @@ public final class Rebalancer {
   private void takeSteps() {
     ClusterFacts facts = directory.facts();
     Rebalance rebalance = facts.snapshot().rebalance();
-    // Also when no rebalance is running: the last figures of one that ended may still arrive.
+    // Samples also when no rebalance is running: the last figures of a rebalance that has ended may
+    // still arrive.
     meter.sample(
         rebalance.startedAt(),
         settings.clock().instant(),
@@ -292,8 +293,8 @@ public final class Rebalancer {
   /**
    * Starts or cancels the draining of a worker.
    *
-   * @throws KittenException NOT_FOUND when there is none; CONFLICT when no other worker can take
-   *     its slots, or when the drain could never finish
+   * @throws KittenException NOT_FOUND when there is no such worker; CONFLICT when no other worker
+   *     can take its slots, or when the drain could never finish
    */
   public void drain(int index, boolean draining) {
     deciding.run(
@@ -358,8 +359,8 @@ public final class Rebalancer {
    *
    * @param discard whether to remove it together with its slots and node-local keys
    * @return what was lost with it
-   * @throws KittenException NOT_FOUND when there is none; CONFLICT when it has slots, or may be
-   *     sent some
+   * @throws KittenException NOT_FOUND when there is no such worker; CONFLICT when it has slots, or
+   *     may be sent some
    */
   public Discarded remove(int index, boolean discard) {
     return deciding.call(

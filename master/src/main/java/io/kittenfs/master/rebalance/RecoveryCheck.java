@@ -97,7 +97,10 @@ public record RecoveryCheck(ClusterFacts facts) {
         && (Objects.equals(copy.retired(), true) || !copy.name().equals(group.uuid()));
   }
 
-  /** Only the copies of current members have the data that were stored since the last recovery. */
+  /**
+   * Refuses a former member's copy while a current member has one, because only current members
+   * have the data that was stored since the last recovery.
+   */
   private void checkNobodyHasMore(Group group, int former) {
     for (PeerId peer : group.peers()) {
       if (hasCopy(group, peer)) {

@@ -43,7 +43,10 @@ record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom,
     return new Decision(facts, rules).plan(isRequested);
   }
 
-  /** The groups that a plan covers. Those of a worker whose disk is unknown keep their slots. */
+  /**
+   * The groups that a plan covers. The solo group of a worker that has not reported is left out and
+   * keeps its slots, because its disk is unknown.
+   */
   static SortedSet<Integer> groups(ClusterFacts facts) {
     SortedSet<Integer> groups = facts.active();
     groups.removeIf(group -> facts.member(group).filter(MemberFacts::hasNeverReported).isPresent());
@@ -57,7 +60,7 @@ record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom,
     private final SortedSet<Integer> groups;
     private final List<Move> underway = new ArrayList<>();
 
-    /** The owners once those slots have arrived; nobody for slots that cannot move. */
+    /** The owners once the moving slots have arrived; nobody for slots that cannot move. */
     private SlotTable table;
 
     Decision(ClusterFacts facts, RebalanceRules rules) {
@@ -191,7 +194,10 @@ record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom,
           false);
     }
 
-    /** A slot that a plan moves twice would always have a move left. The next plan moves it. */
+    /**
+     * The moves under way, followed by new ones. A slot that is moving gets no second move, because
+     * a slot that a plan moves twice would always have a move left. The next plan moves it.
+     */
     private List<Move> moves(Layout layout, int limit) {
       Set<Integer> moving = underway.stream().map(Move::slot).collect(Collectors.toSet());
       return Stream.concat(
@@ -230,7 +236,10 @@ record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom,
           .toList();
     }
 
-    /** Not while the workers of a zone are down. */
+    /**
+     * Whether these members are in as many zones as the cluster allows. Zones whose workers are
+     * down are counted too, so that no group is created without them.
+     */
     private boolean isSpread(List<Integer> members) {
       List<Integer> all = facts.members().keySet().stream().filter(disks::hasKnownSize).toList();
       return facts.snapshot().zones(members).size()

@@ -27,7 +27,7 @@ public final class StalledGroups {
 
   private final InstantSource clock;
 
-  /** By the id of the group. */
+  /** The stalls, by the id of the group. */
   private final Map<Integer, Stall> stalls = new ConcurrentHashMap<>();
 
   /** A state of a group, and when it was first seen with nothing to wait for. */

@@ -34,8 +34,8 @@ final class WorkerRemoval {
    *
    * @param successors the groups that get the discarded slots
    * @return what was lost with it
-   * @throws KittenException NOT_FOUND when there is none; CONFLICT when it has slots, or may be
-   *     sent some
+   * @throws KittenException NOT_FOUND when there is no such worker; CONFLICT when it has slots, or
+   *     may be sent some
    */
   Discarded remove(int index, boolean discard, SortedSet<Integer> successors) {
     return orders.whileNoneAreGiven(
@@ -60,7 +60,8 @@ final class WorkerRemoval {
   }
 
   /**
-   * Removes the workers whose machines have returned empty, once the cluster needs nothing of them.
+   * Removes the workers that a new, empty worker has replaced, once the cluster no longer needs
+   * them.
    */
   void removeReplaced(ClusterFacts facts) {
     RegistrySnapshot now = facts.snapshot();

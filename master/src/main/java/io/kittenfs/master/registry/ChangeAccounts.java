@@ -20,14 +20,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Stores users, their policies and their children. What is so already is not written again. */
+/** Stores users, their policies and their children. Unchanged accounts are not written again. */
 public record ChangeAccounts(AccountChange change, Instant time) implements RegistryCommand<Void> {
   /** The most children that a user may create. */
   private static final int MAX_OWN_CHILDREN = 50;
 
   /**
-   * After this time without a login or a request, a person has no session. Uses are known by the
-   * day.
+   * After this time without a login or a request, a person has no session. It includes a margin,
+   * because only the day of a use is recorded.
    */
   private static final Duration IDLE = Session.MAX_LENGTH_FOR_PERSON.plusDays(2);
 
@@ -83,7 +83,9 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
                     token.account().withRevision(Math.max(revision + 1, time.toEpochMilli())))));
   }
 
-  /** Checks a person who is new, and makes room by forgetting one who has no key and no session. */
+  /**
+   * Checks a new person. If room is short, forgets an idle person who has no key and no session.
+   */
   private TokenRow readyFor(Person person, AccessToken token, TokenRow row) {
     if (row.find(person::owns).isPresent()) {
       throw outdated(token);
@@ -142,7 +144,7 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
         "Another request has just changed " + token.name() + ". Nothing was changed; try again.");
   }
 
-  /** A thief must not keep a password because the disk is full. */
+  /** Allowed on a full disk, so that a stolen password can always be changed. */
   @Override
   public boolean needsSpace() {
     return false;

@@ -22,16 +22,18 @@ import java.util.stream.Stream;
 /** Changes the settings of buckets. Refused with CONFLICT when they would be too many. */
 public record ChangeRules(SettingsChange change, Instant time, Duration keepDeleted)
     implements RegistryCommand<Void> {
-  /** Limited because every node gets all of them. */
+  /** The limit for the settings of all buckets, because every node gets all of them. */
   private static final int MAX_BYTES = 1_000_000;
 
-  /** Limited because each request for a bucket is compared with its settings. */
+  /** The limit for one bucket, because each request for it is compared with its settings. */
   private static final int MAX_BYTES_OF_ONE = 64_000;
 
-  /** The rules for writes of so many fit into one entry of a log. */
+  /**
+   * The most buckets with rules for writes, so that all these rules fit into one entry of a log.
+   */
   private static final int MAX_WITH_WRITE_RULES = 2_000;
 
-  /** The filters for events lie in the same entry. */
+  /** The limit for the filters for events, which share a log entry with the rules for writes. */
   private static final int MAX_EVENT_BYTES = 200_000;
 
   @Override
@@ -48,7 +50,8 @@ public record ChangeRules(SettingsChange change, Instant time, Duration keepDele
 
   private Stream<AccessToken> validTokens(RegistrySnapshot now) {
     List<AccessToken> stored = now.tokens().tokens();
-    // The registry lacks the root user, whose service accounts it has.
+    // The registry has the root user's service accounts but not the root user, so a placeholder
+    // stands in.
     AccessToken root = AccessToken.ofRoot(new ChosenKeys("root", "placeholder"));
     TokenResolver resolver =
         new TokenResolver(Stream.concat(Stream.of(root), stored.stream()), now.rules());
@@ -127,7 +130,7 @@ public record ChangeRules(SettingsChange change, Instant time, Duration keepDele
     return new Refusal(ErrorCode.CONFLICT, limit + " Nothing was changed.");
   }
 
-  /** A folder must not stay public because the disk is full. */
+  /** Allowed on a full disk, so that a public folder can always be made private. */
   @Override
   public boolean needsSpace() {
     return false;

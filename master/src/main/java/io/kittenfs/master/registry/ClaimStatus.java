@@ -2,13 +2,15 @@ package io.kittenfs.master.registry;
 
 /** How the registry knows which group owns a slot. */
 public enum ClaimStatus {
-  /** No group ever owned it. */
+  /** No group ever owned the slot. */
   UNOWNED('.'),
-  /** It was assigned to its group, empty, and the group has not claimed it yet. */
+  /** The slot was assigned to its group, empty, and the group has not claimed it yet. */
   ASSIGNED('a'),
-  /** Its group claimed it. */
+  /** The slot's group has claimed it. */
   CLAIMED('c'),
-  /** The owner is known only from other workers, or lost the slot. It has not claimed the slot. */
+  /**
+   * The owner is known only from other workers, or lost the slot. The slot has no current claim.
+   */
   UNCONFIRMED('t');
 
   private final char letter;
@@ -17,7 +19,7 @@ public enum ClaimStatus {
     this.letter = letter;
   }
 
-  /** The letter that represents it on the disk. */
+  /** The letter that represents this status on the disk. */
   char letter() {
     return letter;
   }

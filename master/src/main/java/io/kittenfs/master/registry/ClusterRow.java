@@ -41,8 +41,8 @@ record ClusterRow(
   }
 
   /**
-   * The next version. The highest one follows itself, because a view from outside may have any
-   * version.
+   * The next version. It stays at the highest long instead of overflowing, because a view from
+   * outside may have any version.
    */
   static long after(long version) {
     return LongMath.saturatedAdd(version, 1);

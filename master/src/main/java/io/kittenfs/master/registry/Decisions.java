@@ -9,23 +9,25 @@ import io.kittenfs.wire.SavedRegistry;
 import io.kittenfs.wire.WireJson;
 
 /**
- * Turns changes into decisions of a cluster with several masters. Each method returns the registry
- * that this master may then use. See the package io.kittenfs.master.standby.
+ * Turns changes into decisions of a cluster with several masters. The methods that decide return
+ * the registry that this master may then use. See the package io.kittenfs.master.standby.
  */
 final class Decisions {
   /**
    * A decision raises the view's version to the next multiple of this. So a master that has missed
-   * it never has the newer view, however many heartbeats it counts.
+   * the decision never has the newer view, however often heartbeats raise its version.
    */
   private static final long STEP = 1L << 24;
 
   /**
-   * The same for a decision without a conditional write, which outranks those of a former master.
+   * The raise for a decision without a conditional write. It is larger, so that the decision
+   * outranks those of a former master.
    */
   private static final long LEAP = STEP << 16;
 
   /**
-   * With more, no token or setting of a bucket is added, so that there is room for other decisions.
+   * Above this size of the encoded registry, no token or setting of a bucket is added, so that
+   * there is room for other decisions.
    */
   private static final int MAX_BYTES_FOR_USERS = 400_000;
 

@@ -2,7 +2,7 @@ package io.kittenfs.master.registry;
 
 import java.time.Instant;
 
-/** Deletes a token for good. Refused with NOT_FOUND when there is none. */
+/** Deletes a token for good. Refused with NOT_FOUND when there is no such token. */
 public record DeleteToken(String id, Instant now) implements RegistryCommand<Void> {
 
   @Override

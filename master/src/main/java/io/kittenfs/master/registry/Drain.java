@@ -9,9 +9,9 @@ import java.util.SortedSet;
 
 /**
  * Starts or cancels the draining of a worker: its slots and its copies of replicated groups move to
- * other workers. Requests a new plan of the rebalance if that is a change.
+ * other workers. Requests a new plan of the rebalance if anything changes.
  *
- * @param index of the worker
+ * @param index the index of the worker
  * @param available the groups that can take slots now
  * @param now the time of the request
  */

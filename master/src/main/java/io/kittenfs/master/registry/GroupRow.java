@@ -117,7 +117,10 @@ public record GroupRow(Group group, SortedSet<Integer> reportedBy) {
     return withMembers(group.agreed(configuration));
   }
 
-  /** New members have a copy already, and must not create another one. */
+  /**
+   * The row with the group's new members. These have a copy already, and must not create another
+   * one.
+   */
   private GroupRow withMembers(Group now) {
     List<Integer> come =
         now.members().stream().filter(member -> !group.members().contains(member)).toList();

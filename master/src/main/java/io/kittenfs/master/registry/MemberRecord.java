@@ -103,7 +103,7 @@ public record MemberRecord(
     return before != null && by.uuid().equals(before.uuid) ? before.vote : null;
   }
 
-  /** The same record with another state of draining. */
+  /** A copy with another state of draining. */
   MemberRecord withDraining(boolean drains) {
     return new MemberRecord(
         index,
@@ -121,7 +121,7 @@ public record MemberRecord(
         format);
   }
 
-  /** The same record after a new worker has taken its address. */
+  /** The record after a new worker has taken this worker's address. */
   MemberRecord asReplaced() {
     return new MemberRecord(
         index,

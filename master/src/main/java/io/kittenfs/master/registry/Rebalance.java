@@ -45,7 +45,7 @@ public record Rebalance(
     moves = List.copyOf(moves);
   }
 
-  /** Whether it is running. */
+  /** Whether the rebalance is running. */
   @JsonIgnore
   public boolean isRunning() {
     return state == State.RUNNING;

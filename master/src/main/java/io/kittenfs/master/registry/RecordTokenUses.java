@@ -6,13 +6,16 @@ import java.util.Map;
 /**
  * Saves the last days on which tokens were used. Answers whether anything was new.
  *
- * @param days by the id of the token; unknown tokens are ignored
- * @param today no later day is believed, so that a wrong clock cannot hide later uses
+ * @param days the last day of use, by the id of the token; unknown tokens are ignored
+ * @param today later days are capped at this one, so that a wrong clock cannot hide later uses
  */
 public record RecordTokenUses(Map<String, LocalDate> days, LocalDate today)
     implements RegistryCommand<Boolean> {
 
-  /** Whether it would change this registry. Of the nodes that report a day, only the first does. */
+  /**
+   * Whether this command would change the registry. Of the nodes that report a day, only the first
+   * changes it.
+   */
   public boolean changes(RegistrySnapshot now) {
     return applyTo(now).answer();
   }

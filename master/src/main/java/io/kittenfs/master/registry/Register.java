@@ -55,7 +55,8 @@ public record Register(
     RegistrySnapshot after =
         raiseFormat(
             takeClaims(takeReports(take(joins ? markReplaced(told) : told, index), index), index));
-    // The record of a worker has more than its view, such as its process.
+    // Members are compared too, because a worker's record has more than the view shows, such as its
+    // process.
     if (!after.members().equals(now.members())
         || !after.view().equals(now.view())
         || heartbeat.view().version() > cluster.version()
@@ -67,7 +68,9 @@ public record Register(
         .answer(new RegisterOutcome.Registered(index));
   }
 
-  /** The cluster reaches a format once each of its workers has reported it, to whichever master. */
+  /**
+   * The cluster reaches a format once each of its workers has reported that format to any master.
+   */
   private static RegistrySnapshot raiseFormat(RegistrySnapshot now) {
     RegistrySnapshot after = now;
     for (int format : List.of(Releases.PREVIOUS_FORMAT, Releases.FORMAT)) {
@@ -108,7 +111,7 @@ public record Register(
                         && Objects.equals(fault.worker(), worker.index()));
   }
 
-  /** Only giving an index is a decision. */
+  /** A registration is a decision only if it gives the worker an index. */
   @Override
   public boolean isDecision(RegistrySnapshot now) {
     MemberRecord known = ViewAdoption.adopt(now, heartbeat.view()).memberOf(heartbeat.uuid());
@@ -119,7 +122,10 @@ public record Register(
     return known.process() != null && !known.process().equals(heartbeat.process());
   }
 
-  /** Whether the directory is older than the known start, although it was started more often. */
+  /**
+   * Whether the worker's directory lacks the last start that the registry knows. It is then an
+   * older copy, although it was started more often.
+   */
   private boolean hasMissed(MemberRecord known) {
     return heartbeat.starts() != null
         && !heartbeat.starts().include(known.incarnation(), known.process());
@@ -173,7 +179,7 @@ public record Register(
 
   /**
    * Records the worker under its index. A worker that claims another index than its present one
-   * loses that: the index on its disk wins.
+   * loses the present one: the index on its disk wins.
    */
   private RegistrySnapshot take(RegistrySnapshot now, int index) {
     MemberRecord known = now.memberOf(heartbeat.uuid());

@@ -24,8 +24,8 @@ import java.util.function.Function;
  */
 public final class Registry {
   /**
-   * The free bytes that changes need. They are small, and they are the way out of a full disk, so
-   * they may use the space that {@code --min-free} keeps from values.
+   * The free bytes that changes need. Changes are small, and they are the way out of a full disk,
+   * so they may use the space that {@code --min-free} keeps from values.
    */
   public static final long MIN_FREE = 4 << 20;
 
@@ -43,7 +43,10 @@ public final class Registry {
   private Map<byte[], byte[]> rows;
   private volatile RegistrySnapshot snapshot;
 
-  /** Whether the last command failed in the database. The log goes on if that was a read. */
+  /**
+   * Whether the last command failed in the database. Kept apart from {@link #hasFailed}, because
+   * the log stays usable after a failed read.
+   */
   private volatile boolean hasDatabaseError;
 
   /**
@@ -74,7 +77,10 @@ public final class Registry {
     return Database.open(directory, engine, RegistryRows.residentFamilies());
   }
 
-  /** The database returns the same rows until one changes. */
+  /**
+   * Renews the snapshot if a row has changed. Until then, the database returns the same map of
+   * rows.
+   */
   private void read() {
     Map<byte[], byte[]> now = database.residentRows();
     if (now != rows) {
@@ -151,17 +157,17 @@ public final class Registry {
     return !hasFailed() && !space.isFull();
   }
 
-  /** Whether the disk takes no changes, or the last one has failed there. */
+  /** Whether the disk takes no changes, or the last change failed in the database. */
   public boolean hasBadDisk() {
     return !isWritable() || hasDatabaseError;
   }
 
-  /** Whether it takes no change until it is opened again. */
+  /** Whether the registry takes no change until it is opened again. */
   public boolean hasFailed() {
     return !log.role().leads();
   }
 
-  /** Whether it is small enough for a group to keep it. */
+  /** Whether the registry is small enough for a group to keep it. */
   public boolean fitsInGroup() {
     return Decisions.fitsInGroup(snapshot);
   }
@@ -171,7 +177,7 @@ public final class Registry {
     return changing.call(() -> steps.apply(snapshot));
   }
 
-  /** The same for steps without a result. */
+  /** As {@link #exclusively}, for steps without a result. */
   public void runExclusively(Consumer<RegistrySnapshot> steps) {
     changing.run(() -> steps.accept(snapshot));
   }

@@ -28,8 +28,8 @@ public interface RegistryCommand<R> extends Command<R> {
   }
 
   /**
-   * Whether only the acting master may apply it. Otherwise any master can learn it again from
-   * workers.
+   * Whether only the acting master may apply this command. Any master may apply other commands,
+   * because their changes can be learned again from workers.
    */
   default boolean isDecision(RegistrySnapshot now) {
     return true;

@@ -30,7 +30,10 @@ final class RegistryRows {
   /** The families that make up a {@link RegistrySnapshot}. The database keeps them in memory. */
   private static final byte[] STATE = {'C', 'S', 'T', 'R', 'G', 'K', 'M', 'P'};
 
-  /** The contents of rows. The database returns the same array until a row changes. */
+  /**
+   * The parsed rows, by the identity of their arrays. The database returns the same array until a
+   * row changes.
+   */
   private final Cache<byte[], Object> known = CacheBuilder.newBuilder().weakKeys().build();
 
   static byte[] residentFamilies() {

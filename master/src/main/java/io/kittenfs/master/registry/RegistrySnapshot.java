@@ -120,7 +120,7 @@ public final class RegistrySnapshot {
         : withMembers(Map.of(member.index(), member));
   }
 
-  /** Adds or replaces records, by index; none of them is as it was. */
+  /** Adds or replaces records, by index; the caller passes only records that have changed. */
   RegistrySnapshot withMembers(Map<Integer, MemberRecord> changed) {
     if (changed.isEmpty()) {
       return this;
@@ -191,8 +191,8 @@ public final class RegistrySnapshot {
   }
 
   /**
-   * A view that lacks a change of tokens or rules must never be the newer one. Several masters get
-   * that from {@link Decisions}; a single one raises the version in the same way here.
+   * A view that lacks a change of tokens or rules must never be the newer one. With several masters
+   * {@link Decisions} ensures that; a single master raises the version in the same way here.
    */
   private ClusterRow afterChangeOfAccess() {
     if (!cluster.settled()) {
@@ -399,7 +399,9 @@ public final class RegistrySnapshot {
     return workers.stream().map(this::zone).collect(Collectors.toSet());
   }
 
-  /** Whether a new worker has the address of this one, whose machine has thus returned empty. */
+  /**
+   * Whether a new worker has taken this worker's address, as when its machine has returned empty.
+   */
   public boolean isReplaced(int worker) {
     return worker(worker).isPresent() && members.get(worker).replaced();
   }
@@ -415,7 +417,7 @@ public final class RegistrySnapshot {
   }
 
   /**
-   * Whether this group can take slots of a worker: another one leads it, which is not being
+   * Whether this group can take slots of a worker: its leader is another worker, which is not being
    * drained.
    */
   boolean takesSlotsFrom(int worker, int group) {

@@ -11,7 +11,7 @@ import java.util.TreeSet;
  * Removes a worker and its solo group for good, and leaves a tombstone. Returns how many slots were
  * assigned to other groups.
  *
- * @param index of the worker
+ * @param index the index of the worker
  * @param discard whether the slots of its group are assigned to others, empty; otherwise a worker
  *     with slots is not removed
  * @param available the groups that can take slots now

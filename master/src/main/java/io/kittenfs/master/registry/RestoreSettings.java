@@ -24,12 +24,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Adds the tokens and rules of a backup. What the cluster has stays, and a token that either of
- * them knows as deleted is deleted.
+ * Adds the tokens and rules of a backup. What the cluster has stays, and a token that either the
+ * cluster or the backup knows as deleted is deleted.
  *
  * @param buckets as {@link PrefixRules#further}
- * @param mayChange whether the cluster has no keys, or may be in use
- * @param isForced whether it may have had rules
+ * @param mayChange whether changes are allowed: the cluster has no keys, or the restore is forced
+ * @param isForced whether rules are also restored in a cluster that has had rules
  */
 public record RestoreSettings(
     SavedTokens tokens,
@@ -51,18 +51,18 @@ public record RestoreSettings(
       Instant savedAt,
       List<AccessToken> all,
       @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> policies) {
-    /** Without policies. */
+    /** Saved tokens without policies. */
     public SavedTokens(UUID cluster, Instant savedAt, List<AccessToken> all) {
       this(cluster, savedAt, all, Map.of());
     }
   }
 
-  /** What reports call a setting of a bucket. */
+  /** The name of a bucket's setting in reports. */
   public static String nameOf(Setting<?> setting, String bucket) {
     return setting.label() + " of the bucket " + bucket;
   }
 
-  /** What reports call a token. */
+  /** The name of a token in reports. */
   public static String nameOf(AccessToken token) {
     return "token " + token.name();
   }
@@ -82,7 +82,8 @@ public record RestoreSettings(
     if (mayChange) {
       after = after.with(row);
     }
-    // Even without keys: an operator who changed the rules may have closed these folders.
+    // Changed rules need force even in a cluster without keys, because an operator may have closed
+    // these folders.
     boolean mayChangeRules = mayChange && (isForced || now.rules().version() == 0);
     (mayChangeRules ? restored : needsForce).addAll(ofRules);
     if (mayChangeRules) {
@@ -114,7 +115,7 @@ public record RestoreSettings(
       RegistrySnapshot now, List<String> changed, List<String> leftOut, List<Failure> failed) {
     Map<String, AccessToken> known =
         now.tokens().tokens().stream().collect(Collectors.toMap(AccessToken::id, token -> token));
-    // First, because a new token may have the access key of a deleted one.
+    // Deletions come first, because a new token may have the access key of a deleted one.
     TokenRow row =
         now.tokens().told(tokens.all().stream().filter(AccessToken::wasDeleted).toList());
     boolean mayHaveForgotten = mayHaveForgotten(now, known.keySet());
@@ -235,7 +236,10 @@ public record RestoreSettings(
     }
   }
 
-  /** An id names one rule of a bucket. */
+  /**
+   * Whether the cluster's rule takes the place of a saved one: both expire keys of the same prefix,
+   * or they have the same id in one bucket.
+   */
   private static boolean replaces(PrefixRules.Expiry own, PrefixRules.Expiry saved) {
     String bucket = saved.prefix().substring(0, saved.prefix().indexOf('/') + 1);
     return (own.prefix().equals(saved.prefix()) && own.days() > 0 && saved.days() > 0)

@@ -8,7 +8,7 @@ public record SetReplicas(int copies) implements RegistryCommand<Void> {
 
   @Override
   public Applied<Void> applyTo(RegistrySnapshot now) {
-    // The version stays what it is: the view of any worker with a cluster is newer.
+    // The version is not raised, so that the view of any worker with a cluster is newer.
     return now.cluster().cluster() == null
         ? now.with(now.cluster().withCopies(copies)).answer(null)
         : now.answer(null);

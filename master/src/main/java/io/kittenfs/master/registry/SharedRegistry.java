@@ -11,7 +11,7 @@ public interface SharedRegistry {
   /** Throws unless this master acts, as far as it knows. Does not wait. */
   void requireActing(RegistrySnapshot now);
 
-  /** Throws unless no master has saved a later decision. */
+  /** Throws if another master may have saved a later decision. */
   void requireLatest(RegistrySnapshot now);
 
   /**

@@ -28,12 +28,12 @@ record TokenRow(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, LocalDate> lastUsed) {
   static final TokenRow NONE = new TokenRow(List.of(), Map.of());
 
-  /** The largest number of valid tokens. Limited because every worker gets all of them. */
+  /** The largest number of valid tokens. It is limited because every worker gets all of them. */
   static final int MAX_TOKENS = 1_000;
 
   /**
-   * The largest number including deleted tokens. Only programs that create one for each run reach
-   * it.
+   * The largest number of tokens, including deleted ones. Only programs that create a token for
+   * each run reach it.
    */
   private static final int MAX_ROWS = 10 * MAX_TOKENS;
 
@@ -110,7 +110,10 @@ record TokenRow(
     return of(all);
   }
 
-  /** Adding a token forgets none that was created after this time. Nothing else forgets one. */
+  /**
+   * Adding a token forgets only tokens that were created at or before this time. No other change
+   * forgets a token.
+   */
   private static Instant horizonOf(AccessToken added) {
     return added.createdAt().minus(KEPT);
   }
@@ -135,7 +138,10 @@ record TokenRow(
     return of(all);
   }
 
-  /** As {@link #without}, and a person's tombstone records the time, to refuse older logins. */
+  /**
+   * As {@link #without}, but a person's tombstone also records the time, so that older logins are
+   * refused.
+   */
   TokenRow removing(String id, Instant now) {
     Map<String, AccessToken> all = byId();
     all.computeIfPresent(
@@ -192,8 +198,8 @@ record TokenRow(
   }
 
   /**
-   * Returns the row without the tokens that a later row lacks and may have forgotten. The others
-   * that it lacks are too young for that, so it has never heard of them.
+   * Returns the row without the tokens that a later row lacks and may have forgotten. Younger
+   * tokens stay: the later row cannot have forgotten them, so it never had them.
    */
   TokenRow withoutForgottenBy(TokenRow later) {
     if (tokens.isEmpty() || later.tokens.isEmpty()) {

@@ -39,10 +39,11 @@ final class ViewAdoption {
   }
 
   /**
-   * The newer side says which tokens exist, so no absence brings one back. The older side adds only
-   * its deletions, its later revisions, and tokens that the newer one cannot have forgotten. It has
-   * those if a master has made changes before it learned the newest state. Policies and public
-   * folders need no such rule, because the later {@link io.kittenfs.model.PrefixRules} win whole.
+   * The newer side decides which tokens exist, so a node that was away brings no token back. The
+   * older side adds only its deletions, its later revisions, and tokens that the newer side cannot
+   * have forgotten. The older side has such changes if a master has made changes before it learned
+   * the newest state. Policies and public folders need no such rule, because the later {@link
+   * io.kittenfs.model.PrefixRules} replace the earlier ones completely.
    */
   private static TokenRow tokensAfter(RegistrySnapshot now, ClusterView view, boolean newer) {
     TokenRow ours = now.tokens();

@@ -117,7 +117,10 @@ public final class AdminRoutes {
                 node.answer(exchange, store -> stats(store, store.status(visibleTo(exchange)))));
   }
 
-  /** While the store is closed, they have only that problem. */
+  /**
+   * The figures for {@code GET /metrics}. While the store is closed, they consist of that one
+   * problem.
+   */
   private Object clusterFigures() {
     try {
       boolean isForwarded = node.find(store -> !node.answersItself()).orElse(false);
@@ -227,7 +230,7 @@ public final class AdminRoutes {
    * @param status a short status
    * @param engine the LevelDB engine
    * @param fsync the fsync mode
-   * @param uptimeSeconds since the process started
+   * @param uptimeSeconds the time since the process started
    * @param storeSize bytes that the registry occupies on the disk
    * @param total sums over all workers, as of their last heartbeats
    * @param space what takes the space on all their disks

@@ -102,7 +102,10 @@ public final class GroupRoutes {
         });
   }
 
-  /** The recovery of the group that keeps the registry cannot be saved in it. */
+  /**
+   * The recovery of the group that keeps the registry cannot be saved in that group, so this master
+   * then acts alone. Any other recovery needs an acting master.
+   */
   private static void prepareRecovery(Election election, int keeper, int group) {
     if (group == keeper) {
       election.takeOverAlone();

@@ -21,7 +21,9 @@ import java.util.function.BooleanSupplier;
 public final class LiveFeeds implements Closeable {
   private static final String TYPE = "text/event-stream";
 
-  /** After so many seconds without an event, a comment is sent to detect a client that is gone. */
+  /**
+   * After this many seconds without an event, a comment is sent to detect a client that is gone.
+   */
   private static final int SILENT_SECONDS = 15;
 
   private final int most;

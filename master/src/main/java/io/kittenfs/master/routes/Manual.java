@@ -72,7 +72,10 @@ final class Manual {
         .map(name -> Manual.class.getResource("/io/kittenfs/console/manual/" + name));
   }
 
-  /** Empty for a file that only the sources have. */
+  /**
+   * The target of a link in the console; empty if it points to a file that is only in the
+   * repository.
+   */
   private static Optional<String> target(String page, String link) {
     URI target = URI.create(page).resolve(link);
     return target.isAbsolute()

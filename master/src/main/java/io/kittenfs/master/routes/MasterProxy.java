@@ -61,7 +61,10 @@ public final class MasterProxy implements Closeable {
   private final NodeHttp http;
   private final Bulkhead waiting = Bulkhead.forActingMaster();
 
-  /** They have no time limit, and are aborted when this master's role changes. */
+  /**
+   * The forwarded requests in progress. They have no deadline, and are aborted when this master's
+   * role changes.
+   */
   private final Set<Request> running = Collections.synchronizedSet(new LinkedHashSet<>());
 
   private volatile boolean isClosed;
@@ -71,12 +74,18 @@ public final class MasterProxy implements Closeable {
     this.http = http;
   }
 
-  /** A route whose requests wait for a takeover. */
+  /**
+   * Wraps a route so that a standby forwards its requests. They wait for a takeover that is in
+   * progress.
+   */
   public Route toActing(Route route) {
     return exchange -> answer(exchange, route, true);
   }
 
-  /** A route whose requests do not, because the takeover may need them. */
+  /**
+   * As {@link #toActing}, but requests do not wait for a takeover, because the takeover may need
+   * them.
+   */
   public Route atOnce(Route route) {
     return exchange -> answer(exchange, route, false);
   }
@@ -122,7 +131,7 @@ public final class MasterProxy implements Closeable {
     }
   }
 
-  /** Returns false if the request may be sent again. */
+  /** Forwards a request. Returns false if that failed and the request may be sent again. */
   private boolean tryForward(BufferedExchange exchange, Election election, String target)
       throws IOException {
     Request request = request(exchange, target);
@@ -251,7 +260,7 @@ public final class MasterProxy implements Closeable {
         });
   }
 
-  /** Aborts the requests that are on their way. */
+  /** Aborts the requests that are being forwarded. */
   public void abortAll() {
     List.copyOf(running).forEach(MasterProxy::abort);
   }

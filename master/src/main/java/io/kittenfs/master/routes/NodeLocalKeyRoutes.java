@@ -45,8 +45,8 @@ public final class NodeLocalKeyRoutes {
   record Deleted(List<Integer> deletedFrom) {}
 
   /**
-   * Clients that may use all keys can also give the hash of a key. For others that would get around
-   * their prefixes.
+   * Clients that may use all keys can also give the hash of a key. Other clients cannot, because a
+   * hash would bypass their prefixes.
    */
   private void delete(Exchange exchange, Key key, AccessControl control) throws IOException {
     Conditions.refuse(exchange);

@@ -11,7 +11,10 @@ import io.kittenfs.http.JsonBodies;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
-/** Draws the links that the console shares. A link is a credential, so it travels in the body. */
+/**
+ * Draws QR codes of the links that the console shares. A link is a credential, so it travels in the
+ * body.
+ */
 final class QrCodes {
   /** Phones do not read denser codes from a screen. */
   private static final int MAX_BYTES = 1_000;

@@ -18,10 +18,10 @@ public record RuleConfirmation(MasterNode node, ClusterKeys keys, Scheduler sche
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   /**
-   * Returns once every later write obeys them: a slot takes them along when it moves.
+   * Returns once every later write obeys the rules; a slot takes them along when it moves.
    *
-   * @param needsCount whether they have a new quota, which needs the usage of its bucket
-   * @throws KittenException OUTCOME_UNKNOWN if that takes long; the groups still get them
+   * @param needsCount whether the rules have a new quota, which needs the usage of its bucket
+   * @throws KittenException OUTCOME_UNKNOWN if that takes long; the groups still get the rules
    */
   void await(boolean needsCount) {
     long version = node.view().prefixRules().storeVersion(node.commonFormat() >= Releases.FORMAT);

@@ -83,7 +83,7 @@ public record SettingsRoutes(
             secret.map(it -> it.seal(tokens, random)).orElse(null),
             view.prefixRules().open(),
             view.prefixRules().expiries(),
-            // A backup has the gaps with its history.
+            // The gaps are left out, because a backup stores them with its history.
             Maps.transformValues(
                 view.prefixRules().further(),
                 bucket -> bucket.with(Setting.RESTORED_GAPS, List.of()))));

@@ -94,7 +94,10 @@ public final class WorkerListRoutes {
         });
   }
 
-  /** As {@link LocalWorkers.Master#answer}. A refusal comes again over HTTP, with its reason. */
+  /**
+   * As {@link LocalWorkers.Master#answer}. After a refusal, the worker repeats the heartbeat over
+   * HTTP and gets the reason there.
+   */
   public Optional<HeartbeatReply> answerLocally(Heartbeat heartbeat) {
     try {
       if (heartbeat.heard() == null

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Decides when masters with the same {@code --join} found a cluster: only once all of them know
- * none.
+ * Decides when masters with the same {@code --join} found a cluster: only when all of them answer
+ * and none knows a cluster.
  */
 final class Bootstrap {
   private Bootstrap() {}

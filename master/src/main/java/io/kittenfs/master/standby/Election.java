@@ -55,11 +55,12 @@ public final class Election implements AutoCloseable {
     /** The present facts. */
     ClusterFacts facts();
 
-    /** Its part of a report. Must not wait. */
+    /** The details for this master's report. Must not wait. */
     MasterReport.Details details();
 
     /**
-     * Forgets all heartbeats, because another master has had them, or the registry was replaced.
+     * Forgets all heartbeats, because another master has received the latest ones, or the registry
+     * was replaced.
      */
     void startOver();
 
@@ -128,8 +129,8 @@ public final class Election implements AutoCloseable {
   }
 
   /**
-   * Whether it can tell if the directory of a starting worker is from a backup. That of a worker on
-   * its own host may have been restored together with this registry.
+   * Whether this master can tell if the directory of a starting worker is from a backup. The
+   * directory of a worker on this master's host may have been restored together with the registry.
    */
   public boolean canCheckStartOf(String worker) {
     return hasCompared
@@ -160,7 +161,7 @@ public final class Election implements AutoCloseable {
   }
 
   /**
-   * Acts alone from now on, with the registry as it is here, on the word of an operator.
+   * Acts alone from now on, with the registry as it is here, because an operator has ordered it.
    *
    * @throws KittenException CONFLICT if this master has no registry, or knows that another one acts
    */
@@ -215,7 +216,8 @@ public final class Election implements AutoCloseable {
   }
 
   /**
-   * Copies a registry with later decisions, or else that of the master to which this one forwards.
+   * Copies a registry with later decisions, or else the registry of the master to which this one
+   * forwards.
    */
   private void copyFromPeers() {
     List<MasterPeers.Peer> live = peers.live();
@@ -286,7 +288,8 @@ public final class Election implements AutoCloseable {
     if (!registry.isWritable()) {
       group.lost();
       String reason = "The disk of the master at " + self() + " is full, or has failed.";
-      // It could not accept the starts of workers, so it leaves that to another one.
+      // This master could not save the starts of workers, so it lets another waiting master answer
+      // them.
       return peers.live().stream().anyMatch(peer -> peer.report().role() == Role.Kind.WAITING)
           ? new Role(Role.Kind.DETACHED, null, reason)
           : waiting(reason);
@@ -334,9 +337,9 @@ public final class Election implements AutoCloseable {
   }
 
   /**
-   * Whether a master can call all others but this one, early in a takeover. Standbys call each
-   * other only then, so they need seconds to confirm it. A second takeover would cost more than
-   * that wait.
+   * Whether, early in a takeover, some master can call all others but this one. Standbys call each
+   * other only during a takeover, so they need seconds to confirm that this one is cut off. A
+   * second takeover would cost more than that wait.
    */
   private boolean mayBeCutOff() {
     return scheduler.nanoTime() - lastReachedActing < SETTLING.toNanos()
@@ -355,7 +358,8 @@ public final class Election implements AutoCloseable {
   }
 
   /**
-   * Makes the saved registry name this master, unless it does. Returns whether this master acts.
+   * Makes the saved registry name this master, unless it does already. Returns whether this master
+   * acts.
    *
    * @param before the version of the registry here before the group reported the saved one
    */

@@ -11,7 +11,8 @@ import java.util.Optional;
 /**
  * How a master finds the others.
  *
- * @param advertise the URL at which they reach it; determined automatically when empty
+ * @param advertise the URL at which the others reach this master; determined automatically when
+ *     empty
  * @param seeds the masters of {@code --join}, which may include this one
  */
 public record JoinSettings(Optional<NodeUrl> advertise, List<NodeUrl> seeds) {

@@ -47,7 +47,10 @@ public final class MasterPeers implements AutoCloseable {
   private static final Duration DEADLINE = Duration.ofSeconds(2);
   private static final Duration SILENT_AFTER = Duration.ofSeconds(3);
 
-  /** Ten to thirty minutes, depending on how fast requests fail. */
+  /**
+   * A silent master on a host without workers is forgotten after this many failed requests: ten to
+   * thirty minutes, depending on how fast they fail.
+   */
   private static final int FAILURES_UNTIL_FORGOTTEN = 600;
 
   private final Seeds seeds;
@@ -57,13 +60,13 @@ public final class MasterPeers implements AutoCloseable {
   private final Runnable changed;
   private final Job job;
 
-  /** By the URL at which they are asked. Guarded by this. */
+  /** The other masters, by the URL at which they are asked. Guarded by this. */
   private final NavigableMap<String, Contact> contacts = new TreeMap<>();
 
   /** The hosts on which a worker is or was, as far as this process has seen. Guarded by this. */
   private final Set<String> hostsOfWorkers = new HashSet<>();
 
-  /** A master that answers at this URL, which may be another name for that in its report. */
+  /** A master that answers at this URL. Its report may name it by another URL. */
   public record Peer(String url, MasterReport report) {}
 
   private static final class Contact {
@@ -73,7 +76,7 @@ public final class MasterPeers implements AutoCloseable {
     long failures;
     boolean isBeingAsked;
 
-    /** When it last sent a report by itself; null if it never did. */
+    /** When the master last sent a report without being asked; null if it never did. */
     Long calledAt;
   }
 
@@ -108,7 +111,7 @@ public final class MasterPeers implements AutoCloseable {
     job.wake();
   }
 
-  /** Notes a master that has sent its report. It counts once it also answers. */
+  /** Notes a master that has sent its report. It is treated as live only once it also answers. */
   synchronized void called(MasterReport caller) {
     if (caller.url().equals(seeds.self())) {
       return;
@@ -199,7 +202,7 @@ public final class MasterPeers implements AutoCloseable {
         .toList();
   }
 
-  /** The last answer of a master; empty for null. */
+  /** The last answer of a master; empty if there is none, or if the URL is null. */
   public synchronized Optional<MasterReport> lastReport(String url) {
     return Optional.ofNullable(url).map(contacts::get).map(contact -> contact.report);
   }

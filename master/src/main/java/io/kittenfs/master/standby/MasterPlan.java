@@ -16,8 +16,8 @@ final class MasterPlan {
   private MasterPlan() {}
 
   /**
-   * The masters that the acting one should save; empty while it never had company. A silent master
-   * is forgotten with the last worker on its host, and listed again when it answers.
+   * The masters that the acting one should save; empty as long as no other master has appeared. A
+   * silent master is forgotten with the last worker on its host, and listed again when it answers.
    */
   static Optional<Masters> masters(Seeds seeds, RegistrySnapshot now, MasterPeers peers) {
     List<String> live = peers.live().stream().map(peer -> peer.report().url()).toList();

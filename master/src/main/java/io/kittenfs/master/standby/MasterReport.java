@@ -14,9 +14,9 @@ import java.util.Objects;
  * What masters tell each other about themselves: request and response of {@code POST
  * /local/masters}.
  *
- * @param hasCluster whether it knows a cluster, or has founded one
+ * @param hasCluster whether the master knows a cluster, or has founded one
  * @param decided as {@link RegistrySnapshot#decided}
- * @param version that of its view
+ * @param version the version of its view
  * @param founder as {@link Seeds#founder}
  * @param unreachable the URLs of the masters that do not answer it
  */
@@ -38,11 +38,11 @@ public record MasterReport(
   }
 
   /**
-   * What plays no part in elections.
+   * The part of a report that elections do not use.
    *
    * @param flags the settings that must be the same on all masters, as far as 1.2.0 compares them
-   * @param settings the others of them, by name; none from 1.2.0
-   * @param down the workers that are down, as far as it gets their heartbeats
+   * @param settings the remaining shared settings, by name; none from 1.2.0
+   * @param down the workers that are down, if the master gets their heartbeats
    * @param traffic the requests for keys that it has answered
    * @param endingCertificates its certificates that end soon; none from 1.2.0
    */

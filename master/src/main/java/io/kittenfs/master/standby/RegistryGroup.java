@@ -60,7 +60,7 @@ public final class RegistryGroup implements SharedRegistry {
     leaseEnd = scheduler.nanoTime();
   }
 
-  /** Like {@link #tryLease}, but throws CONFLICT while another master has it. */
+  /** Like {@link #tryLease}, but throws CONFLICT while another master has the lease. */
   Grant lease(RegistrySnapshot now, Group group) {
     Grant grant = tryLease(now, group);
     if (!grant.holder().equals(seeds.self())) {
@@ -70,7 +70,7 @@ public final class RegistryGroup implements SharedRegistry {
   }
 
   /**
-   * Asks all members for the lease at once, so that none that is down delays it.
+   * Asks all members for the lease at once, so that a member that is down causes no delay.
    *
    * @throws KittenException UNAVAILABLE without a leader
    */

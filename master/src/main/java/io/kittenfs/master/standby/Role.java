@@ -5,7 +5,7 @@ import io.kittenfs.text.WireName;
 /**
  * What a master does with requests about the cluster.
  *
- * @param target the URL of the master to which it forwards them; null if it forwards none
+ * @param target the URL of the master to which the requests are forwarded; null if it forwards none
  * @param reason why no master acts, or why this one refuses requests; else null
  */
 public record Role(Kind kind, String target, String reason) {
@@ -13,21 +13,26 @@ public record Role(Kind kind, String target, String reason) {
 
   /** The kinds of roles. */
   public enum Kind implements WireName {
-    /** It has no registry yet, or has not compared it with the others. It refuses requests. */
+    /**
+     * The master has no registry yet, or has not compared it with the others. It refuses requests.
+     */
     STARTING,
-    /** It makes the decisions. */
+    /** The master makes the decisions. */
     ACTING,
-    /** It forwards to the acting master. */
+    /** The master forwards to the acting master. */
     STANDBY,
     /**
-     * It cannot reach the acting master. It forwards to a standby that can, or refuses requests.
+     * The master cannot reach the acting master. It forwards to a standby that can, or refuses
+     * requests.
      */
     DETACHED,
-    /** No master acts. The first of those that wait answers for all, and decides nothing. */
+    /**
+     * No master acts. The waiting master with the lowest URL answers for all, and decides nothing.
+     */
     WAITING
   }
 
-  /** Whether it answers from its own registry, and gets the heartbeats of the workers. */
+  /** Whether the master answers from its own registry, and gets the heartbeats of the workers. */
   public boolean answersItself() {
     return kind == Kind.ACTING || (kind == Kind.WAITING && target == null);
   }

@@ -3,9 +3,9 @@
  *
  * <p>Every machine of {@code kittenfs serve} runs a master. One <b>acts</b>; the others are
  * <b>standbys</b>. They have no consensus of their own: the acting master saves its registry in the
- * first replicated group, by a conditional write, and whoever wrote last acts. So a master needs no
- * Raft, no further port, and no quorum that must be repaired separately. The price: while that
- * group has no majority, nothing is decided, and with one copy nobody takes over.
+ * first replicated group, by a conditional write, and the master that wrote last acts. So a master
+ * needs no Raft, no further port, and no quorum that must be repaired separately. The price: while
+ * that group has no majority, nothing is decided, and with one copy nobody takes over.
  *
  * <p>The registry is one row of the group's store, in no slot. It never moves, and no list shows
  * it.
@@ -14,7 +14,7 @@
  *
  * <p>A <b>decision</b> is a change that workers could not report again: an index, a token, a drain,
  * a new group or member. {@code Decisions} computes its result, saves that if the group still has
- * the version before it, and only then applies it. A refusal, or a request that changes nothing, is
+ * the previous version, and only then applies it. A refusal, or a request that changes nothing, is
  * checked against the saved version, too. A master whose write fails stops acting. So a deposed
  * master decides nothing; it can only repeat orders, which may be late anyway. It may answer reads
  * from its old registry for five seconds.
@@ -46,9 +46,9 @@
  * <p>After three silent seconds a standby asks the group's leader for the <b>lease</b>, reads the
  * registry, and writes it back with its own URL. The lease lasts three seconds, is only in that
  * leader's memory, and only keeps masters from taking turns across a broken link. The acting master
- * goes on until another holder has written the registry. A master that loses the race for it goes
- * on waiting, as long as the winner answers. The new master forgets all heartbeats, so no worker
- * seems long silent.
+ * goes on until another holder has written the registry. A master that loses the race for the lease
+ * goes on waiting, as long as the winner answers. The new master forgets all heartbeats, so no
+ * worker seems long silent.
  *
  * <p><b>A cold start</b> is circular: copies open only after a master has accepted the worker's
  * start, and the registry lies in a copy. So a waiting master accepts starts and passes addresses
