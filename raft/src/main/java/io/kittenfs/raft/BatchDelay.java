@@ -18,8 +18,8 @@ final class BatchDelay {
   /**
    * An entry with commands was committed.
    *
-   * @param unanswered its commands, and all others without a result
-   * @param proposed when it was proposed, by the same clock as now
+   * @param unanswered the number of its commands, and of all others without a result
+   * @param proposed when the entry was proposed, on the same clock as {@code now}
    */
   void committed(int unanswered, long proposed, long now) {
     expected = unanswered;

@@ -25,7 +25,8 @@ final class CommittedEntries implements Consensus.Events {
   private volatile LogPosition heard;
 
   /**
-   * Set before {@link #heard}, because the database may show an entry before it is recorded there.
+   * Set before the database changes, because readers may see an entry before {@link #heard} records
+   * it.
    */
   private volatile long latestTerm;
 
@@ -113,8 +114,8 @@ final class CommittedEntries implements Consensus.Events {
   }
 
   /**
-   * Terms never fall within a log, so no log has both entries if their order differs from that of
-   * their terms.
+   * Terms never fall within a log. So if the order of two entries by index contradicts their order
+   * by term, no log can have both.
    */
   @Override
   public boolean isContradictedBy(long leaderTerm, LogPosition entry) {

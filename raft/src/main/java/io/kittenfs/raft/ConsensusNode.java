@@ -20,7 +20,7 @@ public interface ConsensusNode extends Closeable {
    * This node's part in a group of which it is, or will be, a member; not started.
    *
    * @param group the last members that this node knows, which are valid until the log has others.
-   *     If this node is not among them, it has no vote until the group has agreed on it
+   *     If this node is not among them, it has no vote until the group has agreed to add it
    * @param create whether the group or this member is new, so that its log may be missing. An
    *     existing log is continued. All members of a new group must begin with the same members
    * @param led called whenever this node begins to lead the group; returns soon
@@ -45,7 +45,7 @@ public interface ConsensusNode extends Closeable {
   /** The directory with the log of a group and this node's vote in it. */
   Path directoryOf(UUID group);
 
-  /** Adds peers that logs are about to name. */
+  /** Makes peers known to this node before a log names them. */
   void introduce(Collection<PeerId> peers);
 
   /**

@@ -44,7 +44,10 @@ public final class DivergenceMark {
     return endTerm != NONE;
   }
 
-  /** Marks a copy that follows its leader, but has applied other commands before. */
+  /**
+   * Marks a copy that follows its leader, but has applied other commands than the leader did; no
+   * later entry ends this mark.
+   */
   public void setForGood() {
     setUntil(NEVER);
   }
@@ -66,7 +69,10 @@ public final class DivergenceMark {
     }
   }
 
-  /** Follows each entry that the copy applies. */
+  /**
+   * Called for each entry that the copy applies. Removes the mark once the entry's term shows that
+   * the copy and its group agree again.
+   */
   void applied(long term) {
     if (isSet() && term >= endTerm) {
       try {

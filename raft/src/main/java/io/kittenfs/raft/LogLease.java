@@ -3,9 +3,10 @@ package io.kittenfs.raft;
 /**
  * The time until which a leader may answer reads without asking the other members. An entry that is
  * committed was accepted by a majority after it was proposed. A later leader has a vote from that
- * majority, given after that, and serves no requests before it has waited for longer than a lease.
- * So nothing newer is acknowledged elsewhere until one lease after the proposal. This requires
- * clocks that never stop, and of which none runs a third faster than another.
+ * majority, given after it accepted the entry, and serves no requests before it has waited for
+ * longer than a lease. So nothing newer is acknowledged elsewhere until one lease after the
+ * proposal. This requires clocks that never stop, and none of which runs a third faster than
+ * another.
  *
  * <p>Times are nanoseconds of one clock that begins above zero. Changed by one thread at a time;
  * read by many.

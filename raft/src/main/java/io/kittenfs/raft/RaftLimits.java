@@ -39,10 +39,10 @@ final class RaftLimits {
    */
   static final long LEASE_NANOS = Duration.ofMillis(100).toNanos();
 
-  /** What a new leader waits: a third more, since one clock may run faster than another. */
+  /** How long a new leader waits: a third more than a lease, since clocks may differ in speed. */
   static final long LEADER_WAIT_NANOS = LEASE_NANOS * 4 / 3;
 
-  /** After which time a lease may be renewed again for reads alone. */
+  /** The least time between two entries that only renew the lease for reads. */
   static final long RENEWAL_NANOS = Duration.ofMillis(50).toNanos();
 
   /** The pause before a new leader's first steps are tried again after a failure. */

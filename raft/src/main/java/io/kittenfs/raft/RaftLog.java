@@ -158,7 +158,7 @@ public final class RaftLog implements CommandLog {
   /**
    * Reads again if this node lost its leadership meanwhile. A reader that is suspended between the
    * permission and its read could see a value that the next leader commits before that leader
-   * itself shows it, and the next read there would go back in time.
+   * itself shows it, and a later read at that leader would go back in time.
    */
   @Override
   public <T> T read(Supplier<T> reading) {
@@ -223,7 +223,7 @@ public final class RaftLog implements CommandLog {
   }
 
   /**
-   * A leader that was replaced learns that late. So if a later term is known, this node is not
+   * A leader that was replaced learns of it late. So if a later term is known, this node is not
    * shown as the leader.
    */
   @Override
@@ -265,7 +265,7 @@ public final class RaftLog implements CommandLog {
     entries.makeDurable();
   }
 
-  /** The listener runs on its own thread, after this returned. */
+  /** The listener runs on its own thread, after this method has returned. */
   @Override
   public void onLeadership(Leadership listener) {
     leadership.listen(listener);

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 class WaitingCaller<R> {
   final CompletableFuture<R> future = new CompletableFuture<>();
 
-  /** When it has waited too long, by the clock of the log. */
+  /** When the caller has waited too long, by the clock of the log. */
   final long deadline;
 
   WaitingCaller(long deadline) {

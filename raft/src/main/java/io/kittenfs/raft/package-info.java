@@ -1,5 +1,5 @@
 /**
- * The log of a replicated group: commands in batches on which a majority of its members agrees, and
+ * The log of a replicated group: commands in batches on which a majority of the members agrees, and
  * the lease that lets its leader answer reads. {@code RaftLimits} has the times and sizes. Reaches
  * agreement only through the port {@link io.kittenfs.raft.Consensus}.
  *

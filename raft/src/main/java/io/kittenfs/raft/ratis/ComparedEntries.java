@@ -8,8 +8,8 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.protocol.TermIndex;
 
 /**
- * Shows a copy which entries its leader has. Ratis refuses entries that contradict committed ones,
- * but reports nothing.
+ * Passes the positions of a leader's entries to this member's copy, so that it notices if it has
+ * diverged. Ratis refuses entries that contradict committed ones, but reports nothing.
  */
 final class ComparedEntries implements RequestFilter {
   private final Function<UUID, Optional<RatisGroup>> groups;

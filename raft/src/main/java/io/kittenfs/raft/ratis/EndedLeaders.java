@@ -25,7 +25,8 @@ final class EndedLeaders extends ServerTransportFilter implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(EndedLeaders.class);
 
   /**
-   * The connections of a process may close before its port. Elections begin anyway after this time.
+   * How often the leaders' ports are probed after a connection has closed, because a process may
+   * close its connections before its port. After these polls, the usual election begins anyway.
    */
   private static final int MAX_POLLS = 20;
 
@@ -49,7 +50,10 @@ final class EndedLeaders extends ServerTransportFilter implements Closeable {
     polls.start(Job.UNTIL_WOKEN);
   }
 
-  /** A connection from another member has ended. That of a probe has no attributes. */
+  /**
+   * A connection from another member has ended. The connection of a probe has no attributes, and is
+   * ignored.
+   */
   @Override
   public void transportTerminated(Attributes attributes) {
     if (attributes != null && looksLeft.getAndSet(MAX_POLLS) == 0) {

@@ -129,8 +129,8 @@ final class GroupElection {
   }
 
   /**
-   * Only a question: members that have not heard from a leader restart their wait. Empty without a
-   * response.
+   * Asks for a pre-vote, which changes no term or vote, though members that have not heard from a
+   * leader restart their wait. Empty without a response.
    */
   private Optional<RequestVoteReplyProto> preVote(TermIndex last, long term, RaftPeerId other) {
     try {

@@ -41,7 +41,10 @@ final class GroupServer {
   /** How long a leader accepts no entries while its successor catches up and is elected. */
   private static final long TRANSFER_MILLIS = 1000;
 
-  /** When a transfer is ended by an election. Longer than a successful one takes. */
+  /**
+   * After this time, an election ends a transfer that is still pending. Longer than a successful
+   * transfer takes.
+   */
   private static final Duration MAX_TRANSFER = Duration.ofSeconds(3);
 
   private static final Logger LOG = LoggerFactory.getLogger(GroupServer.class);
@@ -53,11 +56,15 @@ final class GroupServer {
   private final Scheduler scheduler;
 
   /**
-   * The members after the first change that this member requested and that is in progress; or null.
+   * The members that the change in progress will lead to, if this member requested it; else null.
+   * Later requests do not replace them.
    */
   private final AtomicReference<Set<RaftPeer>> coming = new AtomicReference<>();
 
-  /** One transfer at a time, so that the next one is not taken for one that does not end. */
+  /**
+   * Allows one transfer at a time, so that the next transfer is not mistaken for one that does not
+   * end.
+   */
   private final AtomicBoolean transferring = new AtomicBoolean();
 
   /**
@@ -104,7 +111,7 @@ final class GroupServer {
           GroupManagementRequest.newRemove(
               client, server.getId(), callIds.getAsLong(), group, false, false));
     } catch (IOException e) {
-      // Another thread may have been first.
+      // Another thread may have removed the group already.
       if (division().isPresent()) {
         throw e;
       }
@@ -209,8 +216,9 @@ final class GroupServer {
   }
 
   /**
-   * Ratis tells this only as its reason to refuse a request. This request changes nothing, because
-   * it applies only to a group without members.
+   * Whether a transfer of the leadership is pending. Ratis reports that only as its reason to
+   * refuse a request. The request made here changes nothing, because it applies only to a group
+   * without members.
    */
   private boolean isTransferPending() {
     return scheduler.join(

@@ -104,7 +104,10 @@ final class GroupStateMachine extends BaseStateMachine {
     }
   }
 
-  /** Precedes the closing of the log, also when Ratis closes it by itself, as after an unmount. */
+  /**
+   * Ratis calls this before it closes the log, also when Ratis closes it by itself, as after an
+   * unmount.
+   */
   @Override
   public void close() {
     LogCache.stopCleaning(division.getRaftLog());
@@ -130,7 +133,8 @@ final class GroupStateMachine extends BaseStateMachine {
 
   @Override
   public SnapshotInfo getLatestSnapshot() {
-    // Not the position of a copy that was just put in place: the log does not begin after it yet.
+    // The delivered position, not the database's: if a copy was just put in place, the log does not
+    // begin after that copy yet.
     LogPosition position = delivered;
     return position.equals(LogPosition.NONE) ? null : new Snapshot(Positions.termIndex(position));
   }
@@ -237,7 +241,7 @@ final class GroupStateMachine extends BaseStateMachine {
     }
   }
 
-  /** Delivers nothing more, for this reason; returns whether it is the first one. */
+  /** Delivers nothing more, for this reason; returns whether this is the first failure. */
   private boolean fail(String why) {
     stop();
     synchronized (this) {

@@ -6,17 +6,17 @@ import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
 import org.apache.ratis.util.AwaitToRun;
 
 /**
- * The entries that Ratis keeps in memory. A thread of their own removes them when they are too
- * many; it needs the lock of the log. A log that closes waits for that thread while it holds the
- * lock, so both could wait forever.
+ * The entries that Ratis keeps in memory. A separate thread removes them when there are too many;
+ * it needs the lock of the log. A log that closes waits for that thread while it holds the lock, so
+ * both could wait forever.
  */
 final class LogCache {
   private LogCache() {}
 
-  /** Ends that thread; call before the log is closed. */
+  /** Ends the thread that removes entries from the cache. Call this before the log is closed. */
   static void stopCleaning(RaftLog log) {
     try {
-      // Ratis 3.3.0 has no public way to end it.
+      // Ratis 3.3.0 has no public way to end the thread.
       Field thread = SegmentedRaftLog.class.getDeclaredField("cacheEviction");
       thread.setAccessible(true);
       ((AwaitToRun) thread.get(log)).close();

@@ -88,8 +88,8 @@ final class LogCompaction {
   }
 
   /**
-   * Keeps one more entry, because a request of a leader begins with the position before its
-   * entries.
+   * The Ratis index up to which entries may be removed. One more entry than needed is kept, because
+   * a request of a leader begins with the position before its entries.
    */
   private long removable(List<SegmentFiles.Segment> segments, long applied) {
     long needed = applied;

@@ -12,8 +12,8 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 
 /**
- * The members that the log of a group names last, with the term of that entry. Ratis tells the term
- * only while the log is open and has the entry, so it is remembered here. Safe for use by many
+ * The members that the log of a group names last, with the term of that entry. Ratis reports the
+ * term only while the log is open and has the entry, so it is remembered here. Safe for use by many
  * threads.
  */
 final class LoggedMembers {
@@ -27,7 +27,7 @@ final class LoggedMembers {
     this.ledTerm = ledTerm;
   }
 
-  /** These members, as this part of the group has them. */
+  /** Converts the members that Ratis reports, and adds the term of their entry. */
   Configuration of(RaftConfiguration members, RaftServer.Division division) {
     long index = Positions.ours(members.getLogEntryIndex());
     long term = term(members, division);

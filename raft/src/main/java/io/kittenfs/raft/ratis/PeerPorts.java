@@ -8,7 +8,10 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Tries the Raft ports of peers, apart from the connections of gRPC and their pauses. */
+/**
+ * Probes the Raft ports of peers with plain sockets, so that gRPC's pauses between attempts do not
+ * apply.
+ */
 record PeerPorts(PeerAddresses addresses) {
   /** The result of one attempt. */
   enum Result {

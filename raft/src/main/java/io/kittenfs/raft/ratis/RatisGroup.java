@@ -159,8 +159,8 @@ final class RatisGroup implements Consensus {
         new GroupStateMachine(
             events, compaction, told::poll, () -> told.execute(this::leaveAfterFailure));
     node.open(group, machine, server);
-    // Ratis closes the log of a member as soon as it hears from the others that it is none any
-    // more.
+    // Remembers the members now, because Ratis closes the log as soon as the others report that
+    // this node is no longer a member.
     server.division().ifPresent(part -> members.of(part.getRaftConf(), part));
     compactions.every(node.compactionInterval(), machine::compactLog);
   }
@@ -239,7 +239,8 @@ final class RatisGroup implements Consensus {
     RaftConfiguration conf = division.getRaftConf();
     long term = info.getCurrentTerm();
     RaftPeerId leader = info.getLeaderId();
-    // Otherwise the leader may belong to a later or an earlier term.
+    // The term is read again, because otherwise the leader may belong to a later or an earlier
+    // term.
     boolean isOfThisTerm = leader != null && info.getCurrentTerm() == term;
     return new State(
         term,
@@ -258,7 +259,8 @@ final class RatisGroup implements Consensus {
     return members.getPreviousPeers().isEmpty()
         && index <= division.getRaftLog().getLastCommittedIndex()
         && machine.hasApplied(Positions.ours(index))
-        // Otherwise the entry was truncated meanwhile, and a different one is committed.
+        // If the members differ by now, the entry was truncated meanwhile, and a different one is
+        // committed.
         && members.equals(division.getRaftConf());
   }
 
@@ -335,7 +337,7 @@ final class RatisGroup implements Consensus {
     Optional<RaftServer.Division> division = division();
     division.ifPresent(part -> members.of(part.getRaftConf(), part));
     server.close();
-    // Only after the close, nothing more is added to the log.
+    // Reads the members again, because entries may be added to the log until it is closed.
     division.ifPresent(part -> lastConfiguration = members.of(part.getRaftConf(), part));
   }
 
@@ -354,7 +356,7 @@ final class RatisGroup implements Consensus {
       closeServer();
       isClean = !machine.logFailed();
     } finally {
-      // Their thread may be closing the group at this moment.
+      // Waits for the thread of the notices, which may be closing the group at this moment.
       notices.close();
       node.leave(group.uuid());
       if (isClean) {

@@ -72,7 +72,7 @@ public final class RatisNode implements ConsensusNode {
     this.settings = settings;
 
     this.scheduler = scheduler;
-    // It warns of each connection to a member that was removed.
+    // gRPC warns of each connection to a member that was removed.
     grpcLog.setLevel(Level.SEVERE);
     Directories.create(settings.directory());
     requireFree(settings.host(), settings.port());
@@ -118,7 +118,7 @@ public final class RatisNode implements ConsensusNode {
     NameResolverRegistry.getDefaultRegistry().register(ownNames);
   }
 
-  /** Ratis would end the process if another one uses the port. */
+  /** Checks the port first, because Ratis would end this process if another one uses it. */
   private static void requireFree(String host, int port) throws IOException {
     try (ServerSocket socket = new ServerSocket()) {
       // Like the server: connections of the previous process may still be closing.
@@ -133,7 +133,7 @@ public final class RatisNode implements ConsensusNode {
         .setKeyManager(tls.keys())
         .setTrustManager(tls.trusted())
         .setMutualTls(true)
-        // The native library would have to be unpacked.
+        // Uses the JDK's TLS, because the native library would have to be unpacked.
         .setSslProvider(SslProvider.JDK)
         .setProtocols("TLSv1.3", "TLSv1.2")
         .build();
@@ -260,7 +260,10 @@ public final class RatisNode implements ConsensusNode {
     return peers.stream().map(peer -> GroupServer.peer(peer, names.nameOf(peer))).toList();
   }
 
-  /** Ratis keeps the first name that it learns for a peer, so this must come first. */
+  /**
+   * Ratis keeps the first name that it learns for a peer, so this must be called before a log names
+   * the peer.
+   */
   @Override
   public void introduce(Collection<PeerId> peers) {
     server

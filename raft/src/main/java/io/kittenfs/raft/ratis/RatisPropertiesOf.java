@@ -69,7 +69,7 @@ final class RatisPropertiesOf {
     RaftServerConfigKeys.setStagingTimeout(properties, time(Duration.ofSeconds(60)));
     // In entries. A member that lags by this much still has the entry about the current members.
     RaftServerConfigKeys.setStagingCatchupGap(properties, 1000);
-    // An entry is never proposed twice.
+    // The cache of retries can be short, because an entry is never proposed twice.
     RetryCache.setExpiryTime(properties, time(Duration.ofSeconds(1)));
   }
 
@@ -77,7 +77,7 @@ final class RatisPropertiesOf {
     Log.setUseMemory(properties, false);
     Log.setUnsafeFlushEnabled(properties, false);
     Log.setAsyncFlushEnabled(properties, false);
-    // Else an entry of its own for each advance of the commit index.
+    // Otherwise Ratis writes a separate entry for each advance of the commit index.
     Log.setLogMetadataEnabled(properties, false);
     Log.setCorruptionPolicy(properties, Log.CorruptionPolicy.EXCEPTION);
     // Otherwise a follower may acknowledge an entry that it has not even begun to write.

@@ -44,7 +44,7 @@ final class SegmentFiles {
     }
   }
 
-  /** Whether Ratis has created a log here; it writes this file last. */
+  /** Whether Ratis has created a log here; it writes the metadata file last. */
   boolean isThere() {
     return Files.exists(metadata());
   }

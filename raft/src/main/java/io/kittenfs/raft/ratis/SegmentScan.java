@@ -102,7 +102,7 @@ final class SegmentScan {
   /**
    * Whether the first damaged entry was not written completely: after its existing part there are
    * only zeros, or nothing, up to the end of the file. Neither a damaged length nor a checksum that
-   * ends with a zero may pass for that.
+   * ends with a zero may be mistaken for an incomplete write.
    */
   boolean endsInAnEntry() {
     return endOfData() < endOfDamagedEntry()
@@ -111,7 +111,7 @@ final class SegmentScan {
   }
 
   /**
-   * Whether the damaged entry ends with its last field, if the length of that was written.
+   * Whether the damaged entry ends with its last field, if that field's length was written.
    *
    * @param writtenEnd the byte up to which the entry reached the disk
    */
