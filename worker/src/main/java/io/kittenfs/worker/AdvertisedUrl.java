@@ -7,9 +7,9 @@ import java.io.IOException;
 import java.net.InetAddress;
 
 /**
- * The URL under which other nodes reach a worker: that of {@code --advertise}, else the address on
- * which it listens, or that of its machine if it listens on all. The machine's address may change
- * while the worker runs. Safe for use by many threads.
+ * The URL under which other nodes reach a worker: the value of {@code --advertise}, else the
+ * address on which it listens, or its machine's address if it listens on all interfaces. The
+ * machine's address may change while the worker runs. Safe for use by many threads.
  */
 final class AdvertisedUrl {
   private final WorkerSettings settings;
@@ -17,7 +17,7 @@ final class AdvertisedUrl {
   private volatile NodeUrl last;
 
   /**
-   * @param port on which the worker listens
+   * @param port the port on which the worker listens
    * @throws IOException when the address to listen on cannot be resolved
    */
   AdvertisedUrl(WorkerSettings settings, int port) throws IOException {

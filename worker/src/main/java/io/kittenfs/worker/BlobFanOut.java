@@ -19,18 +19,21 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Sends one file to all other members of a group at once. If that is too much for the line, only
- * those that make a majority with this one get it; the others then fetch it from them. It has no
- * deadline: each transfer ends by silence. Used by one thread at a time; the transfers run on
- * others.
+ * Sends one file to all other members of a group at once. If the network is too slow for that, only
+ * the members that make a majority with this one get the file; the others fetch it from them later.
+ * There is no deadline: a transfer fails when it has been idle for too long. Used by one thread at
+ * a time; the transfers run on others.
  */
 final class BlobFanOut implements BlobPeers.Replication {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
-  /** The file grows at most this far beyond what has left for a majority. */
+  /** The file grows at most this far beyond what was sent to a majority. */
   private static final long MAX_LEAD = 1 << 20;
 
-  /** The line is too slow if the file has waited for it a second longer than at this rate. */
+  /**
+   * The network is too slow if the file has waited for it a second longer than it would at this
+   * rate.
+   */
   private static final double SLOW_BYTES_PER_SECOND = 20e6;
 
   private final OutgoingBlob blob;
@@ -78,7 +81,10 @@ final class BlobFanOut implements BlobPeers.Replication {
     changed.raise();
   }
 
-  /** A transfer that has begun anew is far behind, and must not stop the client. */
+  /**
+   * Waits while the file is too far ahead of the transfers. It does not wait for a transfer that
+   * has started over and is far behind, which would stop the client.
+   */
   @Override
   public void keepPace() {
     while (true) {
@@ -116,12 +122,18 @@ final class BlobFanOut implements BlobPeers.Replication {
     }
   }
 
-  /** Otherwise its member fetches the file from the beginning. */
+  /**
+   * Whether a transfer should go on after a majority has the file. If not, its member fetches the
+   * file later, from the beginning.
+   */
   private boolean isWorthFinishing(BlobTransfer transfer) {
     return transfer.unsent() <= Math.max(MAX_LEAD, blob.written() / 2) && places.areSpare();
   }
 
-  /** The members may have changed, and a majority of the present ones must have the file. */
+  /**
+   * Whether a majority of the current members, which may have changed, has the file. Throws if that
+   * is no longer possible.
+   */
   private boolean checkMajority() {
     learnMembers();
     if (count(State.STORED) >= copies.needed()) {
@@ -149,7 +161,8 @@ final class BlobFanOut implements BlobPeers.Replication {
   /**
    * Starts and defers transfers.
    *
-   * @return how many bytes have yet to leave for a majority; 0 while none is in sight
+   * @return how many bytes must still be sent to a majority; 0 while too few transfers make
+   *     progress
    */
   private long steer() {
     List<Rank> sound =

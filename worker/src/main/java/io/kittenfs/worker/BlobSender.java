@@ -29,7 +29,7 @@ record BlobSender(NodeHttp http, int group, OutgoingBlob blob) {
 
     CancellableCalls calls();
 
-    /** Called with the number of further bytes that have left; 0 if the member reports progress. */
+    /** Called with the number of further bytes that were sent; 0 if the member reports progress. */
     void progressed(int bytes);
   }
 
@@ -50,12 +50,12 @@ record BlobSender(NodeHttp http, int group, OutgoingBlob blob) {
   void sendWhole(Attempt attempt) {
     Request request =
         http.request(attempt.member(), "PUT", withContent(target("")))
-            // A refusal could be lost during the upload.
+            // Asks first, because a refusal could be lost during the upload.
             .headers(fields -> fields.put(HttpHeader.EXPECT, "100-continue"));
     send(attempt, request, content().size(), out -> write(attempt, out));
   }
 
-  /** Tells a member where it has the bytes. */
+  /** Tells a member where on its own machine it can find the bytes, instead of sending them. */
   void sendSource(Attempt attempt) {
     ValueSource source = blob.source().orElseThrow();
     String kind =

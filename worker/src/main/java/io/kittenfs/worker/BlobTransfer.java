@@ -25,14 +25,14 @@ final class BlobTransfer {
   /** The pause while the member receives the file by another request. */
   private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
 
-  /** With fewer bytes left, a transfer waits for the client rather than for the line. */
+  /** With fewer bytes left, a transfer waits for the client rather than for the network. */
   private static final long FEW_BYTES = 256 << 10;
 
   enum State {
     /** The next attempt begins as soon as it can. */
     WAITING,
     RUNNING,
-    /** It leaves the line to others, unless they fail. */
+    /** The transfer is suspended, to leave the network to the others unless they fail. */
     DEFERRED,
     /** The member has the file durably. */
     STORED,
@@ -59,7 +59,7 @@ final class BlobTransfer {
   private Way way;
   private long notBefore;
 
-  /** Null unless it is running. */
+  /** The running attempt; null if there is none. */
   private Attempt running;
 
   BlobTransfer(NodeAddress member, BlobSender sender, SenderPlaces places, Runnable onChange) {
@@ -95,7 +95,10 @@ final class BlobTransfer {
       return calls;
     }
 
-    /** After the last byte, reports do not count: the member's disk may hang. */
+    /**
+     * After the last byte, the member's progress reports are ignored, because the member's disk may
+     * hang.
+     */
     @Override
     public void progressed(int bytes) {
       synchronized (BlobTransfer.this) {
@@ -168,7 +171,7 @@ final class BlobTransfer {
     }
   }
 
-  /** How many of the bytes so far have yet to leave for the member. */
+  /** How many of the bytes written so far must still be sent to the member. */
   synchronized long unsent() {
     if (state == State.STORED || way == Way.SOURCE) {
       return 0;
@@ -176,7 +179,7 @@ final class BlobTransfer {
     return Math.max(0, blob.written() - (running == null ? 0 : running.sent));
   }
 
-  /** Whether the member has the file, or is on its way to it. */
+  /** Whether the member has the file, or its transfer makes progress. */
   synchronized boolean isSound() {
     boolean isGrowing = blob.content().isEmpty();
     return switch (state) {

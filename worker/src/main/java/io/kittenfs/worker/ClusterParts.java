@@ -113,10 +113,12 @@ final class ClusterParts implements Closeable {
   /** The requests for keys that this worker has answered; null before it has routes. */
   private volatile Supplier<Traffic> traffic = () -> null;
 
-  /** What the last reply said about them; only the heartbeats use this. */
+  /**
+   * The settings for the stores as of the last heartbeat reply; only the heartbeats use this field.
+   */
   private List<Object> settingsOfStores = List.of();
 
-  /** As of the last heartbeat. */
+  /** Whether the disk lacked room at the last heartbeat. */
   private volatile boolean isFull;
 
   /** When the master last heard from each worker that is down, by index. */
@@ -126,7 +128,7 @@ final class ClusterParts implements Closeable {
    * @param nodes provides the connections to other nodes
    * @param tls for connections between members of replicated groups, if it is turned on
    * @param tellMaster called to send a heartbeat soon
-   * @param machine its network, disk and clock
+   * @param machine this worker's network, disk and clock
    */
   ClusterParts(
       WorkerIdentity identity,
@@ -270,7 +272,10 @@ final class ClusterParts implements Closeable {
     return replicas.find(group).filter(Replica::leads).isPresent();
   }
 
-  /** Whether its copy takes part in a group, and the master would leave the leadership here. */
+  /**
+   * Whether this worker's copy takes part in a group, and the master would leave the leadership
+   * here.
+   */
   private boolean mayLead(Group group, WorkerClock own) {
     boolean leads = leads(group.id());
     return replicas.find(group.id()).filter(Replica::isOpen).isPresent()
@@ -308,7 +313,7 @@ final class ClusterParts implements Closeable {
     return identity.view();
   }
 
-  /** Whether it has copies of replicated groups, and no master has let it open them. */
+  /** Whether this worker has copies of replicated groups, and no master has let it open them. */
   boolean waitsForMaster() {
     return !startsWithoutMaster && identity.waitsToVote();
   }
@@ -322,27 +327,27 @@ final class ClusterParts implements Closeable {
         .toList();
   }
 
-  /** Its way to the keys of other workers. */
+  /** The client with which this worker reaches the keys of other workers. */
   ClusterClient client() {
     return client;
   }
 
-  /** The check whether it can serve keys. */
+  /** The check whether this worker can serve keys. */
   ServingCheck serving() {
     return client.serving();
   }
 
-  /** Chooses its master; empty without one. */
+  /** Chooses the master that this worker calls; empty if it has none. */
   Optional<MasterChoice> masters() {
     return masters;
   }
 
-  /** Opens and closes its stores of cluster keys. */
+  /** Opens and closes this worker's stores of cluster keys. */
   ReplicaManager manager() {
     return manager;
   }
 
-  /** Their keys, for the nodes in this process. */
+  /** This worker's cluster keys, for the nodes in this process. */
   LocalWorker keys() {
     return keys;
   }

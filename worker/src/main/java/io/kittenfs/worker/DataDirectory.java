@@ -16,7 +16,10 @@ public sealed interface DataDirectory permits DataDirectory.OneDirectory, Direct
    */
   DirectoryLock lock() throws IOException;
 
-  /** The directories that it chooses from, once one is locked; also those that no worker uses. */
+  /**
+   * All directories to choose from, including those that no worker uses. Call this after one is
+   * locked.
+   */
   List<Path> all() throws IOException;
 
   /** A directory that belongs to one worker. */

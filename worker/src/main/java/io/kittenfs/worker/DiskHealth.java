@@ -21,10 +21,10 @@ import java.util.function.LongSupplier;
  * Finds out whether the disk of a worker takes writes, and why not. One thread checks; any may ask.
  */
 public final class DiskHealth implements SpaceGuard.Health {
-  /** With less room, the databases fail. */
+  /** With less free room than this, the databases fail. */
   public static final int MIN_BYTES = 256 << 10;
 
-  /** Enough to open them. */
+  /** Enough room to open the databases. */
   public static final int OPENING_BYTES = 16 << 20;
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -39,10 +39,10 @@ public final class DiskHealth implements SpaceGuard.Health {
   /** Whether the {@link SpareInodes} were given up, and must be taken again. */
   private volatile boolean lacksSpares;
 
-  /** Whether the last attempt to take them has found too few inodes. */
+  /** Whether the last attempt to take the spare inodes found too few inodes. */
   private volatile boolean lacksInodes;
 
-  /** When the check began that runs now. */
+  /** When the running check began; empty if none is running. */
   private volatile OptionalLong checkingSince = OptionalLong.empty();
 
   /** The part of a {@link DiskFault} that a check finds. */
@@ -121,11 +121,12 @@ public final class DiskHealth implements SpaceGuard.Health {
   }
 
   /**
-   * Why the databases in a directory could not write so many bytes. Spare inodes give way to them.
+   * Why the databases in a directory could not write this many bytes; empty if they can. The spare
+   * inodes are released for them if that may help.
    */
   public Optional<Finding> tryWrite(Path data, int bytes) {
     Optional<Finding> fault = attempt(data, bytes);
-    // In another language than English, a lack of inodes looks like any other failure.
+    // If the system's messages are not in English, a lack of inodes looks like any other failure.
     if (fault
         .filter(it -> it.cause() == Cause.NO_INODES || it.cause() == Cause.FAILED)
         .isPresent()) {
@@ -143,7 +144,7 @@ public final class DiskHealth implements SpaceGuard.Health {
       fileSystems.tryWrite(data, bytes);
       return Optional.empty();
     } catch (IOException e) {
-      // That is a fault of the process.
+      // Too many open files is a fault of the process, not of the disk.
       return e.toString().contains("Too many open files") ? found : Optional.of(explain(e));
     }
   }
@@ -195,7 +196,7 @@ public final class DiskHealth implements SpaceGuard.Health {
     checkSoon.run();
   }
 
-  /** Lets the next poll write. */
+  /** Makes the next poll try a write. */
   void suspect() {
     isSuspect.set(true);
   }

@@ -5,12 +5,15 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * The groups in which no majority has room, as the master last said. Their leaders refuse writes.
- * Otherwise a leader with room would fill the other members until they close their copies, and then
- * no key could be deleted. Thread-safe.
+ * The groups in which no majority has room, as the master last reported. Their leaders refuse
+ * writes. Otherwise a leader with room would fill the other members until they close their copies,
+ * and then no key could be deleted. Thread-safe.
  */
 final class FullGroups {
-  /** Without a master, nobody would report that there is room again. */
+  /**
+   * A report expires after this time, because without a master nobody would report that there is
+   * room again.
+   */
   private static final Duration VALID = Duration.ofSeconds(10);
 
   private final LongSupplier nanoTime;

@@ -34,9 +34,9 @@ import java.util.stream.Stream;
 
 /**
  * The routes by which the other members of a replicated group read this worker's copy: files of
- * large values, all rows, the number of commands and the state. They are a 404 without a copy of
- * the group. Only a join calls another node, for a file, and that route calls none: so nodes cannot
- * wait for each other in a circle. Safe for many threads.
+ * large values, all rows, the number of commands and the state. They answer 404 if this worker has
+ * no copy of the group. Only joining parts calls another node, to fetch a file, and the route that
+ * sends a file calls none. So nodes cannot wait for each other in a circle. Safe for many threads.
  */
 final class GroupBlobRoutes {
   private static final int SHA256_DIGITS = 64;
@@ -87,8 +87,8 @@ final class GroupBlobRoutes {
   }
 
   /**
-   * The same for a file that the leader is still writing. Its digest follows its bytes, and is a
-   * CRC with {@code ?crc}. {@code ?size=} is 0 if it is unknown.
+   * As {@link #receive}, for a file that the leader is still writing. Its digest follows its bytes,
+   * and is a CRC with {@code ?crc}. {@code ?size=} is 0 if it is unknown.
    */
   private void receiveGrowing(Exchange exchange) throws IOException {
     StoreAccess copy = copy(exchange);
@@ -104,7 +104,10 @@ final class GroupBlobRoutes {
     exchange.status(204);
   }
 
-  /** It may take hours, for which the copy must not be kept from closing. */
+  /**
+   * The body of a request, which fails once the copy is closing. A transfer may take hours, and
+   * must not keep the copy from closing.
+   */
   private static InputStream body(Exchange exchange, StoreAccess copy) throws IOException {
     return new FilterInputStream(exchange.body()) {
       @Override
@@ -225,7 +228,7 @@ final class GroupBlobRoutes {
     exchange.status(204);
   }
 
-  /** Gives up deleted values for a member that needs their space. */
+  /** Erases the values that are kept for undo, for a member that needs their space. */
   private void purgeUndoValues(Exchange exchange) throws IOException {
     StoreAccess copy = copy(exchange);
     long upTo = exchange.query().requiredNumber("up_to", 0);

@@ -67,7 +67,9 @@ final class GroupRegistryRoutes {
             });
   }
 
-  /** Returns the holder. */
+  /**
+   * Grants the lease to this master if it is free, expired or already its own. Returns the holder.
+   */
   private synchronized String grant(String master) {
     long now = nanoTime.getAsLong();
     if (holder == null || holder.equals(master) || now - renewedAt >= LEASE.toNanos()) {
@@ -77,7 +79,10 @@ final class GroupRegistryRoutes {
     return holder;
   }
 
-  /** A recovered group has another uuid, and may have lost the latest registry. */
+  /**
+   * The copy that a request names. Its uuid must match, because a recovered group has another uuid,
+   * and may have lost the latest registry.
+   */
   private Replica replica(Exchange exchange) {
     Replica replica = replicas.ofReplicated(NamedIds.groupInPath(exchange), ErrorCode.UNAVAILABLE);
     if (!replica.group().uuid().toString().equals(exchange.query().get("uuid").orElse(""))) {

@@ -54,7 +54,8 @@ final class GroupScrubRoutes {
   private void digest(Exchange exchange) throws IOException {
     int group = NamedIds.groupInPath(exchange);
     long checkpoint = exchange.query().requiredNumber("checkpoint", 0);
-    // Not NOT_FOUND, which means that the copy may still reach the checkpoint.
+    // A missing copy gives UNAVAILABLE, because NOT_FOUND means that the copy may still reach the
+    // checkpoint.
     Endpoints.DIGEST.reply(
         exchange,
         ReplicaReports.digest(replicas.ofReplicated(group, ErrorCode.UNAVAILABLE), checkpoint));

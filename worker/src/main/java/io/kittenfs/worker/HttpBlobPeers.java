@@ -51,9 +51,10 @@ final class HttpBlobPeers implements BlobPeers {
   private final Set<NodeAddress> silent = ConcurrentHashMap.newKeySet();
 
   /**
-   * @param group its id
+   * @param group the id of the group
    * @param others returns the present addresses of the other copies
-   * @param leader returns the member that leads the group; empty while it is unknown or this worker
+   * @param leader returns the member that leads the group; empty while the leader is unknown, or is
+   *     this worker
    * @param leads whether this worker leads the group
    * @param places shared with the worker's other groups
    * @param areFull as {@link #areFull}
@@ -113,7 +114,7 @@ final class HttpBlobPeers implements BlobPeers {
     return fetch(id, target(id).with("offset", offset).with("length", length), receiver);
   }
 
-  /** The leader is asked after the others, since new files need its line. */
+  /** The leader is asked after the others, because it needs its bandwidth for new files. */
   private boolean fetch(BlobId id, RequestTarget target, Receiver receiver) {
     ReplicaAddresses workers = others.get();
     Set<NodeAddress> passedOver = Set.copyOf(silent);
@@ -156,7 +157,7 @@ final class HttpBlobPeers implements BlobPeers {
         && answers.stream().filter(Optional::isEmpty).count() <= (exceptOne ? 1 : 0);
   }
 
-  /** Empty if the member does not say. */
+  /** Whether a member has the file; empty if it gives no clear answer. */
   private Optional<Boolean> has(NodeAddress member, BlobId id) {
     try (NodeStream response = ask(member, target(id))) {
       int status = response.status();

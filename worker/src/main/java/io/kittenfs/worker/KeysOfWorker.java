@@ -88,7 +88,7 @@ record KeysOfWorker(
                 .map(file -> NonBlockingChannel.of(file.read(part.first(), part.length()))));
   }
 
-  /** Not on a disk that would hold the upload up. */
+  /** Keeps nothing on a stalled disk, which would delay the upload. */
   @Override
   public Optional<RelayedBody> relay(Key key, PutOptions options, ReplayableBody body) {
     try {
@@ -118,7 +118,7 @@ record KeysOfWorker(
         .map(file -> range(file, source));
   }
 
-  /** A read beyond the end would count as damage. */
+  /** Checks the range first, because a read beyond the end would be reported as damage. */
   private static InputStream range(OpenValue file, ValueSource.Copied source) {
     if (source.length() > file.metadata().size() - source.offset()) {
       file.close();

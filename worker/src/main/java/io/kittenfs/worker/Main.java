@@ -98,7 +98,7 @@ public final class Main implements Callable<Integer> {
             WorkerMachine.ofSystem(observer),
             reason -> {
               logger.error("This worker must stop: {}", reason);
-              // The exit code of wrong flags, because a restart would not help either.
+              // Uses the exit code for wrong flags, because a restart would not help either.
               end.complete(ExitCode.USAGE);
             });
     server.start(/* checksPeers= */ true);

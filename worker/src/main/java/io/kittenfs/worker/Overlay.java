@@ -22,17 +22,17 @@ import java.util.stream.Stream;
 /**
  * A writable view, on another disk, of a worker's directory that can only be read. It has copies of
  * the small files that change, and links to the tables and the large values. An ordinary worker
- * runs in it, and so can serve reads and give its slots away. While it exists, it is newer than the
- * directory.
+ * runs in it, and so can serve reads and give its slots away. While the overlay exists, its data is
+ * newer than the directory's.
  */
 record Overlay(Path path, Path data) {
-  /** All links lead through this one, so that the disk may be mounted elsewhere. */
+  /** All links lead through the link with this name, so that the disk may be mounted elsewhere. */
   private static final String ORIGIN = "origin";
 
   private static final ImmutableSet<String> LEFT_OUT =
       ImmutableSet.of(ORIGIN, "LOCK", "native", "cache", "former-copies", SpareInodes.NAME);
 
-  /** The overlay of a worker on a disk, which may not exist. */
+  /** The overlay of a worker on a disk. It may not exist yet. */
   static Overlay on(Path disk, int worker, Path data) {
     return new Overlay(disk.resolve("overlay-" + worker), data);
   }
@@ -41,12 +41,12 @@ record Overlay(Path path, Path data) {
     return Files.isDirectory(path);
   }
 
-  /** Its name while it is created or removed. */
+  /** The overlay's path while it is created or removed. */
   private Path partial() {
     return path.resolveSibling(path.getFileName() + ".partial");
   }
 
-  /** Creates it in one step. No worker may run in the directory. */
+  /** Creates the overlay atomically. No worker may run in the worker's directory meanwhile. */
   void create() throws IOException {
     removePartial();
     try {
@@ -60,7 +60,8 @@ record Overlay(Path path, Path data) {
 
   private void fill(Path copy, Path original) throws IOException {
     List<Path> entries = entries(original);
-    // LevelDB would write through the link of an unfinished table.
+    // Only finished tables are linked, because LevelDB would write through the link of an
+    // unfinished one.
     Set<Path> tables =
         entries.stream().anyMatch(DatabaseFiles::isTable)
             ? Set.copyOf(DatabaseFiles.check(original))
@@ -79,13 +80,15 @@ record Overlay(Path path, Path data) {
     Directories.sync(copy);
   }
 
-  /** Points its links at the directory. Call this before each use. */
+  /** Points the overlay's links at the worker's directory. Call this before each use. */
   void attach() throws IOException {
     Files.deleteIfExists(path.resolve(ORIGIN));
     Files.createSymbolicLink(path.resolve(ORIGIN), data.toAbsolutePath());
   }
 
-  /** Whether the directory has room for its own files, and so many more bytes. */
+  /**
+   * Whether the worker's directory has room for the overlay's own files, and this many more bytes.
+   */
   boolean fitsBack(long more) {
     return data.toFile().getUsableSpace() >= bytes(path.toFile()) + more;
   }
@@ -101,7 +104,10 @@ record Overlay(Path path, Path data) {
                 .sum();
   }
 
-  /** Copies its own files back, and removes it. After a failure it is still whole. */
+  /**
+   * Copies the overlay's own files back, and removes the overlay. After a failure, the overlay is
+   * still complete.
+   */
   void merge() throws IOException {
     try (DirectoryLock from = DirectoryLock.acquire(path);
         DirectoryLock to = DirectoryLock.acquire(data)) {
@@ -118,7 +124,7 @@ record Overlay(Path path, Path data) {
         copyBack(entry, Files.createDirectories(target));
       } else if (!Files.isSymbolicLink(entry)) {
         if (DatabaseFiles.isTable(entry)) {
-          // An unfinished table of the other engine may have its number.
+          // An unfinished table of the other engine may have the same number, under another suffix.
           for (String suffix : List.of(".sst", ".ldb")) {
             Files.deleteIfExists(
                 original.resolve(MoreFiles.getNameWithoutExtension(entry) + suffix));
@@ -136,7 +142,7 @@ record Overlay(Path path, Path data) {
     Directories.sync(original);
   }
 
-  /** Removes it, but nothing that it links to. */
+  /** Removes the overlay, but nothing that it links to. */
   void remove() throws IOException {
     removePartial();
     Directories.moveInto(path, partial());

@@ -149,7 +149,7 @@ final class PeerRoutes {
     }
   }
 
-  /** Failed disks and missing majorities are logged elsewhere. */
+  /** Logs an internal error. Failed disks and missing majorities are logged elsewhere. */
   private static void logDefect(Exchange exchange, KittenException failure) {
     if (failure.code() == ErrorCode.INTERNAL) {
       LOGGER.error("{} {} failed", exchange.method(), exchange.rawPath(), failure);
@@ -231,8 +231,8 @@ final class PeerRoutes {
     List<KeyCall> calls =
         KeyCallsJson.readCalls(
             JsonBodies.body(exchange, KeyCallsJson.MAX_BYTES, "These are too many calls."));
-    // The refusal of a single call is that of the request, so that its sender tries again
-    // elsewhere.
+    // If a request has a single call, its refusal fails the whole request, so that the sender tries
+    // again elsewhere.
     List<KeyOutcome> outcomes =
         calls.size() <= 1
             ? calls.stream().map(call -> call.runOn(keys.keys(call.key().slot()))).toList()
@@ -290,7 +290,9 @@ final class PeerRoutes {
         .orElse(MAX_PAGE_BYTES);
   }
 
-  /** Not among the {@link #pages}: writes wait for this, and must not wait for lists. */
+  /**
+   * Not limited by {@link #pages}, because writes wait for the usage, and must not wait for lists.
+   */
   private void usage(Exchange exchange) throws IOException {
     String from = exchange.query().get("from").orElse("");
     int limit = exchange.query().number("limit", 1, 1, UsagePage.MAX_BUCKETS);

@@ -22,7 +22,7 @@ public final class PurgeOrders implements Closeable {
   /** The file with a {@link TokenPurge.Order}. */
   public static final String ORDER = "purge-order";
 
-  /** The name of that file while the worker runs it. */
+  /** The name of the order's file while the worker runs it. */
   public static final String RUNNING = "purge-running";
 
   /** The file with the {@link TokenPurge.Result}. */
@@ -41,7 +41,10 @@ public final class PurgeOrders implements Closeable {
     this.job = new TaskQueue(scheduler, "purge-orders").job(PAUSE, this::run);
   }
 
-  /** Drops an order from before this start, since its command may have ended long ago. */
+  /**
+   * Starts to watch for orders. An order from before this start is dropped, since its command may
+   * have ended long ago.
+   */
   void start() throws IOException {
     Files.deleteIfExists(data.resolve(ORDER));
     Files.deleteIfExists(data.resolve(RUNNING));

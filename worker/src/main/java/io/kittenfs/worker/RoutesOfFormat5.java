@@ -18,7 +18,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * The routes to which a node of 1.2.0 sends single changes while it does not know the format of its
- * cluster. Its standby masters never know it. This release sends nothing here.
+ * cluster. Standby masters of 1.2.0 never know the format. This release sends nothing here.
  */
 record RoutesOfFormat5(KeysOfWorker keys, AccessControl control) {
   void addTo(Routes routes, UnaryOperator<KeyRoute> answering) {

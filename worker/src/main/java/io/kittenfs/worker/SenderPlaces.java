@@ -38,7 +38,7 @@ final class SenderPlaces {
     return taken <= ALL - KEPT;
   }
 
-  /** For the requests that wait for members, and that no limit on uploads covers. */
+  /** Limits the requests that wait for members, and that no limit on uploads covers. */
   Semaphore waiters() {
     return waiters;
   }

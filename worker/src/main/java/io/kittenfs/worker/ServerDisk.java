@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /** One of the disks of a server, as the supervisor of its worker sees it. Thread-safe. */
 public interface ServerDisk {
-  /** Its directory, which has that of the worker in it. */
+  /** The disk's directory, which contains the worker's directory. */
   Path path();
 
   /** The index of its worker, which is known even if the disk is missing. */
@@ -16,17 +16,24 @@ public interface ServerDisk {
   /** Whether the path leads to this disk, or to one that was declared to replace it. */
   boolean isMounted() throws IOException;
 
-  /** Brings the server's files on it up to date. Called each second while its worker runs on it. */
+  /**
+   * Brings the server's files on this disk up to date. Called each second while the worker runs on
+   * it.
+   */
   void update(Optional<Integer> worker) throws IOException;
 
   /** The other disks that are mounted and answer; those without a fault come first. */
   List<Path> others();
 
   /**
-   * The disk with its worker's overlay, even if that disk is missing; empty once it is replaced.
+   * The other disk that has the overlay of this disk's worker, even if that disk is missing; empty
+   * once it is replaced.
    */
   Optional<Path> overlayHost();
 
-  /** Records that disk. Every disk that can be written saves it with its next {@link #update}. */
+  /**
+   * Records the {@link #overlayHost}. Every disk that can be written saves the record with its next
+   * {@link #update}.
+   */
   void setOverlayHost(Optional<Path> host);
 }

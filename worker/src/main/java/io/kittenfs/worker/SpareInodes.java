@@ -17,8 +17,8 @@ final class SpareInodes {
   private SpareInodes() {}
 
   /**
-   * Creates them in a worker's directory. Returns false if no further inode is free then, and
-   * leaves none of them.
+   * Creates the spare files in a worker's directory. If that would leave no inode free, removes
+   * them again and returns false.
    */
   static boolean take(Path data) {
     Path spare = data.resolve(NAME);

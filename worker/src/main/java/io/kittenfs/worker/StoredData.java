@@ -31,7 +31,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** Sums up what all stores of a worker hold, and how they use its disk. Thread-safe. */
 final class StoredData {
-  /** For so long a jump of the clock is reported, unless the operator confirms the time. */
+  /** A jump of the clock is reported for this long, unless the operator confirms the time. */
   private static final Duration JUMP_IS_NEWS = Duration.ofDays(7);
 
   private final WorkerIdentity identity;
@@ -43,7 +43,10 @@ final class StoredData {
   private final CautiousClock cautious;
   private final InstantSource clock;
 
-  /** Null while no value of undo has given way. */
+  /**
+   * The totals of the values kept for undo that were erased early to make room; null while there
+   * are none.
+   */
   private final AtomicReference<GivenUp> givenUp = new AtomicReference<>();
 
   StoredData(

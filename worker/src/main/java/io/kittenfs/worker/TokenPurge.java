@@ -30,17 +30,17 @@ public record TokenPurge(ClusterKeys keys) {
   /**
    * What the operator asks for.
    *
-   * @param token its name or its id; it may be deleted
-   * @param since what it stored earlier stays
+   * @param token the name or the id of the token, which may have been deleted
+   * @param since what the token stored before this time stays
    */
   public record Order(String token, Instant since, boolean dryRun) {}
 
   /**
    * What was removed, or would be.
    *
-   * @param tokens those that match, as histories name them
+   * @param tokens the tokens that match, as histories name them
    * @param present how many of the entries are present objects
-   * @param failure why it has stopped early; null if it is complete
+   * @param failure why the purge stopped early; null if it is complete
    */
   public record Result(
       Set<String> tokens, long entries, long bytes, long present, String failure) {}
@@ -103,7 +103,9 @@ public record TokenPurge(ClusterKeys keys) {
     return sent.at() >= since && !wasThere && RequestNotes.Sender.isNamed(sent.by(), order.token());
   }
 
-  /** The oldest first, so that none of them becomes present on the way. */
+  /**
+   * Removes the oldest entries first, so that none of them becomes the present version meanwhile.
+   */
   private void remove(Order order, List<KeyCall> step) {
     if (!order.dryRun()) {
       keys.runAll(Lists.reverse(step)).forEach(KeyOutcome::orThrow);

@@ -24,10 +24,13 @@ import java.util.function.LongSupplier;
  * Safe for use by many threads.
  */
 final class WorkerDisk {
-  /** Adding up the stores for each write would slow small ones down. */
+  /**
+   * The stores are measured at this interval, because adding them up for each write would slow
+   * small writes down.
+   */
   private static final Duration MEASURING_INTERVAL = Duration.ofMillis(50);
 
-  /** Keeps heartbeats small. */
+  /** The most large slots that are reported, to keep heartbeats small. */
   private static final int MAX_LARGE_SLOTS = 64;
 
   private static final long ALWAYS_LARGE = 64 << 20;
@@ -42,14 +45,14 @@ final class WorkerDisk {
   private volatile long used;
 
   /**
-   * The last figures of the file system. An unmounted disk must not seem full, or its kept values
-   * would give way.
+   * The last figures of the file system. An unmounted disk must not seem full, or the values kept
+   * for undo would be erased.
    */
   private volatile long lastSize;
 
   private volatile long lastFree;
 
-  /** Only the heartbeats use this. */
+  /** Only the heartbeats use this field. */
   private boolean wasNearlyFull;
 
   WorkerDisk(
@@ -102,10 +105,11 @@ final class WorkerDisk {
   }
 
   /**
-   * Whether it is nearly full: from the moment when less than twice {@code --min-free} is free, or
-   * can be freed, until three times as much is. The gap prevents repeated warnings.
+   * Whether the disk is nearly full: from the moment when less than twice {@code --min-free} is
+   * free, or can be freed, until three times as much is. The gap prevents repeated warnings.
    *
-   * @param yielding the bytes of dead rows and kept values, which give way by themselves
+   * @param yielding the bytes of dead rows and kept values, which are freed automatically when room
+   *     is needed
    * @param backlog the free bytes that overdue compactions need
    */
   boolean checkNearlyFull(long yielding, long backlog) {
@@ -116,7 +120,7 @@ final class WorkerDisk {
     return wasNearlyFull;
   }
 
-  /** Whether it takes no writes, however much is deleted. */
+  /** Whether the disk takes no writes, however much is deleted. */
   boolean hasFailed() {
     return health.state() == SpaceGuard.State.FAILED;
   }
@@ -126,8 +130,8 @@ final class WorkerDisk {
   }
 
   /**
-   * Why its copies of replicated groups must close, apart from its space. On a frozen disk they
-   * cannot.
+   * Why the worker's copies of replicated groups must close, for another reason than space; empty
+   * if they need not. Also empty for a frozen disk, on which they cannot close.
    */
   Optional<String> objectionToCopies() {
     return health
@@ -140,7 +144,7 @@ final class WorkerDisk {
                     + ". Its copies of replicated groups are closed.");
   }
 
-  /** All that a worker's stores take. */
+  /** All bytes that a worker's stores take. */
   static long sum(SpaceUse use) {
     return use.values() + use.kept() + use.logs() + use.reclaiming() + use.other();
   }
@@ -149,9 +153,9 @@ final class WorkerDisk {
    * The figures for the master.
    *
    * @param slots the size of each slot that is not empty
-   * @param slotCount of how many slots the worker has a copy
+   * @param slotCount the number of slots of which the worker has a copy
    * @param room the bytes that can be written now
-   * @param yielding the bytes that give way to new values
+   * @param yielding the bytes that can be freed for new values
    */
   DiskLoad load(Map<Integer, Long> slots, int slotCount, long room, long yielding) {
     long bytes = slots.values().stream().mapToLong(Long::longValue).sum();

@@ -21,8 +21,8 @@ import java.util.Optional;
 /**
  * The constant properties of a running worker, and the answers that contain them.
  *
- * @param url under which other nodes reach the worker
- * @param registration with its master, if it has one
+ * @param url the URL under which other nodes reach the worker
+ * @param registration the registration with its master, if it has one
  */
 record WorkerFacts(
     WorkerIdentity identity,

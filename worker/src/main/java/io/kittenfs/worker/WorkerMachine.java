@@ -21,7 +21,7 @@ public record WorkerMachine(
     MoveObserver observer,
     LocalWorkers local,
     PeerLinks links) {
-  /** One without workers yet. */
+  /** A machine without workers yet. */
   public WorkerMachine(
       Machine base,
       ConsensusLibrary consensus,
@@ -40,7 +40,7 @@ public record WorkerMachine(
     return of(new SystemMachine(), observer);
   }
 
-  /** The same on this real machine. */
+  /** A worker's machine that is based on this real machine, without workers yet. */
   public static WorkerMachine of(SystemMachine base) {
     return of(base, MoveObserver.NONE);
   }

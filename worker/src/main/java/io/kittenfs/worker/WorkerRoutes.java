@@ -157,7 +157,8 @@ final class WorkerRoutes {
           + " are not open. "
           + (cluster.waitsForMaster() ? Starts.WAITING_COPIES : "GET /stats shows why.");
     }
-    // Otherwise the master reports this, and an election does not make all workers unready.
+    // An acting master reports groups without a leader itself, and an election must not make all
+    // workers unready.
     boolean hasMaster = facts.registration().orElseThrow().hasActingMaster();
     List<Integer> leaderless = hasMaster ? List.of() : cluster.leaderlessReplicas();
     return leaderless.isEmpty()

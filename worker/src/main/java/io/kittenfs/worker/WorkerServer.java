@@ -82,7 +82,7 @@ public final class WorkerServer implements Closeable {
     return start(settings, clock, mustStop, WorkerMachine.ofSystem());
   }
 
-  /** As above, on this machine, whose other nodes use its stores directly. */
+  /** Starts a worker on the given machine, whose other nodes use the worker's stores directly. */
   public static WorkerServer start(
       WorkerSettings settings,
       InstantSource clock,
@@ -102,7 +102,7 @@ public final class WorkerServer implements Closeable {
   /**
    * What a {@link WorkerSupervisor} adds to a start.
    *
-   * @param original the directory on the worker's disk, if it runs in an overlay
+   * @param original the directory on the worker's disk, if the worker runs in an overlay
    * @param checksPeers false if {@link #requireSupportedPeers} was called before
    * @param locked receives the directory on the worker's disk, before anything is written
    */
@@ -134,7 +134,7 @@ public final class WorkerServer implements Closeable {
       Supervision supervision,
       Closer parts)
       throws IOException {
-    // Before there is any directory: a node that cannot listen leaves none behind.
+    // The port is taken first, so that a node that cannot listen leaves no directory behind.
     Port port = parts.register(machine.base().listen(settings.http()));
     Scheduler scheduler = machine.base().scheduler();
     NodeTls tls = parts.register(new NodeTls(settings.http().tls(), scheduler));
@@ -165,7 +165,8 @@ public final class WorkerServer implements Closeable {
     Engine engine =
         chosen.sharedBy(() -> machine.local().diskCount() * Math.max(1, identity.groups().size()));
     if (settings.masters().isEmpty() || identity.index().isEmpty()) {
-      // Nobody compares its clock, or it gets its first slots only from a master that does.
+      // Without a master, nobody compares this clock. Without an index, the worker gets its first
+      // slots only from a master that has compared it.
       clock.stopWaiting();
     }
     NodeClient client =
@@ -215,7 +216,8 @@ public final class WorkerServer implements Closeable {
             machine.base().random());
     OpenableStore own = parts.register(new OpenableStore(stores::own, scheduler));
     own.open();
-    // The two need each other; nothing uses this before it is set.
+    // The registration and the cluster's parts need each other. Nothing uses this reference before
+    // it is set.
     AtomicReference<Optional<Registration>> registration = new AtomicReference<>(Optional.empty());
     Runnable tellMaster = () -> registration.get().ifPresent(Registration::heartbeatSoon);
 
@@ -326,12 +328,12 @@ public final class WorkerServer implements Closeable {
     }
   }
 
-  /** The URL under which other nodes reach it. */
+  /** The URL under which other nodes reach this worker. */
   public String url() {
     return url.last().toString();
   }
 
-  /** What it knows of its cluster. */
+  /** This worker's view of its cluster. */
   public ClusterView view() {
     return cluster.view();
   }
@@ -345,24 +347,24 @@ public final class WorkerServer implements Closeable {
     return cluster.stored().hasFailed(own);
   }
 
-  /** Its stores of cluster keys. */
+  /** This worker's stores of cluster keys. */
   Replicas replicas() {
     return cluster.replicas();
   }
 
-  /** The port on which it listens. */
+  /** The port on which this worker listens. */
   int port() {
     return port;
   }
 
-  /** All its routes, as {@link Port.Service#routes} returns them. */
+  /** All routes of this worker, as {@link Port.Service#routes} returns them. */
   List<String> routes() {
     return http.routes();
   }
 
   /**
-   * Tells the master that it stops, and sends no more heartbeats. Its stores stay open until {@link
-   * #close}.
+   * Tells the master that this worker stops, and sends no more heartbeats. Its stores stay open
+   * until {@link #close}.
    */
   public void deregister() {
     registration.ifPresent(Registration::close);

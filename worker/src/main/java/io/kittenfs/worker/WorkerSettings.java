@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /**
  * The settings of a worker.
  *
- * @param http where it listens
+ * @param http where the worker listens
  * @param data the directory for all its data
  * @param masters the URLs of the masters that it asks first; empty without a cluster
  * @param advertise the URL under which other nodes reach it; determined automatically when empty
@@ -56,7 +56,7 @@ public record WorkerSettings(
     boolean trustsNetwork,
     Duration heartbeat,
     Optional<String> zone) {
-  /** The same settings, with a master that it asks before the others. */
+  /** The same settings, with a master that the worker asks before the others. */
   public WorkerSettings withFirstMaster(NodeUrl first) {
     return with(http, data, Stream.concat(Stream.of(first), masters.stream()).toList());
   }

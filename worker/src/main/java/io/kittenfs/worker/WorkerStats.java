@@ -18,7 +18,7 @@ import java.util.List;
  * @param state {@code open} or {@code closed}
  * @param url URL under which other nodes reach the worker
  * @param registration state of the registration with its master; null without a master
- * @param version of the program
+ * @param version the version of the program
  * @param engine implementation of LevelDB: {@code native} or {@code java}
  * @param fsync when writes reach the disk
  * @param startedAt when the process started to serve

@@ -60,7 +60,7 @@ public final class WorkerSupervisor implements Closeable {
   private final AtomicReference<WorkerServer> running = new AtomicReference<>();
   private final CompletableFuture<Void> firstStart = new CompletableFuture<>();
 
-  /** Null until a pool has chosen it. */
+  /** The worker's directory; null until a pool has chosen one. */
   private volatile Path data;
 
   private volatile Optional<Integer> index = Optional.empty();
@@ -69,7 +69,7 @@ public final class WorkerSupervisor implements Closeable {
   private volatile OptionalLong stoppingSince = OptionalLong.empty();
   private volatile boolean isRemoved;
 
-  // After the first start, only the queue uses these.
+  // After the first start, only the queue uses these fields.
   private PinnedDirectory pinned;
   private UUID uuid;
   private Optional<DiskFault> reported = Optional.empty();
@@ -80,7 +80,8 @@ public final class WorkerSupervisor implements Closeable {
   private boolean hadFault;
 
   /**
-   * A store that has failed without one is opened again after a minute, and then ever more seldom.
+   * A store that has failed without a fault of the disk is opened again after a minute, and then
+   * less and less often.
    */
   private long roundsUntilRestart = RETRY_ROUNDS;
 
@@ -89,10 +90,10 @@ public final class WorkerSupervisor implements Closeable {
 
   /** Receives what happens to the worker, on any thread. */
   public interface Listener {
-    /** A master has refused it for good. */
+    /** A master has refused the worker for good. */
     void mustStop(String reason);
 
-    /** Its disk has another fault than before, or none. */
+    /** The worker's disk has another fault than before, or none. */
     default void changed(Path directory, Optional<DiskFault> fault) {
       fault.ifPresentOrElse(
           it -> LOGGER.warn("{} {}", it.text(), it.remedy()),
@@ -103,7 +104,7 @@ public final class WorkerSupervisor implements Closeable {
   /**
    * Starts nothing yet.
    *
-   * @param disk empty unless its server has several
+   * @param disk empty unless the worker's server has several disks
    */
   public WorkerSupervisor(
       WorkerSettings settings,
@@ -143,8 +144,8 @@ public final class WorkerSupervisor implements Closeable {
   }
 
   /**
-   * Begins to start one of several workers. A failure becomes its {@link #fault}, and it tries
-   * again.
+   * Begins to start one of several workers. A failure becomes its {@link #fault}, and the start is
+   * tried again.
    */
   public void startSoon() {
     job.start();
@@ -160,12 +161,12 @@ public final class WorkerSupervisor implements Closeable {
     return Optional.ofNullable(running.get());
   }
 
-  /** Whether it was removed from its cluster. */
+  /** Whether the worker was removed from its cluster. */
   public boolean isRemoved() {
     return isRemoved;
   }
 
-  /** The present fault of its disk. Does not wait. */
+  /** The present fault of the worker's disk. Does not wait. */
   public Optional<DiskFault> fault() {
     if (data == null || isRemoved) {
       return Optional.empty();
@@ -261,7 +262,7 @@ public final class WorkerSupervisor implements Closeable {
         .toList();
   }
 
-  /** Returns why the worker does not run. */
+  /** Tries to start the worker. Returns why it does not run; empty if it has started. */
   private Optional<Exception> tryToStart() {
     try {
       if (!health.timed(this::isMounted)) {
@@ -321,7 +322,10 @@ public final class WorkerSupervisor implements Closeable {
     return isWritable || overlay.isPresent();
   }
 
-  /** Throws if an overlay is out of reach, because the directory alone is outdated. */
+  /**
+   * The existing overlay, if any. Throws if the disk with the overlay is not available, because the
+   * directory alone is outdated.
+   */
   private Optional<Overlay> findOverlay() throws IOException {
     Optional<Path> host = disk.flatMap(ServerDisk::overlayHost);
     if (host.isPresent() && !disk.orElseThrow().others().contains(host.get())) {
@@ -333,7 +337,10 @@ public final class WorkerSupervisor implements Closeable {
     return overlays().stream().filter(Overlay::exists).findFirst();
   }
 
-  /** If the disk takes only a part of it, the worker goes on in the overlay. */
+  /**
+   * Merges the overlay back. If the disk takes only a part of it, the worker goes on in the
+   * overlay.
+   */
   private void merge(Overlay changes) {
     try {
       changes.merge();
@@ -392,7 +399,7 @@ public final class WorkerSupervisor implements Closeable {
     isRefused = true;
     isRemoved = WorkerIdentity.isOfRemoved(overlay.map(Overlay::path).orElse(data));
     health.set(new Finding(Cause.REFUSED, reason));
-    // On another thread, because it may close this.
+    // On another thread, because the listener may close this supervisor.
     machine.base().scheduler().threads("refused").execute(() -> listener.mustStop(reason));
     stop();
     if (isRemoved && overlay.isPresent()) {
@@ -434,7 +441,7 @@ public final class WorkerSupervisor implements Closeable {
     running().ifPresent(WorkerServer::deregister);
   }
 
-  /** Idempotent. */
+  /** Stops the worker and its supervision. Idempotent. */
   @Override
   public void close() throws IOException {
     queue.close(health.is(Cause.FROZEN) ? Duration.ZERO : CLOSE_TIMEOUT);

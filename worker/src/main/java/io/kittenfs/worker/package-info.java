@@ -9,8 +9,8 @@
  * a bad one may not run.
  *
  * <p>{@code DiskHealth} has the one state of a disk, and {@code WorkerDisk} its bytes, which no
- * fault changes. {@code SpaceGuard} refuses writes by both. It gives up values of undo only if the
- * disk would take writes without them.
+ * fault changes. {@code SpaceGuard} refuses writes according to both. It erases values that are
+ * kept for undo only if the disk would take writes without them.
  *
  * <p>The supervisor reopens a store that has no other copy by restarting the worker. A replicated
  * copy may fail alone, so {@code ReplicaSupervisor} reopens it while the other copies go on.

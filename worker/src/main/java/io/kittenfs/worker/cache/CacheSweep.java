@@ -10,14 +10,14 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Removes cached files whose values are deleted or replaced, within ten minutes. A file whose owner
- * cannot be asked goes, too.
+ * cannot be asked is removed, too.
  */
 public record CacheSweep(FileCache cache, KeyOperations owners, Scheduler scheduler) {
   private static final Duration PAUSE = Duration.ofSeconds(30);
   private static final Duration ASK_AFTER = Duration.ofMinutes(4);
   private static final Duration REMOVE_AFTER = Duration.ofMinutes(8);
 
-  /** Sweeps on a queue until that is closed. */
+  /** Sweeps on a queue until the queue is closed. */
   public void start(TaskQueue queue) {
     queue.every(PAUSE, () -> run(queue::isStopped));
   }

@@ -30,8 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One version of a value in the cache, which can be read while it is fetched. Its file goes when
- * the cache, the fetch and all readers have released it. Thread-safe.
+ * One version of a value in the cache, which can be read while it is fetched. Its file is deleted
+ * when the cache, the fetch and all readers have released it. Thread-safe.
  */
 final class CachedFile {
   private static final Logger LOGGER = LoggerFactory.getLogger(CachedFile.class);
@@ -57,7 +57,7 @@ final class CachedFile {
     BROKEN_OFF
   }
 
-  /** The caller is its first user. */
+  /** Creates a cached file whose first user is the caller. */
   CachedFile(Path directory, BlobId id, ValueInfo version, Consumer<CachedFile> onDeleted) {
     this.path = directory.resolve(id.hex());
     this.id = id;
@@ -69,7 +69,7 @@ final class CachedFile {
     return version;
   }
 
-  /** Whether it has, or is getting, the bytes of a version. */
+  /** Whether this file has, or is getting, the bytes of a version. */
   boolean has(ValueInfo other) {
     return state == State.GOOD && version.digest().equals(other.digest());
   }
@@ -90,7 +90,7 @@ final class CachedFile {
     confirmedAt = now;
   }
 
-  /** Adds a user. The caller must be one. */
+  /** Adds a user. The caller must be a user already. */
   void retain() {
     users.incrementAndGet();
   }
@@ -108,7 +108,8 @@ final class CachedFile {
   }
 
   /**
-   * Writes the value, for as long as it has another user. Returns whether all of it has arrived.
+   * Writes the value, for as long as the file has another user than the fetch. Returns whether all
+   * of it has arrived.
    */
   boolean fill(Supplier<Optional<Value>> owner) {
     try (Value value = owner.get().orElseThrow(() -> new IOException("the value has changed"))) {
@@ -161,18 +162,19 @@ final class CachedFile {
     progress.getAndSet(new CompletableFuture<>()).complete(null);
   }
 
-  /** Frees its space now, also if it has readers. */
+  /** Frees the file's space now, even if it has readers. */
   void discard() {
     lose();
     try (FileChannel file = FileChannel.open(path, StandardOpenOption.WRITE)) {
       file.truncate(0);
     } catch (IOException e) {
-      // It does not exist yet, or not any more.
+      // The file does not exist yet, or no longer exists.
     }
   }
 
   /**
-   * Completes with the next block, unless there is no reason to wait for the byte at a position.
+   * Completes when the next block arrives; at once if the byte at this position has arrived, or
+   * never will.
    */
   private CompletableFuture<Void> progressBeyond(long position) {
     CompletableFuture<Void> next = progress.get();

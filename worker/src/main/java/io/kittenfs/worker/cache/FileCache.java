@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps large values of other machines on this disk. It never decides which version is current:
- * each reader brings that from the owner. Caffeine chooses which files stay. Thread-safe.
+ * each reader gets the version from the owner. Caffeine chooses which files stay. Thread-safe.
  */
 public final class FileCache implements Closeable {
   private static final Logger LOGGER = LoggerFactory.getLogger(FileCache.class);
@@ -40,21 +40,27 @@ public final class FileCache implements Closeable {
       CompletableFuture.completedFuture(Optional.empty());
 
   /**
-   * Bounds the heap, and the questions of {@link CacheSweep}: a file weighs at least this part of
-   * the cache.
+   * Limits the use of the heap, and the requests of {@link CacheSweep}: a file weighs at least this
+   * part of the cache.
    */
   private static final int MAX_FILES = 20_000;
 
-  /** Each takes a thread. Further values are passed through. */
+  /**
+   * The most fetches at a time, since each takes a thread. Further values are passed through
+   * without being cached.
+   */
   private static final int MAX_FETCHES = 16;
 
-  /** A read of fewer first bytes is no reason to fetch all. */
+  /**
+   * A read from the start of a value fetches the whole value only if it wants at least this many
+   * bytes, or all of them.
+   */
   private static final long MIN_FETCHING_RANGE = 1 << 20;
 
-  /** A reader who begins further ahead of a fetch asks the owner instead. */
+  /** A reader that begins more than this many bytes ahead of a fetch asks the owner instead. */
   private static final long MAX_WAIT_BYTES = 32 << 20;
 
-  /** A file that nobody has read for this long gives way to any other. */
+  /** A file that nobody has read for this long may be evicted for any other. */
   private static final Duration IDLE = Duration.ofMinutes(5);
 
   private final Path directory;
@@ -68,7 +74,7 @@ public final class FileCache implements Closeable {
   private final Supplier<Cache<Key, CachedFile>> index = Suppliers.memoize(this::newIndex);
   private final Map<CachedFile, CompletableFuture<?>> fetches = new LinkedHashMap<>();
 
-  /** Also the files that have left the index, and are still read. */
+  /** All files, including those that have left the index but are still being read. */
   private final Map<CachedFile, Key> files = new LinkedHashMap<>();
 
   /** When each file was last read, the least recent first. */
@@ -106,7 +112,7 @@ public final class FileCache implements Closeable {
   private Cache<Key, CachedFile> newIndex() {
     return Caffeine.newBuilder()
         .executor(Runnable::run)
-        // Otherwise it counts no reads until it is half full.
+        // Otherwise Caffeine counts no reads until the cache is half full.
         .initialCapacity(MAX_FILES)
         .maximumWeight(maxBytes >> 10)
         .<Key, CachedFile>weigher((key, file) -> weight(file))
@@ -130,7 +136,7 @@ public final class FileCache implements Closeable {
   /** Returns a file of which the caller is a user. */
   private synchronized Optional<CachedFile> use(Key key, ValueInfo version, ByteRange.Part part) {
     CachedFile known = index.get().getIfPresent(key);
-    // The read may have made the policy evict it.
+    // The look-up may have made Caffeine evict the file.
     if (files.containsKey(known)
         && known.has(version)
         && part.first() <= known.arrived() + MAX_WAIT_BYTES) {
@@ -173,7 +179,7 @@ public final class FileCache implements Closeable {
       remove(key, file);
       return Optional.empty();
     }
-    // For the fetch, and for the caller.
+    // One use for the fetch, and one for the caller.
     file.retain();
     file.retain();
     fetches.put(
@@ -182,8 +188,9 @@ public final class FileCache implements Closeable {
   }
 
   /**
-   * Caffeine prefers files that were read often, and forgets those reads only after thousands of
-   * others. A few large files never cause that many, so those that were popular once would stay.
+   * Evicts idle files to make room for this one. Caffeine prefers files that were read often, and
+   * forgets those reads only after thousands of others. A few large files never cause that many
+   * reads, so files that were popular once would stay.
    */
   private void removeIdleFor(CachedFile file) {
     Policy.Eviction<Key, CachedFile> size = index.get().policy().eviction().orElseThrow();
@@ -219,7 +226,7 @@ public final class FileCache implements Closeable {
     bytes -= file.length();
   }
 
-  /** Lets no further reader have a file. */
+  /** Removes a file from the index, so that it gets no further reader. */
   synchronized void remove(Key key, CachedFile file) {
     index.get().asMap().remove(key, file);
   }
@@ -243,7 +250,7 @@ public final class FileCache implements Closeable {
     }
   }
 
-  /** Its counts so far. */
+  /** The cache's figures so far. */
   public synchronized CacheStats stats() {
     return new CacheStats(hits, misses, hitBytes, bytes);
   }

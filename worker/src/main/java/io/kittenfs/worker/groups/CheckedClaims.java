@@ -27,7 +27,7 @@ final class CheckedClaims {
   }
 
   /**
-   * Notes the master's reply to that heartbeat, or to an earlier one.
+   * Notes the master's reply to the heartbeat that reported the claims, or to an earlier one.
    *
    * @param known the group as the master has it
    * @param revokes whether the reply revokes slots

@@ -14,12 +14,12 @@ import io.kittenfs.store.database.QuarantinedException;
  * @param isQuarantined whether its database must be replaced before it can be opened
  */
 record CloseReason(String problem, String causes, String damage, boolean isQuarantined) {
-  /** It was closed for this reason; null when that was requested. */
+  /** The copy was closed for this reason; null when that was requested. */
   static CloseReason because(String problem) {
     return new CloseReason(problem, null, null, false);
   }
 
-  /** Opening it failed. */
+  /** Opening the copy failed. */
   static CloseReason after(Throwable failure) {
     String problem = failure.getMessage() == null ? failure.toString() : failure.getMessage();
     return new CloseReason(
@@ -29,7 +29,7 @@ record CloseReason(String problem, String causes, String damage, boolean isQuara
         failure instanceof QuarantinedException);
   }
 
-  /** Whether its last opening failed. */
+  /** Whether the copy's last opening failed. */
   boolean hasFailed() {
     return causes != null;
   }

@@ -46,23 +46,26 @@ public final class Replica implements StoreAccess {
 
   private final Supplier<Optional<String>> lackOfSpace;
 
-  /** Of the last time when it was closed, or could not be opened. */
+  /** Why this copy was last closed, or could not be opened. */
   private volatile CloseReason why = CloseReason.because(null);
 
   /** The result of the last comparison by this worker as the leader. */
   private volatile int divergentSlots;
 
-  /** How many threads close it. They may overlap, and each waits for a resync that it cancels. */
+  /**
+   * How many threads are closing this copy. They may overlap, and each waits for a resync that it
+   * cancels.
+   */
   private final AtomicInteger closings = new AtomicInteger();
 
   private volatile CompletableFuture<Void> resync = CompletableFuture.completedFuture(null);
 
-  /** Whether it is being given up and must not be opened. */
+  /** Whether this copy is being given up and must not be opened. */
   private volatile boolean isLeaving;
 
   private volatile Group group;
 
-  /** Its state when it was closed. */
+  /** This copy's state when it was closed. */
   private volatile GroupStatus last;
 
   /**
@@ -71,8 +74,8 @@ public final class Replica implements StoreAccess {
    * @param group the group, as last known
    * @param opener opens its store
    * @param bodies how the body of a PUT is read
-   * @param lackOfSpace returns a message when the disk has too little space for it; empty while
-   *     there is enough
+   * @param lackOfSpace returns a message when the disk has too little space for the copy; empty
+   *     while there is enough
    */
   public Replica(
       Group group,
@@ -93,7 +96,7 @@ public final class Replica implements StoreAccess {
     return group;
   }
 
-  /** Whether it is a copy of this group, and not of an earlier one with the same id. */
+  /** Whether this is a copy of the given group, and not of an earlier one with the same id. */
   public boolean isOf(Group known) {
     return Objects.equals(group.uuid(), known.uuid());
   }
@@ -103,7 +106,7 @@ public final class Replica implements StoreAccess {
     group = changed;
   }
 
-  /** Closes it for good, without waiting for requests that use it. Used by one thread. */
+  /** Closes this copy for good, without waiting for requests that use it. Used by one thread. */
   public void leave() {
     if (!isLeaving) {
       isLeaving = true;
@@ -120,7 +123,7 @@ public final class Replica implements StoreAccess {
     isLeaving = false;
   }
 
-  /** Its state now. */
+  /** The current state of this copy. */
   public ReplicaState state() {
     if (isLeaving) {
       return isClosing() || !resync.isDone() || store.isOpen()
@@ -143,7 +146,7 @@ public final class Replica implements StoreAccess {
     return cause.hasFailed() ? ReplicaState.FAILED : ReplicaState.CLOSED;
   }
 
-  /** The keys in its store. */
+  /** The keys in this copy's store. */
   public StoreKeys keys() {
     return keys;
   }
@@ -165,7 +168,10 @@ public final class Replica implements StoreAccess {
     store.with(use);
   }
 
-  /** Opens it, unless it is open, given up or being resynced. A failure is kept for its reports. */
+  /**
+   * Opens this copy, unless it is open, given up or being resynced. A failure is kept for its
+   * reports.
+   */
   public void open() throws IOException {
     if (isLeaving || !resync.isDone()) {
       return;
@@ -183,7 +189,8 @@ public final class Replica implements StoreAccess {
   }
 
   /**
-   * The same, but only logs a failure. This is tried again and again, so each cause is logged once.
+   * As {@link #open}, but only logs a failure. It is called repeatedly, so each cause is logged
+   * only once.
    */
   public void tryToOpen() {
     String known = why.causes();
@@ -198,8 +205,8 @@ public final class Replica implements StoreAccess {
   }
 
   /**
-   * The known damage of its database, human-readable; empty when there is none, and once it is in
-   * quarantine.
+   * The known damage of this copy's database, human-readable; empty when there is none, and once
+   * the copy is in quarantine.
    */
   public Optional<String> damage() {
     return store.isOpen()
@@ -217,12 +224,12 @@ public final class Replica implements StoreAccess {
     return leads() ? divergentSlots : 0;
   }
 
-  /** Applies a function to its store; empty while it is closed. */
+  /** Applies a function to this copy's store; empty while it is closed. */
   public <T> Optional<T> ask(Function<Store, T> question) {
     return store.ask(question);
   }
 
-  /** Runs an action with its store; returns false while it is closed. */
+  /** Runs an action with this copy's store; returns false while it is closed. */
   @CanIgnoreReturnValue
   public boolean run(Consumer<Store> action) {
     return store
@@ -235,8 +242,8 @@ public final class Replica implements StoreAccess {
   }
 
   /**
-   * Begins to replace its database, so that it can be opened. Closing cancels that. Used by one
-   * thread.
+   * Begins to replace the database, so that this copy can be opened. Closing cancels the
+   * replacement. Used by one thread.
    */
   public void resyncSoon(ReplicaStorage files) {
     resync = inBackground("resync", () -> resync(files));
@@ -252,12 +259,15 @@ public final class Replica implements StoreAccess {
     return CompletableFuture.runAsync(task, scheduler.threads(name + "-group-" + group.id()));
   }
 
-  /** Whether its store is open. */
+  /** Whether this copy's store is open. */
   public boolean isOpen() {
     return store.isOpen();
   }
 
-  /** Its state for status answers; while it is closed the last one, with the reason as its role. */
+  /**
+   * This copy's status for API responses. While it is closed, the last status, with the reason as
+   * its role.
+   */
   public GroupStatus describe() {
     return store.ask(this::status).orElseGet(() -> last.away(whyClosed()));
   }
@@ -273,24 +283,24 @@ public final class Replica implements StoreAccess {
     return why.problem() == null ? GroupStatus.CLOSED : GroupStatus.FAILED;
   }
 
-  /** Whether it answers requests for the group's keys, as far as it knows. */
+  /** Whether this copy answers requests for the group's keys, as far as it knows. */
   public boolean leads() {
     return store.ask(this::leads).orElse(false);
   }
 
-  /** The only copy answers reads even after its log has stopped. */
+  /** The copy of a solo group answers reads even after its log has stopped. */
   private boolean leads(Store opened) {
     return !group.isReplicated() || opened.role().leads();
   }
 
-  /** Whether it answers requests for the keys of this slot, as far as it knows. */
+  /** Whether this copy answers requests for the keys of this slot, as far as it knows. */
   boolean answersFor(int slot) {
     return claims.mayAnswer(group)
         && store.ask(opened -> leads(opened) && opened.slots().isHere(slot)).orElse(false);
   }
 
   /**
-   * The report about it for the master.
+   * The report about this copy for the master.
    *
    * @param agreed the members according to the group's log, read before this call; null while
    *     unknown
@@ -306,7 +316,7 @@ public final class Replica implements StoreAccess {
                     group, last, why.problem(), lackOfSpace.get(), agreed, !resync.isDone()));
   }
 
-  /** The shorter report about a solo group; empty while it is closed. */
+  /** The shorter report about a solo group; empty while its copy is closed. */
   public Optional<SlotReport> reportSlots(ClusterView view, Set<Integer> sendingTo) {
     return store.ask(opened -> reporter.report(group, opened.slots(), view, sendingTo));
   }
@@ -348,7 +358,7 @@ public final class Replica implements StoreAccess {
   }
 
   /**
-   * Closes it in the background, after the requests that use it.
+   * Closes this copy in the background, after the requests that use it.
    *
    * @param reason what its reports say until it is open again; null if closing was requested
    */
@@ -366,7 +376,7 @@ public final class Replica implements StoreAccess {
         });
   }
 
-  /** Closes it on request, after the requests that use it. */
+  /** Closes this copy on request, after the requests that use it. */
   public void close() throws IOException {
     closings.incrementAndGet();
     finishClosing(null);

@@ -26,10 +26,11 @@ public final class ReplicaReports {
    * The state of a copy.
    *
    * @param group the id of the group
-   * @param store of the copy
+   * @param store the store of the copy
    */
   public static GroupStatus status(int group, Store store) {
-    // The log first: a missing file is counted before the log shows its entry as applied.
+    // The log is read first, because a missing file is counted before the log shows its entry as
+    // applied.
     LogStatus log = store.logStatus();
     return new GroupStatus(
         group,
@@ -42,7 +43,7 @@ public final class ReplicaReports {
         store.missingBlobs());
   }
 
-  /** A summary of its contents. */
+  /** A summary of a copy's contents. */
   public static ReplicaContents contents(Replica replica) {
     return new ReplicaContents(
         replica.group().uuid(), replica.ask(ReplicaReports::stored).orElse(null), null);
@@ -60,7 +61,7 @@ public final class ReplicaReports {
   }
 
   /**
-   * The digests of its data at a checkpoint, and known damage.
+   * The digests of a copy's data at a checkpoint, and known damage.
    *
    * @throws KittenException NOT_FOUND while it has neither, UNAVAILABLE while it is closed
    */

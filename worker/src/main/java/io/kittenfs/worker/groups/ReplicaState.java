@@ -4,20 +4,20 @@ import io.kittenfs.worker.groups.lifecycle.ReplicaOrders;
 import io.kittenfs.worker.groups.lifecycle.ReplicaSupervisor;
 
 /**
- * The states of a {@link Replica}, each with what follows it. {@link ReplicaSupervisor} takes the
- * steps for replicated groups. The copy of a solo group is only opened, with each reply of the
- * master: no other copy could answer while it is closed.
+ * The states of a {@link Replica}, each with the state or step that follows it. {@link
+ * ReplicaSupervisor} takes the steps for replicated groups. The copy of a solo group is only
+ * opened, with each reply of the master: no other copy could answer while it is closed.
  */
 public enum ReplicaState {
-  /** Is opened while copies are wanted and the disk has space. */
+  /** Closed. The copy is opened when copies are wanted and the disk has space. */
   CLOSED,
   /** Takes part in its group. */
   OPEN,
-  /** Open, but its log has stopped. Is closed after a pause. */
+  /** Open, but its log has stopped. The copy is closed after a pause. */
   STOPPED,
   /** Waits for the requests that use it; then {@link #CLOSED}. */
   CLOSING,
-  /** Could not be opened. Is tried again after a pause. */
+  /** Could not be opened. Opening is tried again after a pause. */
   FAILED,
   /** Could not be opened, because its database must be replaced; then {@link #RESYNCING}. */
   QUARANTINED,
@@ -28,7 +28,7 @@ public enum ReplicaState {
   /** Closed for good. {@link ReplicaOrders} removes its files, or lets it stay after all. */
   LEFT;
 
-  /** Whether closing has an effect. It also forgets why the last opening failed. */
+  /** Whether closing has an effect. Closing also forgets why the last opening failed. */
   public boolean canBeClosed() {
     return switch (this) {
       case OPEN, STOPPED, FAILED, QUARANTINED, RESYNCING -> true;

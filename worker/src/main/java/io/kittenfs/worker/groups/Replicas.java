@@ -21,9 +21,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.IntUnaryOperator;
 
 /**
- * This worker's copies, by group and by slot: that of its solo group, once the worker has an index,
- * and those of replicated groups. {@link ReplicaManager} adds and removes them. Safe for use by
- * many threads.
+ * This worker's copies, by group and by slot: the copy of its solo group, once the worker has an
+ * index, and those of replicated groups. {@link ReplicaManager} adds and removes them. Safe for use
+ * by many threads.
  */
 public final class Replicas {
   private final WorkerIdentity identity;
@@ -49,7 +49,7 @@ public final class Replicas {
     return byGroup.values();
   }
 
-  /** The same without that of the solo group. Shows later changes. */
+  /** The copies of replicated groups, as a view that shows later changes. */
   public Collection<Replica> replicated() {
     return byGroup.tailMap(Member.MAX_INDEX, false).values();
   }
@@ -89,22 +89,28 @@ public final class Replicas {
   }
 
   /**
-   * The copy that answers for a slot, which is found there before the master reports a move. Else
-   * that of the group that owns the slot according to the map, if it is here.
+   * The copy that answers for a slot, which is found even before the master reports a move. Else
+   * the copy of the group that owns the slot according to the map, if that copy is here.
    */
   public Optional<Replica> withSlot(int slot) {
     Optional<Replica> onMap = find(owners.applyAsInt(slot));
     return answering(slot, onMap).or(() -> onMap);
   }
 
-  /** Asks the copy on the map first, since that nearly always has the slot. */
+  /**
+   * The copy that answers for a slot. The one that the map names is asked first, since it nearly
+   * always has the slot.
+   */
   private Optional<Replica> answering(int slot, Optional<Replica> onMap) {
     return onMap
         .filter(replica -> replica.answersFor(slot))
         .or(() -> all().stream().filter(replica -> replica.answersFor(slot)).findFirst());
   }
 
-  /** The same, or else the copy of the solo group, which refuses requests and names the owner. */
+  /**
+   * As {@link #withSlot}, or else the copy of the solo group, which refuses requests and names the
+   * owner.
+   */
   public Replica forSlot(int slot) {
     return withSlot(slot)
         .orElseGet(
@@ -134,8 +140,9 @@ public final class Replicas {
   }
 
   /**
-   * The address of the worker that leads a group; empty while that is this one, or unknown, as
-   * during an election. The master's report counts only while the log here does not run.
+   * The address of the worker that leads a group; empty while the leader is this worker, or is
+   * unknown, as during an election. The master's report is used only while the log here does not
+   * run.
    */
   public Optional<NodeAddress> leaderElsewhere(int group) {
     return find(group)

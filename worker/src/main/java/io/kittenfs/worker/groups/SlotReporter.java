@@ -29,7 +29,7 @@ final class SlotReporter {
    * A report, with what it was made of.
    *
    * @param overview compared by identity: each change makes a new one
-   * @param view likewise
+   * @param view also compared by identity
    */
   private record Report(
       SlotOverview overview, ClusterView view, Set<Integer> sendingTo, SlotReport report) {
@@ -42,7 +42,7 @@ final class SlotReporter {
   /**
    * The present report.
    *
-   * @param slots of its store
+   * @param slots the slots of the group's store
    * @param view the worker's view of its cluster
    * @param sendingTo the groups to which slots are moving or may soon move
    */

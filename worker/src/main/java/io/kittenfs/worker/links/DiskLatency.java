@@ -17,7 +17,10 @@ public final class DiskLatency {
 
   private static final int STALLED_ROUNDS = 5;
 
-  /** Bridges the time between two slow writes, so that leaders do not change for each. */
+  /**
+   * A slow write is remembered for this many rounds, so that leaders do not change back and forth
+   * between two slow writes.
+   */
   private static final int REMEMBERED_ROUNDS = 30;
 
   private final Supplier<Map<Integer, Long>> pendingWrites;

@@ -51,12 +51,15 @@ public final class HandOvers implements Closeable {
   /** The workers that are down, according to the master. */
   private volatile Set<Integer> down = Set.of();
 
-  // Only the queue uses these.
+  // Only the queue uses these fields.
   private final ReopenBackoff pauses;
   private final Map<Integer, Doubt> doubts = new HashMap<>();
   private final Map<Integer, List<Integer>> lastFaults = new HashMap<>();
 
-  /** For how many rounds in a row a group has had a better leader, and how many were asked. */
+  /**
+   * For how many rounds in a row a group has had a better leader, and how many hand-overs were
+   * attempted.
+   */
   private static final class Doubt {
     int rounds;
     int attempts;
@@ -125,7 +128,10 @@ public final class HandOvers implements Closeable {
     return replicas.find(group.id()).filter(copy -> copy.isOf(group) && copy.leads()).isPresent();
   }
 
-  /** Follows the master's preferences for leaders, as far as they are no worse than this worker. */
+  /**
+   * Follows the master's preferences for leaders, as long as the preferred member is no worse than
+   * this worker.
+   */
   public void replied(HeartbeatReply reply) {
     down = reply.down().keySet();
     reply.groups().stream()

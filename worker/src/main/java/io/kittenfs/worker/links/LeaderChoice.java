@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * leadership moves only towards fewer broken links, or else away from a slow disk, so it does not
  * alternate; a member that is down counts against all others alike.
  *
- * @param reports the recent ones, by worker
+ * @param reports the recent reports, by worker
  */
 record LeaderChoice(Group group, int leader, Map<Integer, PeerReport> reports) {
   /** The other members, the best leader first. */
@@ -37,7 +37,7 @@ record LeaderChoice(Group group, int leader, Map<Integer, PeerReport> reports) {
   List<Integer> better() {
     long unbroken = others(leader).count() - broken(leader);
     if (unbroken == 0 && others(leader).noneMatch(reports::containsKey)) {
-      // Only Raft connects it to the others, so it cannot learn which of them is best.
+      // Only Raft connects the leader to the others, so it cannot learn which of them is best.
       return ranking();
     }
     long needed = hasSlowDisk(leader) ? unbroken : unbroken + 1;
@@ -47,10 +47,10 @@ record LeaderChoice(Group group, int leader, Map<Integer, PeerReport> reports) {
   }
 
   /**
-   * The successor if the master prefers a member. A leader that is unfit takes a fitter one if
-   * there is one. Any other stays if {@link #better} would undo the hand-over, or if its link to
-   * that member is broken: the attempt would fail, and the pause after it would delay a hand-over
-   * that helps.
+   * The successor if the master prefers a member. An unfit leader chooses a fitter member if there
+   * is one. A fit leader stays if {@link #better} would undo the hand-over, or if its link to that
+   * member is broken: the attempt would fail, and the pause after it would delay a hand-over that
+   * helps.
    */
   Optional<Integer> ifPreferred(int member) {
     if (!mayLead(leader)) {

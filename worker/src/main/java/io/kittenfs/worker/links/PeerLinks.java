@@ -15,15 +15,21 @@ public final class PeerLinks {
   /** The deadline of a call, and the time without an answer after which a member is silent. */
   static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-  /** A little less than a round. */
+  /** The least time between two calls to a worker: a little less than a round. */
   private static final Duration CALL_PAUSE = Duration.ofMillis(950);
 
   private static final Duration REPORT_KEPT = Duration.ofSeconds(3);
 
-  /** More rounds than a member that has just stopped still counts as answering. */
+  /**
+   * A Raft port is reported as closed after this many failed probes. That takes longer than a
+   * member that has just stopped is still listed as answering.
+   */
   private static final int PROBES_UNTIL_CLOSED = 5;
 
-  /** Each probe is a new connection of seven packets. */
+  /**
+   * The pause between probes that succeed. It is long, because each probe is a new connection of
+   * seven packets.
+   */
   private static final Duration PROBE_PAUSE = Duration.ofMillis(2_500);
 
   private final LongSupplier nanoTime;
@@ -33,7 +39,7 @@ public final class PeerLinks {
     this.nanoTime = nanoTime;
   }
 
-  /** The link to a worker. One that nobody has watched for a while begins anew. */
+  /** The link to a worker. A link that nobody has watched for a while starts over. */
   Peer to(int worker) {
     return peers.compute(
         worker, (index, known) -> known != null && known.isWatched() ? known : new Peer());
@@ -79,7 +85,7 @@ public final class PeerLinks {
       return true;
     }
 
-    /** A refusal is an answer, too. */
+    /** Records the outcome of a call. A refusal also shows that the worker answers. */
     synchronized void called(long began, Throwable failure) {
       if (!(failure instanceof NodeUnreachableException)) {
         answeredAt = now();
@@ -102,7 +108,7 @@ public final class PeerLinks {
       return failingSince != null && !isWithin(failingSince, TIMEOUT);
     }
 
-    /** Returns whether one is due: in each round after a failure, and otherwise seldom. */
+    /** Returns whether a probe is due: in each round after a failure, and otherwise seldom. */
     synchronized boolean beginProbe() {
       if (isWithin(probedAt, probes == 0 ? PROBE_PAUSE : CALL_PAUSE)) {
         return false;

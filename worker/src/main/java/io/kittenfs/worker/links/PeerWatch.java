@@ -38,7 +38,10 @@ public final class PeerWatch {
               PeerReport.class, 1 << 20, "The body is not a report. Only workers use this route.")
           .returning(PeerReport.class);
 
-  /** In a larger cluster, calls to all leaders would grow with the square of its size. */
+  /**
+   * The most leaders that a worker calls. In a larger cluster, calls to all leaders would grow with
+   * the square of its size.
+   */
   private static final int MAX_LEADERS = 10;
 
   private final WorkerIdentity identity;
@@ -92,8 +95,8 @@ public final class PeerWatch {
   }
 
   /**
-   * Calls each member in another process, also if an earlier call hangs, so that its return shows
-   * at once.
+   * Calls each member in another process, even if an earlier call hangs, so that the member's
+   * return is noticed at once.
    */
   void callAll() {
     ClusterView view = identity.view();
@@ -117,7 +120,7 @@ public final class PeerWatch {
     }
   }
 
-  /** With one copy, each worker leads its own group. */
+  /** The leaders of all groups. With one copy, each worker leads its own group. */
   private static Stream<Integer> leaders(ClusterView view) {
     return Stream.concat(
         view.groups().stream()
@@ -142,7 +145,10 @@ public final class PeerWatch {
     probeRaftPort(peer);
   }
 
-  /** Raft itself calls the port of a leader only in the next election, when it is too late. */
+  /**
+   * Probes a member's Raft port, because Raft itself calls the port of a leader only in the next
+   * election, when it is too late.
+   */
   private void probeRaftPort(Peer peer) {
     Optional<Member.Vote> vote = peer.report().map(PeerReport::vote);
     if (vote.isEmpty() || !peer.isAnswering() || raft.vote().isEmpty()) {
@@ -157,7 +163,10 @@ public final class PeerWatch {
     return identity.groups();
   }
 
-  /** What is known now of the members of each of its groups, with this worker as the leader. */
+  /**
+   * What is known now of the members of each of this worker's groups, with this worker as the
+   * leader.
+   */
   Function<Group, LeaderChoice> choices() {
     PeerReport own = report().orElseThrow();
     Map<Integer, PeerReport> reports = new TreeMap<>(Map.of(own.worker(), own));
@@ -197,7 +206,7 @@ public final class PeerWatch {
         .toList();
   }
 
-  /** Whether a worker is among those that it calls, and has not answered for seconds. */
+  /** Whether this worker calls the given one, and has had no answer for seconds. */
   public boolean isSilent(int worker) {
     Peer peer = peers.get(worker);
     return peer != null && peer.isSilent();

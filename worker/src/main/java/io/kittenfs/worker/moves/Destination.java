@@ -62,8 +62,8 @@ public interface Destination {
    * Makes the destination the owner of slots. May be repeated.
    *
    * @param lastVersion highest version that the source ever gave, or a higher one
-   * @param horizon that of all these slots; 0 for none
-   * @return the slots that it owns; it never owns the others from now on
+   * @param horizon the horizon that all these slots share; 0 for none
+   * @return the slots that the destination owns; it never owns the others from now on
    */
   List<SlotArrival> own(List<SlotArrival> arrivals, long lastVersion, long horizon);
 

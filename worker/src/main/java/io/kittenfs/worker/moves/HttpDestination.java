@@ -107,7 +107,10 @@ public final class HttpDestination implements Destination {
     return List.of(step(IMPORT_EMPTY.sending(arrivals.toArray(SlotArrival[]::new), group, from)));
   }
 
-  /** Asks first, because the destination nearly always has them from its master. */
+  /**
+   * Asks for the version first, because the destination nearly always has the rules from its
+   * master.
+   */
   @Override
   public void obey(WriteRules rules) {
     if (step(RULES_VERSION.with(group)) < rules.version()) {

@@ -38,7 +38,8 @@ final class MoveMeter {
    */
   MoveMeter(long bytesPerSecond, IntPredicate running) {
     this.running = running;
-    // At most what may pass in a tenth of a second: a move that should end waits for it.
+    // A chunk is at most what may pass in a tenth of a second, because a move that should end waits
+    // for its chunk.
     this.chunkBytes = (int) Math.max(1, Math.min(MAX_CHUNK_BYTES, bytesPerSecond / 10));
     this.limiter = RateLimiter.create((double) bytesPerSecond);
   }

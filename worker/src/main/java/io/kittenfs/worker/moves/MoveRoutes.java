@@ -89,7 +89,8 @@ public final class MoveRoutes {
     try (SlotImport session = store.slots().incoming().openImport(arrival)) {
       InputStream body = new BufferedInputStream(exchange.body(), BUFFER_BYTES);
       session.readFrom(body);
-      // To its very end: a connection with unread bytes cannot be used again.
+      // Reads the body to its very end, because a connection with unread bytes cannot be used
+      // again.
       if (body.read() >= 0) {
         throw invalid("The body continues after the end mark.");
       }

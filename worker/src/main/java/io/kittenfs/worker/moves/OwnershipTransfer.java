@@ -95,8 +95,8 @@ final class OwnershipTransfer {
   }
 
   /**
-   * Hands over all slots that were released for this group. If it does not answer, it is asked
-   * again later: by then another worker may lead it.
+   * Hands over all slots that were released for this group. If the group does not answer, it is
+   * asked again later, when another worker may lead it.
    */
   private boolean transferOwnership(Slots slots, Destination destination, int peer) {
     // Read again: the mover may have handed some over while another group did not answer.

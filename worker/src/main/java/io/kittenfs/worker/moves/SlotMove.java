@@ -31,7 +31,10 @@ final class SlotMove {
   /** With fewer changes outstanding than this the slot is frozen and the last ones are sent. */
   private static final int FEW_CHANGES = 64;
 
-  /** The same for their bytes, which a slow line must carry while the slot is frozen. */
+  /**
+   * The outstanding changes must also have at most this many bytes, which a slow network must carry
+   * while the slot is frozen.
+   */
   private static final long FEW_BYTES = 1 << 20;
 
   private static final int CATCH_UP_CHANGES = 10_000;
@@ -47,11 +50,11 @@ final class SlotMove {
   /** Null until a slot with keys is announced to the destination. */
   private MoveMeter.CopyProgress copy;
 
-  /** What was sent last of that slot. */
+  /** The changes of the slot that were sent last. */
   private StoreExport.Changes sent;
 
   /**
-   * @param slots of the source
+   * @param slots the slots of the source
    * @param self id of the group that owns the slots
    * @param to id of the group that receives them
    * @param meter counts and throttles what is sent; may end the move by throwing
@@ -178,7 +181,7 @@ final class SlotMove {
     return out -> sent = export.writeChangesTo(copy.counted(out), after, CATCH_UP_CHANGES);
   }
 
-  /** Has no effect on slots that are released already. */
+  /** Gives up the move. Has no effect on slots that are released already. */
   private void giveUp(List<SlotArrival> begun, Throwable why) {
     try {
       List<SlotArrival> abandoned = slots.outgoing().abandon(begun);
@@ -203,7 +206,8 @@ final class SlotMove {
       Slots slots, Destination destination, List<SlotArrival> frozen, MoveObserver observer) {
     long lastVersion = slots.outgoing().release(frozen);
     reached(observer, MoveStep.RELEASED, frozen);
-    // Read after the release: the master may have confirmed all that these slots obeyed until then.
+    // Read after the release: the master may have confirmed any rules that these slots obeyed until
+    // then.
     WriteRules rules = slots.rules().rules();
     if (rules.version() > 0) {
       destination.obey(rules);
@@ -218,7 +222,8 @@ final class SlotMove {
     reached(observer, MoveStep.OWNED, owned);
     slots.outgoing().confirm(owned);
     reached(observer, MoveStep.CONFIRMED, owned);
-    // The destination lost what it had received of these, and never owns them from now on.
+    // The destination lost what it had received of the other slots, and never owns them from now
+    // on.
     slots.outgoing().reclaim(without(frozen, owned));
     return owned;
   }

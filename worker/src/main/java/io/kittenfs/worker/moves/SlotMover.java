@@ -44,10 +44,16 @@ public final class SlotMover implements Closeable {
   private static final int SLOTS_PER_BATCH = 4;
   private static final Duration HAND_OVER_RETRY = Duration.ofMillis(250);
 
-  /** Short, because this worker may begin to lead a group at any time. */
+  /**
+   * The pause when no slot waits for its hand-over. It is short, because this worker may begin to
+   * lead a group at any time.
+   */
   private static final Duration HAND_OVER_REST = Duration.ofSeconds(1);
 
-  /** Few enough that writes to them wait no longer than for a slot with keys. */
+  /**
+   * The most empty slots in one move: few enough that writes to them wait no longer than for a slot
+   * with keys.
+   */
   private static final int EMPTY_SLOTS_TOGETHER = 128;
 
   private final Groups groups;
@@ -61,7 +67,7 @@ public final class SlotMover implements Closeable {
   private final MovePace pace;
   private final MoveQueue orders = new MoveQueue();
 
-  /** One for each move that may begin. */
+  /** One permit for each move that may begin. */
   private final Semaphore places = new Semaphore(SLOTS_PER_BATCH);
 
   private final Signal placeFreed = new Signal();
@@ -103,7 +109,7 @@ public final class SlotMover implements Closeable {
    * @param bytesPerSecond maximum rate of copying, at least 1
    * @param pace decides when the next slot may move
    * @param onIdle called when the last order is done, to ask for more
-   * @param jitter of the pauses after failures
+   * @param jitter varies the pauses after failures
    */
   public SlotMover(
       Groups groups,
@@ -197,7 +203,10 @@ public final class SlotMover implements Closeable {
     starter.wake();
   }
 
-  /** The next attempt may fail as fast as the last one. Others move meanwhile. */
+  /**
+   * Frees the place after a pause, because the next attempt may fail as fast as the last one. Other
+   * slots move meanwhile.
+   */
   private void freePlaceLater() {
     scheduler.after(closed ? Duration.ZERO : jitter.spread(PAUSE), this::freePlace);
     starter.wake();

@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
  * for use by many threads.
  */
 public final class AccessAfterStart {
-  /** The stores wait as long for the clock of a master. */
+  /** The longest wait for a master; as long as the stores wait for a master's clock. */
   private static final Duration MAX_WAIT = Duration.ofSeconds(4);
 
   private final WorkerIdentity identity;
@@ -33,7 +33,10 @@ public final class AccessAfterStart {
     this.end = nanoTime.getAsLong() + (isAlone ? 0 : MAX_WAIT.toNanos());
   }
 
-  /** The tokens. Refuses with UNAVAILABLE while it waits, which makes clients try again. */
+  /**
+   * The tokens. Refuses with UNAVAILABLE while this worker waits for a master, which makes clients
+   * try again.
+   */
   public List<AccessToken> tokens() {
     if (waits() && !identity.tokens().isEmpty()) {
       throw notYet();
@@ -41,7 +44,7 @@ public final class AccessAfterStart {
     return identity.tokens();
   }
 
-  /** The rules for prefixes. Refuses in the same way if they have a public folder. */
+  /** The rules for prefixes. Refuses like {@link #tokens} if they have a public folder. */
   public PrefixRules rules() {
     if (waits() && !identity.rules().open().equals(PublicPrefixes.NONE)) {
       throw notYet();

@@ -42,12 +42,12 @@ public final class CautiousClock implements Closeable {
   private static final Duration PAUSE = Duration.ofSeconds(3);
 
   /**
-   * After the wall clock has jumped ahead, no period ends for so long. A machine that starts with a
-   * wrong clock usually gets the right time within this.
+   * After the wall clock has jumped ahead, no period ends for this long. A machine that starts with
+   * a wrong clock usually gets the right time within this time.
    */
   private static final Duration SETTLING = Duration.ofMinutes(1);
 
-  /** A crash loses so much time at most. */
+  /** The pause between two saves, and so the most time that a crash loses. */
   private static final Duration SAVE_PAUSE = Duration.ofMinutes(10);
 
   private final Path data;
@@ -56,7 +56,7 @@ public final class CautiousClock implements Closeable {
   private final Scheduler scheduler;
   private final Job job;
 
-  /** From the steady clock to this one, in milliseconds; null until it is set. */
+  /** The offset from the steady clock to this one, in milliseconds; null until it is set. */
   private final AtomicReference<Long> offset = new AtomicReference<>();
 
   /** The time in the file; used only by the job, and after its end. */
@@ -74,7 +74,7 @@ public final class CautiousClock implements Closeable {
   /**
    * Goes on from the time that was saved.
    *
-   * @param wall also sets a clock that has never run, when that is first read
+   * @param wall the wall clock; if no time was saved, it sets this clock at the first reading
    */
   public CautiousClock(Path data, LongSupplier wall, Scheduler scheduler) throws IOException {
     this.data = data;
@@ -90,7 +90,10 @@ public final class CautiousClock implements Closeable {
     SyncedFile.read(data.resolve(SAVED)).ifPresent(content -> resume(parse(content)));
   }
 
-  /** A damaged file ends no lock until the time is confirmed, but is no jump of the wall clock. */
+  /**
+   * Continues from the saved time. If its file is damaged, no lock ends until the time is
+   * confirmed, but that is not treated as a jump of the wall clock.
+   */
   private synchronized void resume(Optional<Instant> time) {
     set(time.orElse(Instant.EPOCH).toEpochMilli());
     if (time.isEmpty()) {
@@ -134,7 +137,7 @@ public final class CautiousClock implements Closeable {
     return steady() + offset.get();
   }
 
-  /** How far it is behind a time; zero until it is set. */
+  /** How far this clock is behind a time; zero until it is set. */
   public Duration behind(Instant now) {
     return Duration.ofMillis(offset.get() == null ? 0 : now.toEpochMilli() - millis());
   }

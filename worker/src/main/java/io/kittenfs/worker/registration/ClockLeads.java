@@ -22,10 +22,16 @@ record ClockLeads(List<Long> millis, Instant confirmedAt) {
 
   private static final int MAX_LEADS = 8;
 
-  /** A correction may fall short of its jump by this fraction, since restarts add to the lead. */
+  /**
+   * A correction may fall short of its jump by one part in this many, since restarts add to the
+   * lead.
+   */
   private static final int SHORT_BY_ONE_IN = 10;
 
-  /** Few machines are off for so long, but a wrong year is a common mistake. */
+  /**
+   * A jump of more than this needs the operator's confirmation. Few machines are off for so long,
+   * but a wrong year is a common mistake.
+   */
   private static final Duration FAR_JUMP = Duration.ofDays(300);
 
   ClockLeads {
@@ -48,7 +54,7 @@ record ClockLeads(List<Long> millis, Instant confirmedAt) {
     return Iterables.getLast(millis);
   }
 
-  /** The same jumps, counted so that they end with this lead. */
+  /** These leads, all shifted by the same amount so that the last one equals this lead. */
   ClockLeads movedTo(long lead) {
     return new ClockLeads(millis.stream().map(it -> it + lead - last()).toList(), confirmedAt);
   }
@@ -72,7 +78,10 @@ record ClockLeads(List<Long> millis, Instant confirmedAt) {
     return Optional.empty();
   }
 
-  /** If the leads become too many, the oldest goes, unless it shows a far jump. */
+  /**
+   * The first {@code count} leads, followed by this one. If they become too many, the oldest is
+   * dropped, unless it shows a far jump.
+   */
   private ClockLeads keeping(int count, long lead) {
     List<Long> kept = new ArrayList<>(millis.subList(0, count));
     kept.add(lead);

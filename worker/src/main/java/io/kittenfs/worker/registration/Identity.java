@@ -15,9 +15,9 @@ import java.util.UUID;
 /**
  * The contents of {@code identity.json} in a data directory. Immutable.
  *
- * @param formatVersion of the directory's layout. It rises whenever earlier releases would misread
- *     something. A format only adds fields, commands and kinds of files, so a start migrates by
- *     writing the number, before any store opens
+ * @param formatVersion the version of the directory's layout. It rises whenever earlier releases
+ *     would misread something. A format only adds fields, commands and kinds of files, so a start
+ *     migrates by writing the number, before any store opens
  * @param uuid the worker's permanent id
  * @param incarnation how often the directory was started, this time included
  * @param index the worker's index; null while it has none
@@ -28,7 +28,7 @@ import java.util.UUID;
  *     did
  * @param starts the starts since a master last accepted one; null, and omitted, if there are none
  * @param keepDeletedMs as in the last {@link HeartbeatReply} that had it; null, and omitted, before
- * @param commonFormat the highest that a reply has had; null, and omitted, before
+ * @param commonFormat the highest format that a reply has had; null, and omitted, before
  */
 record Identity(
     int formatVersion,

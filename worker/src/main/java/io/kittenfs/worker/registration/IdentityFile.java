@@ -20,7 +20,7 @@ final class IdentityFile {
 
   private final Path directory;
 
-  /** Null before the first save. */
+  /** The directory, pinned at the first save; null before that. */
   private PinnedDirectory disk;
 
   IdentityFile(Path directory) {

@@ -28,7 +28,8 @@ public final class MasterChoice {
   private volatile boolean isInterim;
 
   /**
-   * @param configured those of {@code --master}, at least one; the worker's view names the others
+   * @param configured the URLs of {@code --master}, at least one; the worker's view names the
+   *     others
    */
   public MasterChoice(
       List<NodeUrl> configured, WorkerIdentity identity, NodeClient client, LocalWorkers local) {

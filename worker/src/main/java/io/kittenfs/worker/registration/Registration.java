@@ -57,7 +57,7 @@ public final class Registration implements Closeable {
 
   private volatile RegistrationStatus status = new RegistrationStatus(State.STARTING, null);
 
-  // Only the queue uses these.
+  // Only the queue uses these fields.
   private final Map<NodeUrl, RepeatedFailure> failures = new HashMap<>();
   private UsageStats lastFigures = UsageStats.NONE;
   private boolean stopped;
@@ -198,7 +198,7 @@ public final class Registration implements Closeable {
           : new RegistrationStatus(State.REGISTERED, null);
     } catch (NodeRefusedException e) {
       masters.failed(master);
-      // The next heartbeat may reach a master with another session, so it has everything.
+      // The next heartbeat may reach a master with another session, so it must send everything.
       identity.forgetSession();
       Optional<RejectionReason> reason = e.rejection();
       stopped = reason.filter(RejectionReason::mustStop).isPresent();
@@ -237,7 +237,10 @@ public final class Registration implements Closeable {
     return reply;
   }
 
-  /** On another thread, because the master may wait for its disk. */
+  /**
+   * Sends the heartbeat to the master in this process, if there is one. The call runs on another
+   * thread, because the master may wait for its disk.
+   */
   private Optional<HeartbeatReply> sendLocally(Heartbeat heartbeat) {
     Optional<LocalWorkers.Master> own = masters.own();
     if (own.isEmpty() || !localCall.isDone()) {
@@ -278,7 +281,8 @@ public final class Registration implements Closeable {
         LOGGER.info("Registered with {} as index {}", master, identity.index().orElseThrow());
       }
     } else if (stopped) {
-      // On its own thread, because it closes this registration, which waits for the present one.
+      // On its own thread, because the hook closes this registration, which waits for the present
+      // thread.
       scheduler
           .threads("registration-refused")
           .execute(() -> hooks.mustStop().accept(next.detail()));

@@ -78,7 +78,10 @@ public final class ReleaseCheck {
         : Optional.empty();
   }
 
-  /** The masters of the first builds lack the route. */
+  /**
+   * Whether a node is too old, by its answer. The masters of the first builds lack the route for
+   * the version.
+   */
   private static boolean isTooOld(Version answer, Throwable failure) {
     return failure == null
         ? Releases.isTooOld(answer.version())

@@ -21,12 +21,15 @@ import org.slf4j.LoggerFactory;
  *
  * <p>After a start, writes, lists and reads of keys with a time to live wait up to four seconds for
  * the first comparison, and deletions in the background up to a minute. Then this clock is trusted.
- * A skew of over 2 s counts until it is below 1.5 s.
+ * A clock is treated as skewed once it is more than 2 s off, until it is less than 1.5 s off.
  */
 public final class WorkerClock implements InstantSource {
   private static final Logger LOGGER = LoggerFactory.getLogger(WorkerClock.class);
 
-  /** In milliseconds. The time at which a reply was made is uncertain by half of its round trip. */
+  /**
+   * Replies that take longer than this many milliseconds are not used, because the time at which a
+   * reply was made is uncertain by half of its round trip.
+   */
   private static final long MAX_ROUND_TRIP = 500;
 
   /** In milliseconds. After a start, other workers have this long to contradict this clock. */
@@ -37,16 +40,27 @@ public final class WorkerClock implements InstantSource {
   private final LongSupplier nanoTime;
   private final CompletableFuture<Void> firstComparison = new CompletableFuture<>();
 
-  /** From this steady clock to the master's, in milliseconds; null before the first reply. */
+  /**
+   * The offset from this steady clock to the master's, in milliseconds; null before the first
+   * reply.
+   */
   private volatile Long toMaster;
 
-  /** From this steady clock to the median of the wall clocks; null before a reply has it. */
+  /**
+   * The offset from this steady clock to the median of the wall clocks; null before a reply has it.
+   */
   private volatile Long toMedian;
 
-  /** Likewise, to the last median on which most workers agreed. */
+  /**
+   * The offset from this steady clock to the last median on which most workers agreed; null before
+   * there is one.
+   */
   private volatile Long toAgreed;
 
-  /** Only the thread that sends the heartbeats uses this. */
+  /**
+   * Whether the skew was last logged as too large. Only the thread that sends the heartbeats uses
+   * this field.
+   */
   private boolean apart;
 
   /**
@@ -132,7 +146,10 @@ public final class WorkerClock implements InstantSource {
     }
   }
 
-  /** From the master's steady clock to this wall clock, in milliseconds; empty while unknown. */
+  /**
+   * The offset from the master's steady clock to this wall clock, in milliseconds; empty while
+   * unknown.
+   */
   Optional<Long> offset() {
     return wallAfter(toMaster);
   }
@@ -162,7 +179,8 @@ public final class WorkerClock implements InstantSource {
 
   /** How far the wall clock is ahead of a clock that is this far ahead of the steady clock. */
   private Optional<Long> wallAfter(Long ahead) {
-    // The wall clock first: a pause of this thread in between then never seems to be a fast clock.
+    // The wall clock is read first, so that a pause of this thread in between never looks like a
+    // fast clock.
     long now = wall.millis();
     return Optional.ofNullable(ahead).map(millis -> now - (steadyMillis() + millis));
   }

@@ -191,7 +191,10 @@ public final class WorkerIdentity {
     return identity.hasOnlySupportedPeers();
   }
 
-  /** Whether it has voted before, but not since this start, which no master has accepted yet. */
+  /**
+   * Whether this worker has voted before, but not since this start, which no master has accepted
+   * yet.
+   */
   public boolean waitsToVote() {
     return identity.starts() != null
         && vote().filter(last -> last.incarnation() < incarnation()).isPresent();
@@ -224,7 +227,7 @@ public final class WorkerIdentity {
     return received.tokens();
   }
 
-  /** Its rules for prefixes, likewise. */
+  /** The cluster's rules for prefixes, as last received. */
   public PrefixRules rules() {
     return received.prefixRules();
   }
@@ -250,8 +253,8 @@ public final class WorkerIdentity {
   }
 
   /**
-   * Takes the index that an operator chose. A worker without an index keeps it for good; its own
-   * index changes nothing.
+   * Takes the index that an operator chose. A worker without an index keeps the new one for good;
+   * claiming its own index changes nothing.
    *
    * @throws KittenException INVALID_REQUEST when no worker can have this index; CONFLICT when the
    *     worker has another, which the detail names; OUTCOME_UNKNOWN when the disk fails

@@ -20,7 +20,7 @@ import java.util.List;
  * @param version version of its program; null when not reported
  * @param disk how full its disk is; null when not reported
  * @param traffic the requests for keys that it has answered; null when not reported
- * @param endingCertificates those that end soon; null when not reported
+ * @param endingCertificates its certificates that end soon; null when not reported
  * @param zone its {@code --zone}; null without one
  * @param reach which other members of its groups it can call; null without any
  */

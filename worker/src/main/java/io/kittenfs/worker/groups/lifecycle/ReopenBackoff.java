@@ -48,7 +48,10 @@ public final class ReopenBackoff {
     return true;
   }
 
-  /** As {@link #isOver}, but true at first, and after twice the last pause without a call. */
+  /**
+   * As {@link #isOver}, but also true for the first attempt, and when twice the last pause has
+   * passed since the last attempt.
+   */
   public boolean mayTry(int group) {
     forget(group, 2);
     boolean isFirst = !pauses.containsKey(group);

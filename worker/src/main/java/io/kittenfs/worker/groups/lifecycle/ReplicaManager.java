@@ -48,7 +48,7 @@ import org.slf4j.LoggerFactory;
 public final class ReplicaManager implements Closeable {
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
-  /** Between two checks of the space on the disk and of copies that failed. */
+  /** The time between two checks of the space on the disk and of copies that failed. */
   private static final Duration UPKEEP_INTERVAL = Duration.ofSeconds(1);
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ReplicaManager.class);
@@ -73,7 +73,7 @@ public final class ReplicaManager implements Closeable {
   private volatile ConsensusNode node;
   private volatile ReplicaStorage files;
 
-  // Only the queue uses these.
+  // Only the queue uses these fields.
   private ReplicaOrders orders;
   private ReplicaSupervisor upkeep;
   private VoteKeeper.Found found;
@@ -170,7 +170,7 @@ public final class ReplicaManager implements Closeable {
     return files.divergence(group).isSet() ? report.asDiverged() : report;
   }
 
-  /** The same about the solo group; empty while its copy is closed. */
+  /** The report about the solo group for the master; empty while its copy is closed. */
   public Optional<SlotReport> soloReport(IntFunction<Set<Integer>> sendingTo) {
     return replicas
         .solo()
@@ -180,7 +180,7 @@ public final class ReplicaManager implements Closeable {
   /** Opens the copy of the solo group, and changes its slots as the master orders. */
   public void changeSolo(HeartbeatReply reply) {
     Replica solo = solo().orElseThrow();
-    // Not while it is closing, which takes as long as its slowest request.
+    // The copy is not opened while it is closing, which takes as long as its slowest request.
     if (solo.state() == ReplicaState.CLOSED || solo.state() == ReplicaState.FAILED) {
       soloChange.run(
           () -> {
@@ -314,7 +314,7 @@ public final class ReplicaManager implements Closeable {
       queue.every(Duration.ofHours(1), removeFormer);
       nodes.tellMaster().run();
     } catch (IOException e) {
-      // Each reply of the master makes it try again.
+      // The start is tried again with each reply of the master.
       if (!e.toString().equals(problem)) {
         problem = e.toString();
         LOGGER.error(
@@ -372,7 +372,8 @@ public final class ReplicaManager implements Closeable {
    * Keeps a copy for the operator, because the leader found that it has applied other commands than
    * a majority.
    *
-   * @throws KittenException NOT_FOUND when there is no copy, or it does not know that checkpoint
+   * @throws KittenException NOT_FOUND when there is no copy, or the copy does not know that
+   *     checkpoint
    */
   public void markDiverged(int group, long checkpoint) {
     ReplicaDigest unused =
@@ -380,7 +381,7 @@ public final class ReplicaManager implements Closeable {
     files.divergence(group).setForGood();
   }
 
-  /** Hands a group that this worker leads to another member, if that one is not far behind. */
+  /** Hands a group that this worker leads to another member, if that member is not far behind. */
   public void handOver(int group, int worker) {
     files.log(group).ifPresent(log -> log.transferLeadership(worker));
   }

@@ -59,8 +59,8 @@ public final class ReplicaOrders {
   }
 
   /**
-   * Carries out these orders. The master repeats the order to give a copy up; a copy without one is
-   * needed after all.
+   * Carries out these orders. The master repeats the order to give a copy up; a copy for which that
+   * order is missing is needed after all.
    */
   void follow(List<GroupOrder> orders) {
     Set<Integer> leaving =
@@ -208,7 +208,7 @@ public final class ReplicaOrders {
     }
     try {
       files.begin(group);
-      // Also when it does not open: that is tried again, as for any other copy.
+      // Registered even if it does not open, because opening is tried again, as for any other copy.
       replicas.put(group.id(), opener.apply(group));
       tellMaster.run();
     } catch (IOException e) {

@@ -26,7 +26,7 @@ public final class ReplicaSpace {
   /**
    * @param usableBytes returns the free bytes on the disk, called at each check
    * @param deadBytes returns the bytes that open stores are about to free
-   * @param size of the disk, in bytes
+   * @param size the size of the disk, in bytes
    * @param minFree free bytes below which writes are refused; 0 for never
    * @param fault returns why the disk takes no copies, however much is free
    */

@@ -20,7 +20,10 @@ record ScrubRequests(NodeHttp http) {
     http.call(member, Endpoints.QUARANTINE.with(group, checkpoint), DEADLINE);
   }
 
-  /** Tells a member that its copy has diverged. Earlier releases refuse this, and keep it, too. */
+  /**
+   * Tells a member that its copy has diverged. Earlier releases refuse this request, and so keep
+   * the copy, too.
+   */
   void keep(NodeAddress member, int group, long checkpoint) {
     http.call(member, Endpoints.QUARANTINE.with(group, checkpoint, true), DEADLINE);
   }

@@ -58,7 +58,7 @@ public final class Scrubs implements Closeable {
   /** The groups to compare soon, and whether the members also verify their disks. */
   private final Map<Integer, Boolean> asked = new ConcurrentHashMap<>();
 
-  // Only the queue uses this.
+  // Only the queue uses this field.
   private final Map<Integer, Last> lasts = new TreeMap<>();
 
   /**
@@ -169,7 +169,7 @@ public final class Scrubs implements Closeable {
     if (diverged.isPresent()) {
       diverged.flatMap(this::address).ifPresent(member -> members.keep(member, group, checkpoint));
     } else if (own != null) {
-      // As a follower it then asks the next leader to compare.
+      // As a follower, this worker then asks the next leader to compare.
       replica.run(store -> store.noteDamage(own));
       boolean unused = handOvers.resign(replica.group());
     } else {
@@ -203,7 +203,7 @@ public final class Scrubs implements Closeable {
     return answers;
   }
 
-  /** Empty when the address of the worker is not known. */
+  /** A member's digest; empty when the address of its worker is not known. */
   private Optional<ReplicaDigest> answer(Replica replica, int worker, long checkpoint) {
     return identity.hasIndex(worker)
         ? Optional.of(ReplicaReports.digest(replica, checkpoint))

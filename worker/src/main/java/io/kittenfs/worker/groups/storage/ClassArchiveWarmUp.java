@@ -85,7 +85,7 @@ public final class ClassArchiveWarmUp {
     return node;
   }
 
-  /** Proposes an entry when it leads, and stores none. */
+  /** A member that proposes an entry when it leads, and stores none. */
   private static final class Member implements Consensus.Events {
     private final Consensus consensus;
     private final CountDownLatch agreed;

@@ -7,7 +7,7 @@ import io.kittenfs.raft.ratis.RatisSettings;
 import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
 
-/** What lets the members of groups agree: {@link #RATIS}, except in a simulation. */
+/** The implementation of Raft that groups use: {@link #RATIS}, except in a simulation. */
 @FunctionalInterface
 public interface ConsensusLibrary {
   /** Apache Ratis. */

@@ -16,7 +16,7 @@ public final class OpenableStore extends Openable<Store> implements StoreAccess 
     super(opener, scheduler);
   }
 
-  /** Whether it is open but refuses writes, because its disk failed. */
+  /** Whether the store is open but refuses writes, because its disk failed. */
   public boolean hasFailed() {
     return ask(Store::logStatus).filter(log -> log.role() == LogStatus.Role.STOPPED).isPresent();
   }

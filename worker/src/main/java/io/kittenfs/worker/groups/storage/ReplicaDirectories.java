@@ -95,7 +95,8 @@ public final class ReplicaDirectories {
 
   /**
    * The latest copy of a group that belongs to another peer ID than the present one. It became a
-   * former copy if that ID has begun to join the group. Empty once it has joined.
+   * former copy if the present ID has begun to join the group. Empty once the present ID has
+   * joined.
    */
   Optional<VoteKeeper.OnDisk> retired(int group, PeerId self) throws IOException {
     Optional<GroupFile> present = find(group);

@@ -82,7 +82,7 @@ public final class ReplicaStorage {
         .or(() -> Optional.ofNullable(lastWords.get(group)));
   }
 
-  /** The mark of a group's copy, whether that is open or not. */
+  /** The divergence mark of a group's copy, whether or not the copy is open. */
   public DivergenceMark divergence(int group) {
     return divergences.computeIfAbsent(group, id -> new DivergenceMark(directories.place(id)));
   }
@@ -182,8 +182,9 @@ public final class ReplicaStorage {
   }
 
   /**
-   * Records what the history of a recovered group lacks. This precedes its new log, whose first
-   * commands would move the last change. All later members begin with a copy of this database.
+   * Records what the history of a recovered group lacks. This runs before its new log opens, whose
+   * first commands would change the time of the last change. All later members begin with a copy of
+   * this database.
    */
   private void recordGap(Group group, Database database, StateMachine machine) {
     StoreOpener stores = nodes.stores();
@@ -241,7 +242,8 @@ public final class ReplicaStorage {
   public void recover(Group former, Group successor) throws IOException {
     directories.bringBackRetired(former.id(), self);
     directories.keepAside(former.id(), node.directoryOf(former.uuid()));
-    // Later terms than any before, so that an earlier leader is never taken for the present one.
+    // Begins with a later term than any before, so that an earlier leader is never mistaken for the
+    // present one.
     node.beginVoting(successor.uuid(), successor.recoveries() * LogStatus.TERMS_PER_RECOVERY);
     forget(successor.id());
     divergence(successor.id()).remove();

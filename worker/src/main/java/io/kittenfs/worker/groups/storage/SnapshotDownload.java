@@ -35,7 +35,7 @@ final class SnapshotDownload implements SnapshotSource {
   private final Semaphore turn;
   private final Scheduler scheduler;
 
-  /** Null until it is open. */
+  /** The store whose contents are replaced; null until it is open. */
   private volatile Store store;
 
   /**
@@ -150,7 +150,7 @@ final class SnapshotDownload implements SnapshotSource {
       if (e.code() != ErrorCode.CONFLICT) {
         throw e;
       }
-      // Another thread is receiving it.
+      // Another thread is receiving this file.
       return false;
     }
   }

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * Starts this worker's Raft node.
  *
  * @param host address to listen on for the other members
- * @param port port to listen on; 0 for that of the last start, or any free one
+ * @param port port to listen on; 0 for the port of the last start, or any free one
  * @param trustsNetwork whether the members may connect without TLS beyond loopback
  * @param isOneServer whether all members are in this process, so that loopback will do
  * @param logKept maximum bytes of each log that are kept for members that are away
@@ -46,8 +46,8 @@ public record VotingNodes(
     StoreOpener stores,
     Function<Group, BlobPeers> blobPeers,
     Runnable tellMaster) {
-  // How long a copy hears no leader before it stands for election. They suit busy machines and slow
-  // networks.
+  // How long a copy hears no leader before it stands for election. These times suit busy machines
+  // and slow networks.
   private static final Duration MIN_ELECTION_TIMEOUT = Duration.ofMillis(1500);
   private static final Duration MAX_ELECTION_TIMEOUT = Duration.ofSeconds(2);
 
@@ -87,7 +87,7 @@ public record VotingNodes(
     }
   }
 
-  /** Whether other machines could connect to its host without protection. */
+  /** Whether other machines could connect to this node's host without protection. */
   private boolean isExposed() throws IOException {
     return !tls.isServed() && !trustsNetwork && !InetAddress.getByName(host).isLoopbackAddress();
   }
@@ -116,8 +116,8 @@ public record VotingNodes(
   }
 
   /**
-   * A member whose address changed is found at the new one; a peer ID that its worker has replaced
-   * is not found.
+   * The Raft address of a peer. A member whose address changed is found at the new one; a peer ID
+   * that its worker has replaced is not found.
    */
   private Optional<InetSocketAddress> address(PeerId peer) {
     return identity
