@@ -16,7 +16,8 @@ public final class SweepCommand {
   /**
    * Removes some records of a dropped generation.
    *
-   * @param slot the number of the slot @param generation the number of the generation
+   * @param slot the number of the slot
+   * @param generation the number of the generation
    * @param hashes the hashes of some keys; those without a record are skipped
    */
   public record Records(int slot, int generation, List<KeyHash> hashes)
@@ -34,7 +35,8 @@ public final class SweepCommand {
   /**
    * Deletes a dropped generation that has no records left.
    *
-   * @param slot the number of the slot @param generation the number of the generation
+   * @param slot the number of the slot
+   * @param generation the number of the generation
    */
   public record Generation(int slot, int generation) implements StoreCommand<Void> {
     @Override
