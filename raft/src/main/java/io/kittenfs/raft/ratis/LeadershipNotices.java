@@ -18,8 +18,9 @@ final class LeadershipNotices {
   private OptionalLong told = OptionalLong.empty();
 
   /**
-   * @param queue closed together with this object @param ledTerm the term in which this member
-   *     leads and is ready to serve; empty while it does not lead
+   * @param queue closed together with this object
+   * @param ledTerm the term in which this member leads and is ready to serve; empty while it does
+   *     not lead
    * @param led called after it was reported that this member leads
    */
   LeadershipNotices(TaskQueue queue, Supplier<OptionalLong> ledTerm, Events events, Runnable led) {
