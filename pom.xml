@@ -22,24 +22,7 @@
     <connection>scm:git:file:///.</connection>
   </scm>
 
-  <!--
-    api, client, junit: the libraries for users. public-api.txt in each records what is promised; .internal is not. The
-      tests of the client are in junit and e2e
-    common/base: values and messages that all nodes share; files, certificates, time and threads
-    common/log: commands, their log, and LevelDB
-    store: the key-value store
-    common/http: the server, access rights, and requests to other nodes
-    common/cluster: the way to the owner of a key
-    common/cli: flags, and what a node gets from its machine
-    raft: the replicated log, on Apache Ratis
-    kv: the API /kv
-    s3: the API of S3
-    worker: stores, copies, moves and disks of a worker
-    master: the registry, health, plans and standbys
-    app: the command kittenfs
-    console: the pages of the console; browser/ has their tests
-    simulation, e2e: tests of clusters in virtual time, with the checks of histories; tests of real clusters
-  -->
+  <!-- docs/design/architecture.md says what each module has. -->
   <modules>
     <module>api</module>
     <module>client</module>
@@ -55,6 +38,7 @@
     <module>console</module>
     <module>worker</module>
     <module>master</module>
+    <module>commands</module>
     <module>app</module>
     <module>junit</module>
     <module>console/browser</module>
@@ -186,6 +170,11 @@
       <dependency>
         <groupId>io.kittenfs</groupId>
         <artifactId>kittenfs-master</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kittenfs</groupId>
+        <artifactId>kittenfs-commands</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

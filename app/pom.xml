@@ -27,12 +27,7 @@
     </dependency>
     <dependency>
       <groupId>io.kittenfs</groupId>
-      <artifactId>kittenfs-client</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-compress</artifactId>
-      <version>1.28.0</version>
+      <artifactId>kittenfs-commands</artifactId>
     </dependency>
     <dependency>
       <groupId>org.msgpack</groupId>
@@ -51,11 +46,6 @@
     <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcprov-jdk18on</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>me.tongfei</groupId>
-      <artifactId>progressbar</artifactId>
-      <version>0.10.2</version>
     </dependency>
     <dependency>
       <groupId>io.kittenfs</groupId>

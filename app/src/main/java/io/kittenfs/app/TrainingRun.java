@@ -2,10 +2,10 @@ package io.kittenfs.app;
 
 import com.google.common.base.Splitter;
 import com.google.common.io.Closer;
-import io.kittenfs.app.client.CommandContext;
 import io.kittenfs.app.home.Home;
 import io.kittenfs.app.home.NodeFlags;
 import io.kittenfs.app.home.Protection;
+import io.kittenfs.commands.CommandContext;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.tls.TlsFiles;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.kittenfs.app;
 
-import io.kittenfs.app.client.CommandContext;
+import io.kittenfs.commands.CommandContext;
 import java.io.ByteArrayInputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;

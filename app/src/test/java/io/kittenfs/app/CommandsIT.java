@@ -3,7 +3,7 @@ package io.kittenfs.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kittenfs.app.client.CommandFailure;
+import io.kittenfs.commands.CommandFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

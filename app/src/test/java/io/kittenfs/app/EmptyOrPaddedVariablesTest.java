@@ -2,7 +2,7 @@ package io.kittenfs.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.app.client.UserConfig;
+import io.kittenfs.commands.UserConfig;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

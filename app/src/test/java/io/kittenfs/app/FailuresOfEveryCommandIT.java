@@ -2,7 +2,7 @@ package io.kittenfs.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.app.client.ClientCommand;
+import io.kittenfs.commands.ClientCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,9 +2,9 @@ package io.kittenfs.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.app.client.KeyLookup;
-import io.kittenfs.app.client.KeyVersions;
-import io.kittenfs.app.client.RemoteKeys;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.selection.KeyLookup;
+import io.kittenfs.commands.selection.KeyVersions;
 import io.kittenfs.fixture.Choices;
 import io.kittenfs.fixture.Seeds;
 import io.kittenfs.wire.WireJson;

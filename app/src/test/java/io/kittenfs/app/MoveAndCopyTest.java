@@ -3,9 +3,9 @@ package io.kittenfs.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kittenfs.app.client.CommandFailure;
-import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.home.Home;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.http.Reply;
 import io.kittenfs.model.GivenTimes;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kittenfs.app.client.CommandContext;
+import io.kittenfs.commands.CommandContext;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.VersionId;
 import java.io.ByteArrayInputStream;

@@ -2,8 +2,8 @@ package io.kittenfs.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.app.client.ClientCommand;
-import io.kittenfs.app.client.CommandContext;
+import io.kittenfs.commands.ClientCommand;
+import io.kittenfs.commands.CommandContext;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

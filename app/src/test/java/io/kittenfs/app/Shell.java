@@ -2,7 +2,7 @@ package io.kittenfs.app;
 
 import com.google.common.jimfs.Configuration;
 import com.google.common.jimfs.Jimfs;
-import io.kittenfs.app.client.CommandContext;
+import io.kittenfs.commands.CommandContext;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -57,7 +57,8 @@ class LayersTest {
               master.plan master.registry master.membership master.rebalance master.standby
                 master.health master.events master.node access.routes master.notify master.routes
                 master
-              app.client app.cp app.backup app.mirror
+              commands commands.cluster commands.selection commands.objects commands.changes
+                commands.buckets commands.accounts commands.cp commands.backup commands.mirror
               app.home app.background app.disks app.minio app.serve app
               junit
               """);
@@ -97,7 +98,7 @@ class LayersTest {
         // It reads the files of another program.
         .resideOutsideOfPackage("io.kittenfs.app.minio")
         .and()
-        .resideInAPackage("io.kittenfs.app..")
+        .resideInAnyPackage("io.kittenfs.app..", "io.kittenfs.commands..")
         .should()
         .dependOnClassesThat()
         .areAssignableTo(JsonNode.class)
@@ -131,7 +132,7 @@ class LayersTest {
   void onlyTheSchedulerCreatesThreads() {
     noClasses()
         .that()
-        .resideOutsideOfPackages("io.kittenfs.tasks", "io.kittenfs.app..")
+        .resideOutsideOfPackages("io.kittenfs.tasks", "io.kittenfs.app..", "io.kittenfs.commands..")
         .and()
         .haveNameNotMatching(
             ".*\\.(RequestThread|JettyConnections|NodeProcess).*|.*\\.client\\.Lock")
@@ -152,6 +153,7 @@ class LayersTest {
         .resideOutsideOfPackages(
             "io.kittenfs.tasks",
             "io.kittenfs.app..",
+            "io.kittenfs.commands..",
             "io.kittenfs.client",
             "io.kittenfs.http.server",
             "io.kittenfs.raft.ratis")

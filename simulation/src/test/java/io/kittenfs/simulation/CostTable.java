@@ -4,7 +4,7 @@ import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
 import com.google.common.io.Resources;
 import io.kittenfs.app.Main;
-import io.kittenfs.app.client.CommandContext;
+import io.kittenfs.commands.CommandContext;
 import io.kittenfs.kv.ApiDescription;
 import io.kittenfs.s3.Operation;
 import io.kittenfs.simulation.CostMeter.Cost;

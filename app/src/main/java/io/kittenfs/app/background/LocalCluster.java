@@ -2,10 +2,10 @@ package io.kittenfs.app.background;
 
 import com.google.common.base.Stopwatch;
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.kittenfs.app.client.CommandFailure;
-import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.client.KittenClient;
 import io.kittenfs.client.internal.Call;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.model.MemberState;
 import io.kittenfs.model.NodeUrl;
 import io.kittenfs.wire.RebalanceStatus;

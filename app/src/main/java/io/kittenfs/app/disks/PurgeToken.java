@@ -1,9 +1,9 @@
 package io.kittenfs.app.disks;
 
-import io.kittenfs.app.client.ClientCommand;
-import io.kittenfs.app.client.CommandContext;
-import io.kittenfs.app.client.CommandFailure;
-import io.kittenfs.app.client.Since;
+import io.kittenfs.commands.ClientCommand;
+import io.kittenfs.commands.CommandContext;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.Since;
 import io.kittenfs.files.SyncedFile;
 import io.kittenfs.wire.WireJson;
 import io.kittenfs.worker.PurgeOrders;

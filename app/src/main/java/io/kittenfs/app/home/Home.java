@@ -1,9 +1,9 @@
 package io.kittenfs.app.home;
 
-import io.kittenfs.app.client.NodeDirectories;
-import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.cli.NodeProtection.Fact;
 import io.kittenfs.cli.UserHome;
+import io.kittenfs.commands.NodeDirectories;
+import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.files.TextFile;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.io.IOException;

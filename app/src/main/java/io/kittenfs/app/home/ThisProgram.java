@@ -1,7 +1,7 @@
 package io.kittenfs.app.home;
 
-import io.kittenfs.app.client.ClientCommand;
 import io.kittenfs.cli.NodeProtection;
+import io.kittenfs.commands.ClientCommand;
 import java.io.File;
 import java.lang.management.ManagementFactory;
 import java.net.URISyntaxException;

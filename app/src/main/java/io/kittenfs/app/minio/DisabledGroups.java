@@ -1,7 +1,7 @@
 package io.kittenfs.app.minio;
 
 import io.kittenfs.access.Account;
-import io.kittenfs.app.client.RemoteKeys;
+import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.wire.TokenInfo;
 import java.io.IOException;
 

@@ -1,10 +1,10 @@
 package io.kittenfs.app.minio;
 
 import com.google.common.hash.HashCode;
-import io.kittenfs.app.client.BoundedPool;
-import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.minio.RepairReport.Outcome;
 import io.kittenfs.client.Value;
+import io.kittenfs.commands.BoundedPool;
+import io.kittenfs.commands.RemoteKeys;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;

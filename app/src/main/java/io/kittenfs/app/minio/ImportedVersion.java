@@ -1,10 +1,10 @@
 package io.kittenfs.app.minio;
 
 import com.google.common.collect.Maps;
-import io.kittenfs.app.client.CommandFailure;
-import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.client.Value;
 import io.kittenfs.client.internal.Call;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.GivenOrigin;

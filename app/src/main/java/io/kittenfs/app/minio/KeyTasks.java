@@ -1,6 +1,6 @@
 package io.kittenfs.app.minio;
 
-import io.kittenfs.app.client.BoundedPool;
+import io.kittenfs.commands.BoundedPool;
 import java.util.List;
 
 /** Works on several keys of MinIO at once, within a small heap. Closing waits for all of them. */

@@ -1,8 +1,8 @@
 package io.kittenfs.app.minio;
 
-import io.kittenfs.app.client.CommandFailure;
-import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.minio.RepairReport.Outcome;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.Setting;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.google.common.collect.Multimaps;
 import com.google.common.hash.Hashing;
-import io.kittenfs.app.client.CommandFailure;
+import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -5,13 +5,13 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multiset;
 import io.kittenfs.api.ClusterStatus;
-import io.kittenfs.app.client.CommandFailure;
-import io.kittenfs.app.client.FailureLog;
-import io.kittenfs.app.client.RemoteKeys;
-import io.kittenfs.app.client.Status;
 import io.kittenfs.client.KittenClient;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.client.internal.Transport;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.Display;
+import io.kittenfs.commands.FailureLog;
+import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.PrefixRules;
@@ -190,8 +190,8 @@ public final class MinioImport {
         .formatted(
             doneVersions.get(),
             survey.versions,
-            Status.size(doneBytes.get()),
-            Status.size(survey.bytes));
+            Display.size(doneBytes.get()),
+            Display.size(survey.bytes));
   }
 
   /**
@@ -203,8 +203,8 @@ public final class MinioImport {
       throw new CommandFailure(
           "The import needs %s, but the store has room for %s. Nothing was written. For another disk: kittenfs serve --minio NEW_DIR --restore OLD_DIR%s"
               .formatted(
-                  Status.size(survey.room()),
-                  Status.size(usable),
+                  Display.size(survey.room()),
+                  Display.size(usable),
                   copies > 1
                       ? ". With --replicas 1, a new store keeps one copy instead of three."
                       : ""));

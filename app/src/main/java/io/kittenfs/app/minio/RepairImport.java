@@ -1,10 +1,10 @@
 package io.kittenfs.app.minio;
 
-import io.kittenfs.app.client.ClientCommand;
-import io.kittenfs.app.client.CommandContext;
-import io.kittenfs.app.client.CommandFailure;
-import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.client.internal.Call;
+import io.kittenfs.commands.ClientCommand;
+import io.kittenfs.commands.CommandContext;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.server.ImportState;
 import java.io.IOException;

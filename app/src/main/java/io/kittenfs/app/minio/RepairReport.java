@@ -2,9 +2,9 @@ package io.kittenfs.app.minio;
 
 import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.Multiset;
-import io.kittenfs.app.client.ClientCommand;
-import io.kittenfs.app.client.CommandFailure;
-import io.kittenfs.app.client.FailureLog;
+import io.kittenfs.commands.ClientCommand;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.FailureLog;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.files.IoAction;
 import io.kittenfs.text.WireName;

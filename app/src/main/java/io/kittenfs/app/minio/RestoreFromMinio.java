@@ -1,7 +1,7 @@
 package io.kittenfs.app.minio;
 
-import io.kittenfs.app.backup.Restore;
-import io.kittenfs.app.client.RemoteKeys;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.backup.Restore;
 import io.kittenfs.error.KittenException;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.kittenfs.app.minio;
 
 import com.google.common.collect.Comparators;
-import io.kittenfs.app.client.Status;
+import io.kittenfs.commands.Display;
 import io.kittenfs.model.BucketName;
 import io.kittenfs.model.BucketSettings;
 import io.kittenfs.model.LockRule;
@@ -113,8 +113,8 @@ final class Survey {
             buckets.size(),
             objects,
             versions - objects,
-            Status.size(bytes),
-            Status.size(room()),
+            Display.size(bytes),
+            Display.size(room()),
             longestLock.compareTo(LockRule.DEFAULT_MAX) > 0 ? " " + retentionAdvice() : "");
   }
 

@@ -1,8 +1,8 @@
 package io.kittenfs.app.serve;
 
-import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.cli.S3Options;
 import io.kittenfs.client.internal.Call;
+import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.text.PercentEncoding;
 import io.kittenfs.wire.KvProtocol;
 import java.io.Closeable;

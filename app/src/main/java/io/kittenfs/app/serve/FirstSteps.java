@@ -1,9 +1,9 @@
 package io.kittenfs.app.serve;
 
-import io.kittenfs.app.client.RemoteKeys;
 import io.kittenfs.app.home.NodeFlags;
 import io.kittenfs.app.home.ThisProgram;
 import io.kittenfs.cli.EnvironmentDefaults;
+import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.files.TextFile;
 import io.kittenfs.wire.ClusterView;
 import java.io.IOException;

@@ -1,8 +1,6 @@
 package io.kittenfs.app.serve;
 
 import io.kittenfs.access.ChosenKeys;
-import io.kittenfs.app.client.ClientCommand;
-import io.kittenfs.app.client.CommandFailure;
 import io.kittenfs.app.disks.ServerDisks;
 import io.kittenfs.app.home.CertificateRenewal;
 import io.kittenfs.app.home.Home;
@@ -15,6 +13,8 @@ import io.kittenfs.cli.NodeOptions;
 import io.kittenfs.cli.NodeProcess;
 import io.kittenfs.cli.NodeProtection;
 import io.kittenfs.cli.S3Options;
+import io.kittenfs.commands.ClientCommand;
+import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.server.AccessLogFile;
 import io.kittenfs.http.server.S3Settings;

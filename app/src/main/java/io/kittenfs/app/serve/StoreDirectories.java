@@ -2,9 +2,9 @@ package io.kittenfs.app.serve;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
-import io.kittenfs.app.client.NodeDirectories;
 import io.kittenfs.app.disks.ServerDisks;
 import io.kittenfs.app.minio.MinioDrives;
+import io.kittenfs.commands.NodeDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

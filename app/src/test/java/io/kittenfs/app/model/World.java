@@ -1,8 +1,8 @@
 package io.kittenfs.app.model;
 
 import io.kittenfs.app.Main;
-import io.kittenfs.app.client.CommandContext;
 import io.kittenfs.app.model.FaultyNetwork.Fault;
+import io.kittenfs.commands.CommandContext;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;

@@ -9,7 +9,7 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.Lists;
 import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.app.Main;
-import io.kittenfs.app.client.CommandContext;
+import io.kittenfs.commands.CommandContext;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.VersionId;
 import java.io.IOException;

@@ -1,2 +1,0 @@
-/** The commands {@code backup} and {@code restore}, and their archive. */
-package io.kittenfs.app.backup;

@@ -1,2 +1,0 @@
-/** The command {@code cp}: uploads and downloads of files and folders. */
-package io.kittenfs.app.cp;

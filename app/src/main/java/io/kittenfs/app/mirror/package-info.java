@@ -1,2 +1,0 @@
-/** The commands that follow the feed of changes. */
-package io.kittenfs.app.mirror;

@@ -1,0 +1,90 @@
+package io.kittenfs.commands;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What commands send to a proxy, and what they make of its failures. */
+class BehindAProxyTest {
+  private final List<String> requests = new CopyOnWriteArrayList<>();
+  private HttpServer proxy;
+
+  @BeforeEach
+  void start() throws IOException {
+    proxy = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    proxy.createContext("/", this::answer);
+    proxy.start();
+  }
+
+  @AfterEach
+  void stop() {
+    proxy.stop(0);
+  }
+
+  private void answer(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      String target = exchange.getRequestURI().toString();
+      requests.add(target + " " + exchange.getRequestHeaders().getFirst("Authorization"));
+      exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
+      exchange.getResponseHeaders().add("Location", "/elsewhere");
+      if (!target.endsWith("lost")) {
+        exchange.sendResponseHeaders(target.endsWith("moved") ? 301 : 200, -1);
+      }
+    }
+  }
+
+  private RemoteKeys client(String user, String path) throws IOException {
+    return new RemoteKeys(
+        Map.of(
+            "KITTEN_URL", "http://" + user + "127.0.0.1:" + proxy.getAddress().getPort() + path));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', /kv", "/kv/, /kv", "/ui, /kv", "/files, /files/kv", "/files/, /files/kv"})
+  void pathAndPasswordOfTheUrlAreUsed(String path, String asked) throws IOException {
+    RemoteKeys keys = client("me:secret@", path);
+    keys.send("GET", "a").close();
+    assertThat(requests).containsExactly(asked + "?key=a Basic bWU6c2VjcmV0");
+    assertThat(keys.liveUrl("/")).doesNotContain("secret");
+  }
+
+  @Test
+  void aRedirectIsNamedAndNotFollowed() {
+    assertThatThrownBy(() -> client("", "").send("DELETE", "moved"))
+        .hasMessageContaining("redirects to /elsewhere");
+    assertThat(requests).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"DELETE", "POST"})
+  void aWriteWithoutAnAnswerIsNotRepeated(String method) throws IOException {
+    RemoteKeys keys = client("", "");
+    // OkHttp would repeat a request that fails on a connection from its pool.
+    keys.send("GET", "a").close();
+    assertThatThrownBy(() -> keys.send(method, "lost"))
+        .isInstanceOfSatisfying(
+            CommandFailure.class, e -> assertThat(e.exitCode()).isEqualTo(CommandFailure.UNKNOWN));
+    assertThat(requests).hasSize(2);
+  }
+
+  @Test
+  void anEmptyAnswerIsNoEmptyCluster() {
+    assertThatThrownBy(() -> client("", "").list("", entry -> {}))
+        .hasMessageContaining("Check KITTEN_URL");
+  }
+}

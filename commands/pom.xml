@@ -1,0 +1,45 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.kittenfs</groupId>
+    <artifactId>kittenfs</artifactId>
+    <version>1.2.0</version>
+  </parent>
+
+  <artifactId>kittenfs-commands</artifactId>
+  <name>KittenFS client commands</name>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.kittenfs</groupId>
+      <artifactId>kittenfs-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.kittenfs</groupId>
+      <artifactId>kittenfs-cli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.kittenfs</groupId>
+      <artifactId>kittenfs-cluster</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
+      <version>1.28.0</version>
+    </dependency>
+    <dependency>
+      <groupId>me.tongfei</groupId>
+      <artifactId>progressbar</artifactId>
+      <version>0.10.2</version>
+    </dependency>
+    <dependency>
+      <groupId>io.kittenfs</groupId>
+      <artifactId>kittenfs-base</artifactId>
+      <type>test-jar</type>
+    </dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,42 @@
+package io.kittenfs.commands;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+
+/**
+ * A thread pool for one producer, which waits while the unfinished tasks weigh too much together.
+ */
+public final class BoundedPool implements AutoCloseable {
+  private final ExecutorService threads;
+  private final Semaphore room;
+
+  public BoundedPool(int threads, int room) {
+    this.threads = Executors.newFixedThreadPool(threads);
+    this.room = new Semaphore(room);
+  }
+
+  /** An executor whose tasks each have this weight until they end. */
+  public Executor taking(int weight) {
+    return task -> {
+      room.acquireUninterruptibly(weight);
+      threads.execute(
+          () -> {
+            try {
+              task.run();
+            } finally {
+              room.release(weight);
+            }
+          });
+    };
+  }
+
+  /** Waits for all tasks. */
+  @Override
+  public void close() {
+    threads.shutdown();
+    Uninterruptibles.awaitTerminationUninterruptibly(threads);
+  }
+}

@@ -1,0 +1,257 @@
+package io.kittenfs.commands;
+
+import com.google.common.base.Suppliers;
+import io.kittenfs.api.internal.Passwords;
+import io.kittenfs.cli.EnvironmentDefaults;
+import io.kittenfs.client.KittenClientException;
+import io.kittenfs.client.internal.Call;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.model.BucketName;
+import io.kittenfs.wire.KvProtocol;
+import java.io.BufferedReader;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
+
+/** A command that uses a cluster as its client. */
+@Command(
+    mixinStandardHelpOptions = true,
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {
+      "0:done",
+      "1:failed",
+      "2:wrong usage",
+      "3:not found",
+      "4:a condition failed",
+      "5:unavailable; nothing was stored",
+      "6:unknown; the object may have been stored"
+    },
+    footerHeading = "%n",
+    footer = {
+      "kv: stands for the store, as in kv:photos/cat.jpg. Choose the store with",
+      "these variables, or with the same lines in ~/.config/kittenfs/config:",
+      "  KITTEN_URL      http://localhost:3000 by default; several with commas",
+      "  KITTEN_TOKEN    token, if the store has a secret",
+      "  KITTEN_TLS_CA   certificate file of its authority, if Java does not trust it"
+    })
+public abstract class ClientCommand implements Callable<Integer> {
+  private static final String CLUSTER = "kv:";
+
+  private final CommandContext context;
+  private final BufferedReader answers;
+
+  public ClientCommand(CommandContext context) {
+    this.context = context;
+    this.answers =
+        new BufferedReader(new InputStreamReader(context.in(), Charset.defaultCharset()));
+  }
+
+  @Spec private CommandSpec command;
+
+  private final Supplier<PrintWriter> out =
+      Suppliers.memoize(() -> new PrintWriter(new SafeText(command.commandLine().getOut()), true));
+  private final Supplier<PrintWriter> messages =
+      Suppliers.memoize(() -> new PrintWriter(new SafeText(command.commandLine().getErr()), true));
+
+  @Override
+  public final Integer call() {
+    RemoteKeys keys;
+    try {
+      keys =
+          new RemoteKeys(context.with(UserConfig.with(context.environment(), messages()::println)));
+    } catch (IOException | UncheckedIOException e) {
+      return report(e);
+    }
+    int exitCode;
+    try {
+      exitCode = run(keys);
+      out().flush();
+      StandardOutput.check();
+    } catch (IOException | UncheckedIOException | KittenClientException e) {
+      exitCode = report(e);
+    }
+    return keys.hasWritten() ? CommandFailure.afterChanges(exitCode) : exitCode;
+  }
+
+  /** Prints a failure, and returns its exit code. */
+  private int report(Exception failure) {
+    CommandFailure refusal = CommandFailure.of(failure);
+    out().flush();
+    messages()
+        .println(
+            Passwords.hide(
+                refusal.getMessage(), command.commandLine().getParseResult().originalArgs()));
+    return refusal.exitCode();
+  }
+
+  public final CommandContext context() {
+    return context;
+  }
+
+  /** The local file in an argument. Refuses what {@link LocalPath} refuses. */
+  public final Path localPath(String argument) {
+    try {
+      return new LocalPath(context.files()).convert(argument);
+    } catch (TypeConversionException e) {
+      throw wrong(e.getMessage());
+    }
+  }
+
+  /** Standard output, for results that programs may read. */
+  public final PrintWriter out() {
+    return out.get();
+  }
+
+  /** Clears the terminal, which nothing that is written to {@link #out} can do. */
+  protected final void clearScreen() {
+    command.commandLine().getOut().print("\033[H\033[2J");
+  }
+
+  /** Standard error, for human-readable messages. */
+  public final PrintWriter messages() {
+    return messages.get();
+  }
+
+  /** Runs the command and returns its exit code, {@link ExitCode#OK} on success. */
+  protected abstract int run(RemoteKeys keys) throws IOException;
+
+  public static boolean isRemote(String place) {
+    return place.startsWith(CLUSTER);
+  }
+
+  /** The key or prefix in an argument, without {@code kv:}. */
+  public static String key(String place) {
+    return isRemote(place) ? place.substring(CLUSTER.length()) : place;
+  }
+
+  /** As {@link #key}, but refuses an empty argument, a URL, and {@code kv:} in other letters. */
+  public final String prefix(String place) {
+    if (place.isEmpty()) {
+      throw wrong("An argument is empty. Name a key, such as kv:photos/cat.jpg.");
+    }
+    if (!isRemote(place) && LocalPath.looksRemote(place)) {
+      throw wrong(
+          printable(place) + " is not a key. Write kv:KEY, and name the store in KITTEN_URL.");
+    }
+    return key(place);
+  }
+
+  /** As {@link #prefix}, but also refuses what is left of kv:$UNSET and kv:$UNSET/. */
+  public final String keyOrFolder(String place) {
+    String key = prefix(place);
+    if (key.isEmpty() || key.equals("/")) {
+      throw namesNothing(place);
+    }
+    return key;
+  }
+
+  /**
+   * Refuses a target in which a folder has no name, as an empty variable leaves it, unless the
+   * cluster has such keys already.
+   */
+  public final void requireNoEmptyName(RemoteKeys keys, String target) throws IOException {
+    int end = ("/" + target).indexOf("//") + 1;
+    try {
+      if (end > 0 && keys.isEmpty(target.substring(0, end))) {
+        throw wrong(
+            printable("kv:" + target)
+                + " has a folder without a name; is a variable empty? If you mean it, add --yes.");
+      }
+    } catch (CommandFailure e) {
+      // A token that may only write cannot find out.
+      if (!e.is(ErrorCode.FORBIDDEN)) {
+        throw e;
+      }
+    }
+  }
+
+  /** Warns if the bucket of a folder does not exist, since its name may be misspelled. */
+  public final void warnIfNoBucket(RemoteKeys keys, String folder, String consequence)
+      throws IOException {
+    String bucket = folder.substring(0, Math.max(0, folder.indexOf('/')));
+    try {
+      if (BucketName.isValid(bucket)) {
+        keys.ask(Call.of("GET", KvProtocol.BUCKETS + "/" + bucket));
+        return;
+      }
+      if (!keys.isEmpty(bucket + "/")) {
+        return;
+      }
+    } catch (CommandFailure e) {
+      if (!e.is(ErrorCode.NOT_FOUND)) { // The command itself may still work.
+        return;
+      }
+    }
+    messages()
+        .printf(
+            "Warning: there is no bucket %s%s. kittenfs bucket ls lists all.%n",
+            printable(bucket), consequence);
+  }
+
+  protected final ParameterException namesNothing(String place) {
+    return wrong(
+        place + " has no name; is a variable empty? Name a key, or a folder that ends in a slash.");
+  }
+
+  public ParameterException wrong(String message) {
+    return new ParameterException(command.commandLine(), message);
+  }
+
+  /** Text from users, with a question mark for each character that could control a terminal. */
+  public static String printable(String text) {
+    return SafeText.UNSAFE.replaceFrom(text, '?');
+  }
+
+  /** Any text as one word of a shell. On Windows, the shell is PowerShell. */
+  public static String quoted(String text) {
+    return "'" + text.replace("'", File.separatorChar == '\\' ? "''" : "'\\''") + "'";
+  }
+
+  /** Asks a question; no answer is a no. */
+  public final boolean isConfirmed(String question) throws IOException {
+    return isConfirmed(question, messages(), answers);
+  }
+
+  /** Asks a question on these streams. */
+  public static boolean isConfirmed(String question, PrintWriter messages, BufferedReader answers)
+      throws IOException {
+    messages.print(question + " [y/N] ");
+    messages.flush();
+    String answer = answers.readLine();
+    return answer != null && answer.strip().toLowerCase(Locale.ROOT).startsWith("y");
+  }
+
+  /**
+   * The second cluster, which the variables {@code KITTEN_TO_…} name. It never gets the token of
+   * the first.
+   */
+  protected final RemoteKeys targetCluster() throws IOException {
+    Map<String, String> all = UserConfig.with(context.environment(), warning -> {});
+    Map<String, String> own = new HashMap<>();
+    for (String name : List.of("URL", "TOKEN", "TLS_CA")) {
+      EnvironmentDefaults.read(all, "KITTEN_TO_" + name)
+          .ifPresent(value -> own.put("KITTEN_" + name, value));
+    }
+    if (!own.containsKey("KITTEN_URL")) {
+      throw wrong(
+          "Set KITTEN_TO_URL to the second store, and KITTEN_TO_TOKEN and KITTEN_TO_TLS_CA if it needs them.");
+    }
+    return new RemoteKeys(context.with(own));
+  }
+}

@@ -1,0 +1,92 @@
+package io.kittenfs.commands;
+
+import io.kittenfs.cli.EnvironmentDefaults;
+import io.kittenfs.client.internal.Addresses;
+import io.kittenfs.client.internal.RetryPolicy;
+import io.kittenfs.client.internal.SettingNames;
+import io.kittenfs.client.internal.TimeLimit;
+import io.kittenfs.client.internal.Transport;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.tls.CertificateDates;
+import io.kittenfs.tls.NodeTls;
+import io.kittenfs.tls.TlsFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import okhttp3.ConnectionSpec;
+import okhttp3.HttpUrl;
+import okhttp3.OkHttpClient;
+
+/** The cluster that {@code KITTEN_URL}, {@code KITTEN_TOKEN} and {@code KITTEN_TLS_CA} name. */
+record ClusterVariables(Addresses addresses, Optional<Path> authorities) {
+  private static final String DEFAULT_URL = "http://localhost:3000";
+  private static final SettingNames NAMES =
+      new SettingNames(
+          "KITTEN_URL",
+          "KITTEN_TOKEN",
+          failure ->
+              CertificateDates.problem(failure)
+                  .map(dates -> "its certificate " + dates + ". " + CertificateDates.remedy())
+                  .orElse(
+                      "its certificate is not trusted. Set KITTEN_TLS_CA to the ca.pem of the store."));
+
+  /** The number of attempts for a request that is refused as unavailable, and so has no effect. */
+  private static final int ATTEMPTS = 10;
+
+  static ClusterVariables read(Map<String, String> environment) throws CommandFailure {
+    Optional<Path> authorities =
+        EnvironmentDefaults.read(environment, "KITTEN_TLS_CA").map(Path::of);
+    try {
+      return new ClusterVariables(
+          Addresses.parse(
+              EnvironmentDefaults.read(environment, NAMES.url()).orElse(DEFAULT_URL),
+              EnvironmentDefaults.read(environment, NAMES.token()),
+              authorities.isPresent(),
+              NAMES),
+          authorities);
+    } catch (IllegalArgumentException e) {
+      throw new CommandFailure(e.getMessage(), CommandFailure.USAGE);
+    }
+  }
+
+  Transport connect(CommandContext context) throws IOException {
+    OkHttpClient.Builder http = new OkHttpClient.Builder().addInterceptor(context.network());
+    if (addresses.nodes().stream().noneMatch(HttpUrl::isHttps)
+        && authorities
+            .isEmpty()) { // Otherwise OkHttp would read all certificates of the system first.
+      http.connectionSpecs(List.of(ConnectionSpec.CLEARTEXT));
+    } else if (authorities.isPresent()) {
+      // Nothing needs to watch the file: commands end before it changes.
+      try (NodeTls tls = new NodeTls(new TlsFiles(Optional.empty(), authorities))) {
+        http.sslSocketFactory(tls.clientContext().getSocketFactory(), tls.trusted());
+      } catch (KittenException e) {
+        throw new CommandFailure("KITTEN_TLS_CA: " + e.getMessage(), CommandFailure.USAGE);
+      }
+    }
+    return new Transport(
+        addresses,
+        http.build(),
+        retries(context),
+        new TimeLimit(Optional.empty(), System::nanoTime),
+        NAMES);
+  }
+
+  /**
+   * Retries with pauses. Once one request has used all its attempts, the command has failed, so no
+   * later request is retried.
+   */
+  private static RetryPolicy retries(CommandContext context) {
+    AtomicBoolean hasGivenUp = new AtomicBoolean();
+    return (failed, closed) -> {
+      if (hasGivenUp.get() || failed == ATTEMPTS) {
+        hasGivenUp.set(true);
+        return false;
+      }
+      context.pause().accept(RetryPolicy.PAUSE);
+      return true;
+    };
+  }
+}

@@ -1,0 +1,150 @@
+package io.kittenfs.commands;
+
+import io.kittenfs.client.KittenClientException;
+import io.kittenfs.client.internal.RequestFailure;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.files.Directories;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+
+/** The failure of a command, with its exit code. */
+public final class CommandFailure extends IOException {
+  public static final int FAILED = 1;
+  public static final int USAGE = 2;
+  public static final int NOT_FOUND = 3;
+  static final int CONDITION_FAILED = 4;
+
+  /** Nothing was stored. */
+  public static final int UNAVAILABLE = 5;
+
+  /** The value may have been stored. */
+  public static final int UNKNOWN = 6;
+
+  private static final long serialVersionUID = 1L;
+
+  private static final int NO_STATUS = 0;
+  private static final int UNREACHABLE = -1;
+
+  private final int exitCode;
+  private final int status;
+
+  public CommandFailure(String message) {
+    this(message, FAILED);
+  }
+
+  public CommandFailure(String message, int exitCode) {
+    this(message, exitCode, NO_STATUS);
+  }
+
+  private CommandFailure(String message, int exitCode, int status) {
+    super(message);
+    this.exitCode = exitCode;
+    this.status = status;
+  }
+
+  private static CommandFailure ofRequest(KittenClientException failure) {
+    int exitCode = failure.mayHaveWritten() ? UNKNOWN : exitCode(failure.code());
+    int status = failure.code();
+    if (failure instanceof RequestFailure request) {
+      if (request.isTransient()) {
+        exitCode = UNAVAILABLE;
+      } else if (request.isPartial()) {
+        exitCode = afterChanges(exitCode);
+      }
+      if (request.kind() == RequestFailure.Kind.UNREACHABLE) {
+        status = UNREACHABLE;
+      }
+    }
+    return new CommandFailure(failure.getMessage(), exitCode, status);
+  }
+
+  /** The exit code for a failure of a command that has stored something before. */
+  public static int afterChanges(int exitCode) {
+    return exitCode == UNAVAILABLE ? FAILED : exitCode;
+  }
+
+  /** The failure to find a key or a folder. */
+  public static CommandFailure nothingUnder(String key) {
+    return new CommandFailure("There is nothing under kv:" + key + ".", NOT_FOUND);
+  }
+
+  /** This failure, with a message that first says what the command had already done. */
+  public CommandFailure after(String done) {
+    return new CommandFailure(done + " " + getMessage(), afterChanges(exitCode), status);
+  }
+
+  /** A failure that has changed nothing, and may end by itself. */
+  public static CommandFailure unavailable(String message) {
+    return new CommandFailure(message, UNAVAILABLE);
+  }
+
+  /** Any failure, in words for users. */
+  public static CommandFailure of(Throwable failure) {
+    if (failure instanceof CommandFailure refusal) {
+      return refusal;
+    }
+    if (failure instanceof KittenClientException request) {
+      return ofRequest(request);
+    }
+    if (failure instanceof UncheckedIOException wrapper) {
+      return of(wrapper.getCause());
+    }
+    if (failure instanceof FileSystemException file) {
+      return new CommandFailure(
+          file.getFile()
+              + ": "
+              + (file instanceof NoSuchFileException
+                  ? "no such file or folder"
+                  : Directories.why(file)));
+    }
+    return new CommandFailure(
+        failure instanceof IOException && failure.getMessage() != null
+            ? failure.getMessage()
+            : failure.toString());
+  }
+
+  /**
+   * Whether the cause is a node, a disk or the network, and may end by itself. A proxy answers 502
+   * in that case.
+   */
+  public boolean isTransient() {
+    return exitCode == UNAVAILABLE
+        || (exitCode == UNKNOWN && !is(ErrorCode.INTERNAL))
+        || is(ErrorCode.BAD_GATEWAY);
+  }
+
+  /**
+   * This failure, with a message that names the variables of the second cluster, such as {@code
+   * KITTEN_TO_URL}.
+   */
+  public CommandFailure ofTarget() {
+    return new CommandFailure(
+        getMessage().replaceAll("KITTEN_(?=URL|TOKEN|TLS_CA)", "KITTEN_TO_"), exitCode, status);
+  }
+
+  /** Whether the cluster has answered with the status of this code. */
+  public boolean is(ErrorCode code) {
+    return status == code.status();
+  }
+
+  /** Whether requests for other keys would fail, too. */
+  public boolean concernsAllKeys() {
+    return status == UNREACHABLE || status / 100 == 3 || is(ErrorCode.UNAUTHENTICATED);
+  }
+
+  public int exitCode() {
+    return exitCode;
+  }
+
+  /** The exit code for the status of a response, if nothing was changed. */
+  private static int exitCode(int status) {
+    return switch (status) {
+      case 404 -> NOT_FOUND;
+      case 412 -> CONDITION_FAILED;
+      case 503, 504, 507 -> UNAVAILABLE;
+      default -> FAILED;
+    };
+  }
+}

@@ -1,0 +1,28 @@
+package io.kittenfs.commands;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Locale;
+
+/** Sizes and times, as the commands print them. */
+public final class Display {
+  private Display() {}
+
+  /** Such as 1.2 GB. */
+  public static String size(long bytes) {
+    String[] units = {"B", "kB", "MB", "GB", "TB", "PB"};
+    double number = bytes;
+    int unit = 0;
+    while (number >= 999.5 && unit < units.length - 1) {
+      number /= 1000;
+      unit++;
+    }
+    return String.format(
+        Locale.ROOT, number < 9.95 && unit > 0 ? "%.1f %s" : "%.0f %s", number, units[unit]);
+  }
+
+  /** A time without fractions of a second. */
+  public static String seconds(Instant time) {
+    return time.truncatedTo(ChronoUnit.SECONDS).toString();
+  }
+}

@@ -1,0 +1,59 @@
+package io.kittenfs.commands;
+
+import java.io.PrintWriter;
+import picocli.CommandLine.ExitCode;
+
+/** Names the files and keys that fail while a command goes on with the others. Thread-safe. */
+public final class FailureLog {
+  private final PrintWriter messages;
+  private long count;
+  private int exitCode = ExitCode.OK;
+  private volatile boolean isStopped;
+
+  public FailureLog(PrintWriter messages) {
+    this.messages = messages;
+  }
+
+  /** Reports something that is left out, and why. */
+  public void add(String name, String why) {
+    add(name, new CommandFailure(why));
+  }
+
+  public synchronized void add(String name, Throwable failure) {
+    CommandFailure refusal = CommandFailure.of(failure);
+    count++;
+    if (exitCode == ExitCode.OK || refusal.exitCode() == CommandFailure.UNKNOWN) {
+      exitCode = refusal.exitCode();
+    }
+    String line =
+        refusal.getMessage().startsWith(name + ": ")
+            ? refusal.getMessage()
+            : name + ": " + refusal.getMessage();
+    messages.println(ClientCommand.printable(line));
+  }
+
+  /**
+   * Reports the failure of one task of a parallel run, and stops the run if all other keys would
+   * fail, too. A task must report an {@link Error} as well, or its key would be missing unnoticed.
+   */
+  public void addFromTask(String name, Throwable failure) {
+    add(name, failure);
+    if (CommandFailure.of(failure).concernsAllKeys()) {
+      isStopped = true;
+    }
+  }
+
+  /** Whether the run must begin no further task. */
+  public boolean isStopped() {
+    return isStopped;
+  }
+
+  public synchronized long count() {
+    return count;
+  }
+
+  /** The exit code of the first failure, unless the outcome of another is unknown. */
+  public synchronized int exitCode() {
+    return exitCode;
+  }
+}

@@ -1,0 +1,80 @@
+package io.kittenfs.commands;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Recognizes the files of nodes, running or not. No client command writes or deletes them. */
+public final class NodeDirectories {
+  /** The name of a directory in {@code data}: the role and the port of its node. */
+  public static final Pattern NODE = Pattern.compile("(master|worker)-([0-9]{1,5})");
+
+  /** What a directory of {@code serve} or {@code up} has beside the directories of its nodes. */
+  private static final Set<String> OF_HOME =
+      Set.of("cluster-secret", "tokens-required", "disks.json", "tls", "data", "run", "logs");
+
+  private NodeDirectories() {}
+
+  /** Fails if this path, which may be missing, belongs to a node. Follows links. */
+  public static void requireOutside(Path path) throws IOException {
+    Optional<Path> owner = find(path);
+    if (owner.isPresent()) {
+      throw new CommandFailure(
+          owner.get() + " belongs to a KittenFS node, and no command changes it.");
+    }
+  }
+
+  /** Whether {@link #requireOutside} would fail. */
+  public static boolean contain(Path path) throws IOException {
+    return find(path).isPresent();
+  }
+
+  private static Optional<Path> find(Path path) throws IOException {
+    Path wanted = path.toAbsolutePath();
+    Path existing = wanted;
+    while (existing != null && !Files.exists(existing)) {
+      existing = existing.getParent();
+    }
+    // A pipe or a device has no real path, and belongs to no node.
+    if (existing == null || !(Files.isDirectory(existing) || Files.isRegularFile(existing))) {
+      return Optional.empty();
+    }
+    Path real = existing.toRealPath().resolve(existing.relativize(wanted)).normalize();
+    for (Path part = real; part != null; part = part.getParent()) {
+      if (isOfNode(part)) {
+        return Optional.of(part);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Whether this file or directory itself belongs to a node. Its parents are not examined. */
+  public static boolean isOfNode(Path path) throws IOException {
+    Path parent = path.toAbsolutePath().getParent();
+    return isDataOfNode(path)
+        || (parent != null && OF_HOME.contains(path.getFileName().toString()) && isHome(parent));
+  }
+
+  private static boolean isDataOfNode(Path directory) {
+    return Files.exists(directory.resolve("LOCK"))
+        && Stream.of("registry", "identity.json", "own")
+            .anyMatch(name -> Files.exists(directory.resolve(name)));
+  }
+
+  private static boolean isHome(Path directory) throws IOException {
+    if (isDataOfNode(directory.resolve("master")) || isDataOfNode(directory.resolve("worker"))) {
+      return true;
+    }
+    if (!Stream.of("run", "logs", "data").map(directory::resolve).allMatch(Files::isDirectory)) {
+      return false;
+    }
+    try (Stream<Path> nodes = Files.list(directory.resolve("data"))) {
+      return nodes.anyMatch(
+          it -> NODE.matcher(it.getFileName().toString()).matches() && isDataOfNode(it));
+    }
+  }
+}

@@ -1,0 +1,437 @@
+package io.kittenfs.commands;
+
+import com.google.common.base.Strings;
+import com.google.common.hash.HashCode;
+import io.kittenfs.api.ListingEntry;
+import io.kittenfs.api.internal.KeyPage;
+import io.kittenfs.api.internal.NodeInfo;
+import io.kittenfs.client.Body;
+import io.kittenfs.client.KittenClient;
+import io.kittenfs.client.KittenClientException;
+import io.kittenfs.client.Value;
+import io.kittenfs.client.internal.Call;
+import io.kittenfs.client.internal.CheckedStream;
+import io.kittenfs.client.internal.Transport;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.model.GivenTimes;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.wire.BucketInfo;
+import io.kittenfs.wire.FolderTotals;
+import io.kittenfs.wire.KvProtocol;
+import io.kittenfs.wire.WorkerStatus;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** The client as commands use it: each failure is a {@link CommandFailure}. Thread-safe. */
+public final class RemoteKeys {
+
+  public static final int PAGE = 1_000;
+  private static final int BUFFER_BYTES = 64 << 10;
+
+  private final ClusterVariables variables;
+  private final Transport node;
+  private final KittenClient client;
+
+  /**
+   * Connects to the cluster that {@code KITTEN_URL}, {@code KITTEN_TOKEN} and {@code KITTEN_TLS_CA}
+   * name.
+   */
+  public RemoteKeys(Map<String, String> environment) throws IOException {
+    this(CommandContext.ofProcess(environment));
+  }
+
+  /** Connects to the cluster that the variables of a command's context name. */
+  RemoteKeys(CommandContext context) throws IOException {
+    variables = ClusterVariables.read(context.environment());
+    node = variables.connect(context);
+    client = new KittenClient(node);
+  }
+
+  /**
+   * A key in a list, with the properties of its value.
+   *
+   * @param digest SHA-256 of the value as hex digits; for a part of an upload, maybe another digest
+   *     after its name
+   * @param version its id, if the value may not be the present one; otherwise null
+   */
+  public record Entry(
+      String key, long size, String etag, String digest, GivenTimes times, String version) {
+    /** Whether its value has the SHA-256 in this {@code Repr-Digest}. */
+    public boolean hasDigest(String field) {
+      return !digest.contains(":")
+          && Metadata.reprDigestOf(HashCode.fromString(digest)).equals(field);
+    }
+
+    /** A request for its value. */
+    public Call call(String method) {
+      return version == null ? Call.ofKey(method, key) : Call.ofVersion(method, key, version);
+    }
+
+    /** This entry for a {@link SortedSpool}. */
+    public Spooled spooled() {
+      return new Spooled(
+          key,
+          size,
+          etag,
+          digest,
+          times.modified().orElse(null),
+          times.expires().orElse(null),
+          version);
+    }
+  }
+
+  /** An {@link Entry} as JSON, in which a missing time is null. */
+  public record Spooled(
+      String key,
+      long size,
+      String etag,
+      String digest,
+      Instant modifiedAt,
+      Instant expiresAt,
+      String version) {
+
+    public Entry entry() {
+      return new Entry(
+          key,
+          size,
+          etag,
+          digest,
+          new GivenTimes(Optional.ofNullable(modifiedAt), Optional.ofNullable(expiresAt)),
+          version);
+    }
+  }
+
+  /** Receives the keys of a list one by one. */
+  public interface Reader {
+    void read(Entry entry) throws IOException;
+  }
+
+  /** Finds values as {@link #walk} does. */
+  public interface Walker {
+    void walk(String key, Reader reader) throws IOException;
+  }
+
+  /** The URL of a percent-encoded path on the node that answered last. */
+  public String liveUrl(String target) {
+    return node.url(target);
+  }
+
+  /**
+   * The file of {@code KITTEN_TLS_CA} with the certificate authorities, if the user has named one.
+   */
+  public Optional<Path> authorities() {
+    return variables.authorities();
+  }
+
+  boolean hasWritten() {
+    return node.hasWritten();
+  }
+
+  public boolean hasToken() {
+    return variables.addresses().authorization().isPresent();
+  }
+
+  /** Runs an operation of the public client. */
+  public <T> T use(Function<KittenClient, T> operation) throws CommandFailure {
+    return checked(() -> operation.apply(client));
+  }
+
+  private static <T> T checked(Supplier<T> request) throws CommandFailure {
+    try {
+      return request.get();
+    } catch (KittenClientException e) {
+      throw CommandFailure.of(e);
+    }
+  }
+
+  /**
+   * Lists all keys with this prefix in ascending order. Requests page after page, so the reader may
+   * be slow.
+   */
+  public void list(String prefix, Reader reader) throws IOException {
+    list(prefix, Map.of(), listed -> reader.read(entry(listed)));
+  }
+
+  /**
+   * As {@link #list}, but also lists the keys beside a damaged record, of which only the name is
+   * known.
+   */
+  public void salvage(String prefix, Sequence.Visitor<ListingEntry> reader) throws IOException {
+    list(prefix, Map.of("salvage", "true"), reader);
+  }
+
+  void list(
+      String prefix, Map<String, String> parameters, Sequence.Visitor<? super ListingEntry> reader)
+      throws IOException {
+    Optional<String> after = Optional.empty();
+    do {
+      KeyPage page = page(prefix, after, parameters);
+      for (ListingEntry entry : page.keys()) {
+        reader.visit(entry);
+      }
+      after = Optional.ofNullable(page.next());
+    } while (after.isPresent());
+  }
+
+  /**
+   * One page of the keys with this prefix.
+   *
+   * @param after the {@code next} of the previous page
+   * @param parameters further query parameters
+   */
+  public KeyPage page(String prefix, Optional<String> after, Map<String, String> parameters)
+      throws IOException {
+    Call first =
+        Call.of("GET", "/kv").with("prefix", prefix).with("limit", PAGE).withAll(parameters);
+    return read(after.map(key -> first.with("after", key)).orElse(first), KeyPage.class);
+  }
+
+  /** Stores a value with these headers. */
+  public void put(String key, Body body, Map<String, String> headers, GivenTimes times)
+      throws IOException {
+    put(Call.ofKey("PUT", key).withHeaders(headers), body, times);
+  }
+
+  /** Stores a value with any request, such as one for another route. */
+  public void put(Call head, Body body, GivenTimes times) throws IOException {
+    checked(() -> node.put(head.withAll(times.parameters()), body, Void.class));
+  }
+
+  /**
+   * Copies a version of a value within the cluster.
+   *
+   * @param times of the copy; where they are empty, it is new and never expires
+   */
+  public void copy(Entry source, String key, GivenTimes times) throws IOException {
+    Call copy =
+        Call.ofCopy(source.key(), key)
+            .withHeaders(Map.of("Kitten-Copy-If-Match", source.etag()))
+            .withHeaders(
+                source.version() == null
+                    ? Map.of()
+                    : Map.of("Kitten-Copy-Version", source.version()))
+            .withAll(times.parameters());
+    checked(() -> node.copy(copy, Void.class));
+  }
+
+  /**
+   * Whether the token may store this key with a time of modification, which safe_write may not.
+   * Finds out by a write whose condition never holds.
+   */
+  public boolean maySetModified(String key) throws IOException {
+    GivenTimes any = new GivenTimes(Optional.of(Instant.EPOCH), Optional.empty());
+    try {
+      put(key, Body.of(""), Map.of("If-Match", "\"none\""), any);
+    } catch (CommandFailure e) {
+      if (!e.is(ErrorCode.FORBIDDEN) && !e.is(ErrorCode.PRECONDITION_FAILED)) {
+        throw e;
+      }
+      return !e.is(ErrorCode.FORBIDDEN);
+    }
+    throw new CommandFailure(node.url("/") + " ignores If-Match. Check KITTEN_URL.");
+  }
+
+  /** Deletes a key if it still has this version. */
+  public void delete(Entry version) throws IOException {
+    send(Call.ofKey("DELETE", version.key()).withHeaders(Map.of("If-Match", version.etag())))
+        .close();
+  }
+
+  /**
+   * Brings back the version with an id, or else the newest former value. Returns whether the key
+   * holds an older one.
+   */
+  public boolean undo(String key, Optional<String> version) throws IOException {
+    try (Value answer =
+        send(
+            Call.of("POST", "/kv:undo")
+                .with("key", key)
+                .withAll(version.map(id -> Map.of(KvProtocol.VERSION, id)).orElse(Map.of())))) {
+      return answer.header(KvProtocol.OLDER_HELD).filter("true"::equals).isPresent();
+    }
+  }
+
+  /** Lists a key and all keys below it, but not those whose names only begin like it. */
+  public void walk(String key, Reader reader) throws IOException {
+    String folder = folder(key);
+    if (!folder.equals(key)) {
+      try {
+        Optional<Entry> itself = find(key);
+        if (itself.isPresent()) {
+          reader.read(itself.get());
+        }
+      } catch (CommandFailure e) {
+        // The token may have rights only for the folder, and none for the key of that name.
+        if (!e.is(ErrorCode.FORBIDDEN)) {
+          throw e;
+        }
+      }
+    }
+    list(folder, reader);
+  }
+
+  /** The entry of a key. Uses a listing, because a 404 may also come from a proxy. */
+  public Optional<Entry> find(String key) throws IOException {
+    return page(key, Optional.empty(), Map.of("limit", "1")).keys().stream()
+        .map(RemoteKeys::entry)
+        .filter(entry -> entry.key().equals(key))
+        .findAny();
+  }
+
+  /** As {@link #find}, but faster for a key that exists. */
+  public boolean exists(String key) throws IOException {
+    try {
+      send("HEAD", key).close();
+      return true;
+    } catch (CommandFailure e) {
+      return find(key).isPresent();
+    }
+  }
+
+  /** Whether no key has this prefix. */
+  public boolean isEmpty(String prefix) throws IOException {
+    return page(prefix, Optional.empty(), Map.of("limit", "1")).keys().isEmpty();
+  }
+
+  /** Whether a key with this prefix meets a condition. Lists only up to the first that does. */
+  public boolean hasAny(String prefix, Predicate<String> condition) throws IOException {
+    Optional<String> after = Optional.empty();
+    do {
+      KeyPage page = page(prefix, after, Map.of("salvage", "true"));
+      if (page.keys().stream().map(ListingEntry::key).anyMatch(condition)) {
+        return true;
+      }
+      after = Optional.ofNullable(page.next());
+    } while (after.isPresent());
+    return false;
+  }
+
+  /** The prefix of all keys below a folder. */
+  public static String folder(String key) {
+    return key.isEmpty() || key.endsWith("/") ? key : key + "/";
+  }
+
+  /**
+   * Converts an entry of a listing or of the feed. Fields that a damaged record lacks become empty
+   * text.
+   */
+  public static Entry entry(ListingEntry listed) {
+    return entry(listed, null);
+  }
+
+  /** Converts the entry of the version with this id; null for the present value. */
+  public static Entry entry(ListingEntry listed, String version) {
+    return new Entry(
+        listed.key(),
+        listed.size(),
+        Strings.nullToEmpty(listed.etag()),
+        Strings.nullToEmpty(listed.digest()).replaceFirst("^sha-256:", ""),
+        new GivenTimes(
+            Optional.ofNullable(listed.modifiedAt()), Optional.ofNullable(listed.expiresAt())),
+        version);
+  }
+
+  /** Sends a request about one key. The caller closes the answer. */
+  public Value send(String method, String key) throws IOException {
+    return checked(() -> node.open(Call.ofKey(method, key)));
+  }
+
+  /** Sends any request. The caller closes the answer. */
+  public Value send(Call call) throws IOException {
+    return checked(() -> node.open(call));
+  }
+
+  /** Copies a value, and compares its digest at the end. */
+  public static void copy(Value value, OutputStream out) throws IOException {
+    InputStream in = value.stream();
+    byte[] buffer = new byte[BUFFER_BYTES];
+    for (int count = fill(buffer, in); count >= 0; count = fill(buffer, in)) {
+      out.write(buffer, 0, count);
+    }
+  }
+
+  /**
+   * Reads from a value. Throws a {@link CommandFailure}, so that callers can tell a failure of the
+   * node from one of the output.
+   */
+  private static int fill(byte[] buffer, InputStream value) throws CommandFailure {
+    try {
+      return value.read(buffer);
+    } catch (CheckedStream.DamagedException e) {
+      throw CommandFailure.of(e);
+    } catch (IOException e) {
+      throw new CommandFailure(
+          "the object broke off ("
+              + e.getMessage()
+              + "). kittenfs status shows whether it is damaged.");
+    }
+  }
+
+  /** Returns the document at a path. */
+  public <T> T ask(String path, Class<T> type) throws IOException {
+    return ask(Call.of("GET", path), type);
+  }
+
+  /** Sends a request to each node at most once, and returns the document in the answer. */
+  public <T> T ask(Call call, Class<T> type) throws IOException {
+    return checked(() -> node.ask(call, type));
+  }
+
+  /** Sends a request to each node at most once, and ignores the body of the answer. */
+  public void ask(Call call) throws IOException {
+    ask(call, Void.class);
+  }
+
+  /** As {@link #ask(Call, Class)}, but waits for an election or a takeover. */
+  public <T> T read(Call call, Class<T> type) throws IOException {
+    return checked(() -> node.askWithRetries(call, type));
+  }
+
+  /** The node's description of itself, from {@code GET /}. */
+  public NodeInfo about() throws IOException {
+    return ask("/", NodeInfo.class);
+  }
+
+  /** The workers of the cluster. */
+  public List<WorkerStatus> workers() throws IOException {
+    return List.of(ask("/workers", WorkerStatus[].class));
+  }
+
+  /** Sends the lines of a batch. The caller closes the answer. */
+  public InputStream batch(byte[] lines) throws CommandFailure {
+    return checked(
+        () -> node.streamWithRetries(Call.of("POST", "/kv:batch").withBody(Body.of(lines))));
+  }
+
+  /** Sends a request that changes many keys, and returns its totals. */
+  public FolderTotals changeMany(Call call) throws IOException {
+    return ProgressLines.totals(checked(() -> node.stream(call)));
+  }
+
+  /** The buckets that the token may see, by name. Its first page is read at once. */
+  public Sequence<BucketInfo> buckets() throws IOException {
+    BucketInfo.Page first = bucketsAfter("");
+    return visitor -> {
+      for (BucketInfo.Page page = first;
+          page != null;
+          page = page.next() == null ? null : bucketsAfter(page.next())) {
+        for (BucketInfo bucket : page.buckets()) {
+          visitor.visit(bucket);
+        }
+      }
+    };
+  }
+
+  private BucketInfo.Page bucketsAfter(String name) throws IOException {
+    return read(Call.of("GET", KvProtocol.BUCKETS).with("after", name), BucketInfo.Page.class);
+  }
+}

@@ -1,0 +1,61 @@
+package io.kittenfs.commands;
+
+import io.kittenfs.cli.Readings;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.text.DurationText;
+import io.kittenfs.text.TimeText;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/**
+ * The value of {@code --since} or {@code --at}: a time span before now, or a timestamp.
+ *
+ * @param text the form that is sent to nodes, which measure a span by their own clock
+ * @param understood the message that shows the user how the input was read
+ */
+public record Since(String text, Optional<String> understood) implements Readings.Explaining {
+  /** A value that no user has typed, and so needs no message. */
+  public Since(String text) {
+    this(text, Optional.empty());
+  }
+
+  public Instant time(InstantSource clock) {
+    return TimeText.ago(text).map(clock.instant()::minus).orElseGet(() -> Instant.parse(text));
+  }
+
+  @Override
+  public Optional<String> remark(String typed) {
+    return understood;
+  }
+
+  /** Reads a {@link TimeText}. */
+  public record Converter(CommandContext context) implements ITypeConverter<Since> {
+    @Override
+    public Since convert(String typed) {
+      TimeText reader = new TimeText(context.clock().instant().atZone(context.zone()));
+      Instant time;
+      try {
+        time = reader.parse(typed);
+      } catch (KittenException e) {
+        throw new TypeConversionException(e.getMessage());
+      }
+      String text =
+          TimeText.ago(typed)
+              .filter(span -> span.toSeconds() < 1_000_000_000 && span.toMillisPart() == 0)
+              .map(span -> span.toSeconds() + "s")
+              .orElseGet(time::toString);
+      boolean isPlain =
+          typed.matches("[0-9]+|[0-9-]+T[0-9:.]+(Z|[+-][0-9:]+)")
+              || (DurationText.parse(typed).isPresent() && DurationText.remark(typed).isEmpty());
+      String warning =
+          DurationText.mayMeanMonths(typed) ? "Warning: M is minutes, not months. " : "";
+      return new Since(
+          text,
+          Optional.of(warning + typed + " is " + reader.describe(time) + ".")
+              .filter(any -> !isPlain || context.isAtTerminal().getAsBoolean()));
+    }
+  }
+}

@@ -1,0 +1,137 @@
+package io.kittenfs.commands;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Iterators;
+import com.google.common.collect.PeekingIterator;
+import com.google.common.io.Closer;
+import com.google.common.io.MoreFiles;
+import io.kittenfs.api.internal.ApiJson;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.Queue;
+
+/**
+ * Sorts any number of records in constant memory. Few stay in memory. More go to a temporary file
+ * as lines of JSON, in sorted runs that are merged when they are read. Equal ones keep the order in
+ * which they were added. Not thread-safe.
+ */
+public final class SortedSpool<T extends Record> implements Sequence<T>, Closeable {
+
+  private static final ObjectMapper JSON = ApiJson.builder().build();
+
+  private final Class<T> type;
+  private final Comparator<T> order;
+  private final int maxInMemory;
+  private final List<T> newest = new ArrayList<>();
+
+  /** Where each run begins in the file. */
+  private final List<Long> starts = new ArrayList<>();
+
+  /** This field and {@code lastWritten} are null until the first run is written. */
+  private Path file;
+
+  private T lastWritten;
+
+  /** Keeps up to five thousand in memory, which take 20 MB if all have the longest keys. */
+  public SortedSpool(Class<T> type, Comparator<T> order) {
+    this(type, order, 5_000);
+  }
+
+  SortedSpool(Class<T> type, Comparator<T> order, int maxInMemory) {
+    this.type = type;
+    this.order = order;
+    this.maxInMemory = maxInMemory;
+  }
+
+  /**
+   * Adds an element. A failure is an {@link UncheckedIOException}, so that no caller mistakes it
+   * for the failure of one file that it copies.
+   */
+  public void add(T element) {
+    if (newest.size() == maxInMemory) {
+      spill();
+    }
+    newest.add(element);
+  }
+
+  private void spill() {
+    newest.sort(order);
+    try {
+      if (file == null) {
+        file = Spool.create();
+      }
+      // What arrives in order makes a single run.
+      if (lastWritten == null || order.compare(lastWritten, newest.get(0)) > 0) {
+        starts.add(Files.size(file));
+      }
+      try (Writer out = Files.newBufferedWriter(file, StandardOpenOption.APPEND)) {
+        for (T element : newest) {
+          out.write(JSON.writeValueAsString(element) + "\n");
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(
+          new CommandFailure(
+              "The list of objects cannot be written to %s (%s). Name another folder: JAVA_OPTS=-Djava.io.tmpdir=FOLDER"
+                  .formatted(
+                      System.getProperty("java.io.tmpdir"), CommandFailure.of(e).getMessage())));
+    }
+    lastWritten = Iterables.getLast(newest);
+    newest.clear();
+  }
+
+  @Override
+  public void forEach(Visitor<? super T> visitor) throws IOException {
+    newest.sort(order);
+    try (Closer closer = Closer.create()) {
+      Queue<Run<T>> runs =
+          new PriorityQueue<>(
+              Comparator.comparing((Run<T> run) -> run.rest().peek(), order)
+                  .thenComparing(Run::number));
+      for (int number = 0; number <= starts.size(); number++) {
+        Iterator<T> elements = number < starts.size() ? open(number, closer) : newest.iterator();
+        if (elements.hasNext()) {
+          runs.add(new Run<>(number, Iterators.peekingIterator(elements)));
+        }
+      }
+      while (!runs.isEmpty()) {
+        Run<T> first = runs.remove();
+        visitor.visit(first.rest().next());
+        if (first.rest().hasNext()) {
+          runs.add(first);
+        }
+      }
+    }
+  }
+
+  private record Run<T>(int number, PeekingIterator<T> rest) {}
+
+  private Iterator<T> open(int run, Closer closer) throws IOException {
+    long end = run + 1 < starts.size() ? starts.get(run + 1) : Files.size(file);
+    InputStream lines =
+        closer.register(
+            MoreFiles.asByteSource(file)
+                .slice(starts.get(run), end - starts.get(run))
+                .openStream());
+    return JSON.readerFor(type).readValues(lines);
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (file != null) {
+      Files.deleteIfExists(file);
+    }
+  }
+}

@@ -1,0 +1,78 @@
+package io.kittenfs.commands;
+
+import com.google.common.base.CharMatcher;
+import com.google.common.collect.ImmutableList;
+import io.kittenfs.client.Value;
+import io.kittenfs.keys.ValueHeaders;
+import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.wire.KvProtocol;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * The header fields that are stored with a value, for programs that store it again exactly as it
+ * was.
+ */
+public final class StoredFields {
+  /** The names of the response headers that show the stored fields. */
+  public static final ImmutableList<String> NAMES =
+      ImmutableList.<String>builder()
+          .addAll(RepresentationFields.NAMES)
+          .add(ValueHeaders.STORED)
+          .build();
+
+  private StoredFields() {}
+
+  /** The fields that a copy of this value gets: all but the lock. */
+  public static Map<String, String> of(Value value) {
+    Map<String, String> fields = read(name -> value.header(name).orElse(null));
+    fields.remove(RepresentationFields.LOCK);
+    return fields;
+  }
+
+  /**
+   * Refuses a value whose copy would lack its tags. The source returns null for a missing field.
+   */
+  public static void requireTags(UnaryOperator<String> source) throws CommandFailure {
+    if (source.apply(KvProtocol.TAGS_WITHHELD) != null) {
+      throw new CommandFailure(
+          "This token may not read the tags of an object, so its copy would lack them. Add"
+              + " s3:GetObjectTagging to the token's policy.");
+    }
+  }
+
+  /** Reads the stored fields from a source that returns null for a missing one. */
+  public static Map<String, String> read(UnaryOperator<String> source) {
+    Map<String, String> fields = new HashMap<>();
+    NAMES.forEach(
+        name ->
+            Optional.ofNullable(source.apply(name))
+                .ifPresent(value -> fields.put(name, asSent(name, value))));
+    return fields;
+  }
+
+  private static String asSent(String name, String value) {
+    boolean isUtf8 =
+        name.equals(RepresentationFields.DISPOSITION)
+            && value.indexOf(0xfffd) < 0
+            && CharMatcher.javaIsoControl().matchesNoneOf(value);
+    return isUtf8 ? value : RepresentationFields.inAscii(value);
+  }
+
+  /** The headers of a PUT that stores a value of this size with these fields. */
+  public static Map<String, String> ofPut(Map<String, String> fields, long size) {
+    Map<String, String> headers = new HashMap<>(fields);
+    // Nodes return this default for values without the field.
+    if (headers.remove(ValueHeaders.STORED) == null) {
+      headers.remove("Cache-Control", "no-cache");
+    }
+    headers.put("Kitten-Body", "raw");
+    if (size > 64 << 10) {
+      // Large values are sent only if the cluster wants them.
+      headers.put("Expect", "100-continue");
+    }
+    return headers;
+  }
+}

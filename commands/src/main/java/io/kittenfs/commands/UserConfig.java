@@ -1,0 +1,91 @@
+package io.kittenfs.commands;
+
+import com.google.common.base.CharMatcher;
+import io.kittenfs.cli.EnvironmentDefaults;
+import io.kittenfs.cli.UserHome;
+import io.kittenfs.files.TextFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Variables that users keep in {@code ~/.config/kittenfs/config}, one per line, such as {@code
+ * KITTEN_URL=https://storage-1:3000}. Environment variables take precedence.
+ */
+public final class UserConfig {
+  private static final Pattern LINE =
+      Pattern.compile(
+          "(?:export\\h+)?(KITTEN_[A-Z_]+)\\h*=\\h*(?:\"(.*?)\"|'(.*?)'|(.*?))(?:\\h*(?<=\\h)#.*)?",
+          Pattern.DOTALL);
+  private static final Pattern FURTHER_VARIABLE = Pattern.compile("[\\h;]KITTEN_[A-Z_]+=");
+  private static final Pattern HOME = Pattern.compile("^(~|\\$HOME|\\$\\{HOME})(?=[/\\\\])");
+
+  private UserConfig() {}
+
+  /**
+   * The variables of the environment and those of the file.
+   *
+   * @param warn receives a message about each unknown variable in the file
+   * @throws CommandFailure if a line of the file is not a variable
+   */
+  public static Map<String, String> with(Map<String, String> environment, Consumer<String> warn)
+      throws IOException {
+    Path home = UserHome.of(environment);
+    String directory =
+        EnvironmentDefaults.read(environment, "XDG_CONFIG_HOME")
+            .orElse(home.resolve(".config").toString());
+    Path file = Path.of(directory, "kittenfs", "config");
+    Map<String, String> all = Files.exists(file) ? read(file) : new HashMap<>();
+    new EnvironmentDefaults(all, Map.of())
+        .warnings(List.of("--tls-ca"))
+        .forEach(warning -> warn.accept(file + ": " + warning));
+    environment
+        .keySet()
+        .forEach(
+            name ->
+                EnvironmentDefaults.read(environment, name)
+                    .ifPresent(value -> all.put(name, value)));
+    for (String variable : List.of("KITTEN_TLS_CA", "KITTEN_TO_TLS_CA")) {
+      all.computeIfPresent(
+          variable,
+          (name, path) ->
+              HOME.matcher(path).replaceFirst(Matcher.quoteReplacement(home.toString())));
+    }
+    return all;
+  }
+
+  private static Map<String, String> read(Path file) throws IOException {
+    Map<String, String> variables = new HashMap<>();
+    List<String> lines =
+        TextFile.readUtf8(file).lines().map(CharMatcher.whitespace()::trimFrom).toList();
+    for (int number = 1; number <= lines.size(); number++) {
+      String line = lines.get(number - 1);
+      if (line.isEmpty() || line.startsWith("#")) {
+        continue;
+      }
+      Matcher variable = LINE.matcher(line);
+      if (!variable.matches()) {
+        throw new CommandFailure(
+            file + ", line " + number + ": write a variable such as KITTEN_URL=https://host:3000",
+            CommandFailure.USAGE);
+      }
+      String value =
+          Stream.of(2, 3, 4).map(variable::group).filter(Objects::nonNull).findFirst().get();
+      if (FURTHER_VARIABLE.matcher(value).find()) {
+        throw new CommandFailure(
+            file + ", line " + number + ": write each variable on a line of its own",
+            CommandFailure.USAGE);
+      }
+      variables.put(variable.group(1), value);
+    }
+    return variables;
+  }
+}

@@ -1,0 +1,292 @@
+package io.kittenfs.commands.accounts;
+
+import com.google.common.base.Ascii;
+import com.google.common.base.CharMatcher;
+import io.kittenfs.access.Account;
+import io.kittenfs.access.ClientSetup;
+import io.kittenfs.api.Token;
+import io.kittenfs.cli.TimeSpan;
+import io.kittenfs.client.internal.Call;
+import io.kittenfs.commands.ClientCommand;
+import io.kittenfs.commands.CommandContext;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.Display;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.model.BucketName;
+import io.kittenfs.text.WireName;
+import io.kittenfs.wire.TokenInfo;
+import io.kittenfs.wire.WireJson;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands for tokens. */
+@Command(
+    name = "token",
+    description = "Creates, lists, rotates and deletes tokens, with their keys for S3.",
+    mixinStandardHelpOptions = true,
+    synopsisSubcommandLabel = "COMMAND")
+public final class TokenCommands {
+
+  private TokenCommands() {}
+
+  /** The command with its subcommands. */
+  public static CommandLine all(CommandContext context) {
+    return new CommandLine(new TokenCommands())
+        .addSubcommand(new Create(context))
+        .addSubcommand(new Show(context))
+        .addSubcommand(new Rotate(context))
+        .addSubcommand(new Remove(context));
+  }
+
+  static List<TokenInfo> list(RemoteKeys keys) throws IOException {
+    return List.of(keys.ask("/tokens", TokenInfo[].class));
+  }
+
+  /** The id of the token with this name or id. The old keys of a rotated one have only their id. */
+  private static String idOf(RemoteKeys keys, String name) throws IOException {
+    return onlyId(
+        keys,
+        it ->
+            (it.token().name().equals(name) && !it.is(Account.Flag.ROTATED))
+                || it.token().id().equals(name)
+                || (it.token().name().contains("/") && name.equals(it.token().accessKey())),
+        "There is no token " + name + ". kittenfs token ls lists all.",
+        "tokens");
+  }
+
+  /**
+   * The id of the only token that meets a condition. Fails if there is none, or several.
+   *
+   * @param plural what the message calls several such tokens
+   */
+  static String onlyId(RemoteKeys keys, Predicate<TokenInfo> isNamed, String ifNone, String plural)
+      throws IOException {
+    List<String> ids = list(keys).stream().filter(isNamed).map(it -> it.token().id()).toList();
+    if (ids.isEmpty()) {
+      throw new CommandFailure(ifNone, CommandFailure.NOT_FOUND);
+    }
+    if (ids.size() > 1) {
+      throw new CommandFailure(
+          "Several "
+              + plural
+              + " have this name. Give one of their ids: "
+              + String.join(", ", ids));
+    }
+    return ids.get(0);
+  }
+
+  /** The grants, policies, parent and flags of a token, which have no column in the table. */
+  static String details(TokenInfo info) {
+    Account account = Objects.requireNonNullElse(info.account(), Account.NONE);
+    return Stream.of(
+            account.grants().stream()
+                .map(
+                    grant ->
+                        grant.actions().stream()
+                                .map(WireName::wireName)
+                                .collect(Collectors.joining(","))
+                            + ":"
+                            + grant.prefix()),
+            account.policies().stream().map(name -> "policy " + name),
+            Stream.ofNullable(account.parent()).map(id -> "parent " + id),
+            Stream.of(Account.Flag.DISABLED, Account.Flag.ROTATED)
+                .filter(info::is)
+                .map(WireName::wireName))
+        .flatMap(some -> some)
+        .map(text -> "  " + ClientCommand.printable(text))
+        .collect(Collectors.joining());
+  }
+
+  /** A command that prints new keys. */
+  private abstract static class WithNewKeys extends ClientCommand {
+    @Option(
+        names = "--for",
+        paramLabel = "PROGRAM",
+        defaultValue = "kittenfs",
+        description = "restic, rclone, aws, mc, or by default kittenfs.")
+    private String program;
+
+    @Option(names = "--json", description = "Print the token and its keys for S3 as JSON instead.")
+    private boolean isJson;
+
+    WithNewKeys(CommandContext context) {
+      super(context);
+    }
+
+    final void checkProgram(List<String> prefixes) {
+      program = Ascii.toLowerCase(program);
+      if (!ClientSetup.PROGRAMS.contains(program)) {
+        throw wrong("--for takes one of " + String.join(", ", ClientSetup.PROGRAMS) + ".");
+      }
+      if (!program.equals("kittenfs")
+          && !prefixes.stream()
+              .allMatch(prefix -> BucketName.isValid(prefix.substring(0, prefix.indexOf('/'))))) {
+        throw wrong(
+            "The name of a bucket has 3 to 63 lower-case letters, digits, dots and hyphens.");
+      }
+    }
+
+    final int print(RemoteKeys keys, Token made) throws IOException {
+      messages()
+          .println(
+              "Created the token " + made.name() + " (" + made.id() + "). It is not shown again.");
+      ClientSetup setup =
+          new ClientSetup(
+              CharMatcher.is('/').trimTrailingFrom(keys.liveUrl("/")),
+              keys.authorities().map(file -> file.toAbsolutePath().toString()),
+              made.token(),
+              made.accessKey(),
+              made.secretKey(),
+              Objects.requireNonNullElse(made.prefixes(), List.of()));
+      out().print(isJson ? WireJson.text(made) + "\n" : setup.of(program));
+      return ExitCode.OK;
+    }
+  }
+
+  @Command(
+      name = "create",
+      description = {
+        "Creates a token, and prints its configuration for a shell, once:",
+        "eval \"$(kittenfs token create laptop --bucket backups --for restic)\""
+      })
+  private static final class Create extends WithNewKeys {
+    @Parameters(paramLabel = "NAME", description = "Who uses it, such as laptop.")
+    private String name;
+
+    @Mixin private RightFlags rights;
+
+    @Option(
+        names = "--ttl",
+        converter = TimeSpan.class,
+        paramLabel = "TIME",
+        description = "Let it expire after this time, such as 30d.")
+    private Duration ttl;
+
+    @Option(
+        names = "--parent",
+        paramLabel = "NAME",
+        description = "A user or token that it never exceeds, and ends with.")
+    private String parent;
+
+    Create(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+      checkProgram(rights.prefixes(this));
+      Map<String, Object> fields = new TreeMap<>(Map.of("name", name));
+      if (ttl != null) {
+        fields.put("ttl", text(ttl));
+      }
+      if (parent != null) {
+        fields.put("parent", idOf(keys, parent));
+      }
+      return print(keys, rights.create(this, keys, fields));
+    }
+  }
+
+  private static String text(Duration time) {
+    return time.toMillisPart() == 0 ? time.toSeconds() + "s" : time.toMillis() + "ms";
+  }
+
+  @Command(name = "rotate", description = "Gives a token new keys, and prints them once.")
+  private static final class Rotate extends WithNewKeys {
+    @Parameters(paramLabel = "NAME", description = "Its name or id.")
+    private String name;
+
+    @Option(
+        names = "--overlap",
+        converter = TimeSpan.class,
+        paramLabel = "TIME",
+        defaultValue = "1h",
+        description = "How long the old keys work; 1h by default.")
+    private Duration overlap;
+
+    Rotate(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+      checkProgram(List.of());
+      Token made =
+          keys.ask(
+              Call.of("POST", "/tokens/" + idOf(keys, name) + "/rotate")
+                  .with("overlap", text(overlap)),
+              Token.class);
+      messages()
+          .println(
+              "The old keys work until " + Display.seconds(made.createdAt().plus(overlap)) + ".");
+      return print(keys, made);
+    }
+  }
+
+  @Command(name = "ls", description = "Lists the tokens, with the day on which each was last used.")
+  private static final class Show extends ClientCommand {
+    private static final String ROW = "%-12s  %-16s  %-15s  %-20s  %-20s  %s%n";
+
+    Show(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+      List<TokenInfo> tokens = list(keys);
+      out().printf(ROW, "id", "name", "rights", "expires", "keys", "last used");
+      for (TokenInfo info : tokens) {
+        Token token = info.token();
+        out()
+            .printf(
+                ROW,
+                token.id(),
+                token.name(),
+                joined(token.rights()),
+                Optional.ofNullable(token.expiresAt()).map(Display::seconds).orElse("never"),
+                token.prefixes() != null
+                    ? joined(token.prefixes())
+                    : token.rights().isEmpty() ? "none" : "all",
+                Objects.toString(token.lastUsedOn(), "-") + details(info));
+      }
+      return ExitCode.OK;
+    }
+
+    private static String joined(List<String> texts) {
+      return printable(String.join(",", texts));
+    }
+  }
+
+  @Command(name = "rm", description = "Deletes a token. Its children and signed URLs stop working.")
+  private static final class Remove extends ClientCommand {
+    @Parameters(paramLabel = "NAME", description = "Its name or id.")
+    private String name;
+
+    Remove(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+      String id = idOf(keys, name);
+      return keys.use(
+          client -> {
+            client.deleteToken(id);
+            return ExitCode.OK;
+          });
+    }
+  }
+}

@@ -1,0 +1,2 @@
+/** The commands {@code token} and {@code user}. */
+package io.kittenfs.commands.accounts;

@@ -1,0 +1,131 @@
+package io.kittenfs.commands.backup;
+
+import com.google.common.base.CharMatcher;
+import com.google.common.io.ByteSource;
+import com.google.common.io.CountingOutputStream;
+import io.kittenfs.client.Value;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.StoredFields;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.attribute.FileTime;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+
+/** Writes an {@link Archive}. Not thread-safe. */
+final class ArchiveWriter {
+  private static final CharMatcher UNSAFE = CharMatcher.javaIsoControl().or(CharMatcher.is('\\'));
+  private static final Pattern PARENT = Pattern.compile("(?<=^|/)\\.\\.(?=/|$)");
+
+  private final TarArchiveOutputStream tar;
+  private final InstantSource clock;
+
+  /** Writes to a stream, which stays open. */
+  ArchiveWriter(OutputStream out, InstantSource clock) {
+    this.clock = clock;
+    tar = new TarArchiveOutputStream(out, "UTF-8");
+    tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
+    tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
+    tar.setAddPaxHeadersForNonAsciiNames(true);
+  }
+
+  /**
+   * Adds the value in a response to a run.
+   *
+   * @throws CommandFailure when it does not arrive whole; further values can be added
+   */
+  void add(String run, Line line, Value value) throws IOException {
+    if (Stream.of("Content-Length", "ETag", "Repr-Digest")
+        .map(value::header)
+        .anyMatch(Optional::isEmpty)) {
+      throw new CommandFailure(
+          "a proxy has removed its length, ETag or digest. Set KITTEN_URL to a node.");
+    }
+    StoredFields.requireTags(name -> value.header(name).orElse(null));
+    long size = value.size();
+    String key = line.key().text();
+    // Former values get other names, or tar would unpack them over the present value.
+    Part part = Part.ofRun(run);
+    TarArchiveEntry entry =
+        entry(
+            name(
+                switch (part) {
+                  case PRESENT -> key;
+                  case HELD -> "kittenfs-held/" + key;
+                  case HISTORY -> "kittenfs-history/" + line.id() + "/" + key;
+                }),
+            size);
+    if (part == Part.HISTORY) {
+      entry.addPaxHeader(Archive.VERSION, line.id());
+    }
+    if (!run.equals(Archive.FIRST_RUN)) {
+      entry.addPaxHeader(Archive.RUN, run);
+    }
+    entry.addPaxHeader(Archive.KEY, key);
+    entry.addPaxHeader(Archive.ETAG, line.etag());
+    entry.addPaxHeader(Archive.DIGEST, value.header("Repr-Digest").orElseThrow());
+    value.header("Expires").ifPresent(end -> entry.addPaxHeader(Archive.EXPIRES, end));
+    for (String name : StoredFields.NAMES) {
+      value.header(name).ifPresent(text -> entry.addPaxHeader(Archive.FIELD + name, text));
+    }
+    tar.putArchiveEntry(entry);
+    CountingOutputStream written = new CountingOutputStream(tar);
+    try {
+      RemoteKeys.copy(value, written);
+    } catch (CommandFailure e) {
+      endEntry(size - written.getCount());
+      throw e;
+    }
+    endEntry(0);
+  }
+
+  /** A name that tar takes for a file below its directory. */
+  private static String name(String key) {
+    String name = PARENT.matcher(UNSAFE.replaceFrom(key, '_')).replaceAll("__");
+    return name.endsWith("/") ? name + "value" : name;
+  }
+
+  /**
+   * Ends an entry. Fills its missing bytes with zeros, because the header has announced the size.
+   */
+  private void endEntry(long missing) throws IOException {
+    byte[] zeros = new byte[(int) Math.min(missing, 64 << 10)];
+    for (long left = missing; left > 0; left -= zeros.length) {
+      tar.write(zeros, 0, (int) Math.min(left, zeros.length));
+    }
+    tar.closeArchiveEntry();
+  }
+
+  private TarArchiveEntry entry(String name, long size) {
+    TarArchiveEntry entry = new TarArchiveEntry(name);
+    entry.setSize(size);
+    entry.setLastModifiedTime(FileTime.from(clock.instant()));
+    return entry;
+  }
+
+  /** Writes the manifest and the lists of keys, without which the backup is not complete. */
+  void finish(Manifest manifest, KeyList former, KeyList keys) throws IOException {
+    byte[] json = manifest.json();
+    TarArchiveEntry entry = entry(Archive.MANIFEST, json.length);
+    entry.addPaxHeader(Archive.DIGEST, Manifest.digest(json));
+    tar.putArchiveEntry(entry);
+    tar.write(json);
+    tar.closeArchiveEntry();
+    if (former.bytes().size() > 0) {
+      add(Part.HISTORY.list(), former.bytes());
+    }
+    add(Part.PRESENT.list(), keys.bytes());
+    tar.finish();
+  }
+
+  private void add(String name, ByteSource list) throws IOException {
+    tar.putArchiveEntry(entry(name, list.size()));
+    list.copyTo(tar);
+    tar.closeArchiveEntry();
+  }
+}

@@ -1,0 +1,140 @@
+package io.kittenfs.commands.backup;
+
+import io.kittenfs.commands.ClientCommand;
+import io.kittenfs.commands.CommandContext;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.FailureLog;
+import io.kittenfs.commands.NodeDirectories;
+import io.kittenfs.commands.PartFile;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.StandardOutput;
+import io.kittenfs.commands.selection.PatternCheck;
+import io.kittenfs.commands.selection.Selection;
+import io.kittenfs.files.Directories;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Writes a cluster, or one of its folders, to a file. */
+@Command(
+    name = "backup",
+    description = {
+      "Writes all objects of the store or of a folder to a tar file, while clients read and write.",
+      "With the admin right also held versions, tokens and bucket settings.",
+      "An object that changes meanwhile is saved with one of its versions. Restore: kittenfs restore."
+    })
+public final class Backup extends ClientCommand {
+  @Parameters(
+      arity = "1..2",
+      paramLabel = "[kv:FOLDER] FILE",
+      hideParamSyntax = true,
+      description = "File to create; a dash for standard output.")
+  private List<String> places;
+
+  @Option(
+      names = "--since",
+      paramLabel = "BACKUP",
+      description =
+          "Leave out objects that this earlier backup has. To restore, name it before the new"
+              + " one.")
+  private Path since;
+
+  @Mixin private Selection selection;
+
+  public Backup(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  protected int run(RemoteKeys keys) throws IOException {
+    String folder = folder();
+    Optional<Path> file = file();
+    if (!folder.isEmpty() && keys.isEmpty(folder)) {
+      throw CommandFailure.nothingUnder(folder);
+    }
+    new PatternCheck(this, keys, selection).requireBelow(List.of("kv:" + folder));
+    if (selection.excludesAny()
+        && !keys.isEmpty(folder)
+        && !keys.hasAny(folder, key -> !selection.excludes(key, folder))) {
+      throw new CommandFailure(
+          "--exclude leaves out every object below kv:"
+              + printable(folder)
+              + ". No backup was made.",
+          CommandFailure.NOT_FOUND);
+    }
+    FailureLog failures = new FailureLog(messages());
+    try (Archive before = since == null ? null : Archive.read(since, context().in())) {
+      BackupRun run = new BackupRun(keys, folder, selection, Optional.ofNullable(before), failures);
+      if (selection.isDryRun()) {
+        run.preview(key -> Selection.would(this, "save", "kv:" + key));
+        messages().println(run.summary());
+      } else {
+        Manifest manifest =
+            file.isPresent() ? create(run, file.get()) : write(run, new StandardOutput());
+        messages().println(run.summary());
+        if (manifest.settings().filter(SettingsDocument::hasTokens).isPresent()) {
+          messages().println("Keep a copy of the store's secret: only it opens the saved tokens.");
+        }
+        messages().println(printable(manifest.notIncluded(List.of())));
+      }
+    }
+    return failures.exitCode();
+  }
+
+  private String folder() {
+    if (places.size() == 1) {
+      return "";
+    }
+    if (!isRemote(places.get(0))) {
+      throw wrong("Name a folder such as kv:photos/ before the file, or none for all objects.");
+    }
+    return RemoteKeys.folder(keyOrFolder(places.get(0)));
+  }
+
+  /** The file to create; empty for standard output. */
+  private Optional<Path> file() throws IOException {
+    String name = places.get(places.size() - 1);
+    if (name.equals(StandardOutput.NAME)) {
+      return Optional.empty();
+    }
+    Path file = localPath(name);
+    if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+      throw wrong(file + " exists.");
+    }
+    NodeDirectories.requireOutside(file);
+    return Optional.of(file);
+  }
+
+  /** The file gets its name only when it is complete and on the disk. */
+  private Manifest create(BackupRun run, Path file) throws IOException {
+    Path directory = file.toAbsolutePath().getParent().toRealPath();
+    PartFile.removeAbandoned(directory);
+    try (PartFile part = new PartFile(directory, true)) {
+      Manifest manifest = write(run, part.out());
+      part.sync();
+      Files.move(part.path(), file);
+      Directories.sync(directory);
+      return manifest;
+    } catch (FileAlreadyExistsException e) {
+      throw new CommandFailure(file + " was created by another program meanwhile.");
+    }
+  }
+
+  private Manifest write(BackupRun run, OutputStream out) throws IOException {
+    OutputStream buffered = new BufferedOutputStream(out, 64 << 10);
+    Manifest manifest =
+        run.write(new ArchiveWriter(buffered, context().clock()), context().clock().instant());
+    buffered.flush();
+    return manifest;
+  }
+}

@@ -1,0 +1,301 @@
+package io.kittenfs.commands.backup;
+
+import com.google.common.base.Strings;
+import com.google.common.io.Closer;
+import io.kittenfs.client.Value;
+import io.kittenfs.client.internal.Call;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.FailureLog;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.selection.ExcludePattern;
+import io.kittenfs.commands.selection.KeyVersions;
+import io.kittenfs.commands.selection.Selection;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.model.GivenTimes;
+import io.kittenfs.model.InternalKeys;
+import io.kittenfs.model.Key;
+import io.kittenfs.wire.KvProtocol;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Reads a cluster for one backup. A key that is renamed may move to a position that the listing has
+ * passed, so the keys are listed again until nothing is new. The feed would report the same
+ * changes, but it either forgets deletions, or makes the cluster keep the names of deleted keys.
+ * Not thread-safe.
+ */
+final class BackupRun {
+  /** Limits the passes over the keys, because a busy cluster always has something new. */
+  private static final int MAX_RUNS = 4;
+
+  private static final String NAME = "this backup";
+
+  private final RemoteKeys keys;
+  private final String folder;
+  private final Selection selection;
+  private final Optional<Archive> since;
+  private final FailureLog failures;
+  private final SavedHistory history;
+  private final List<String> omissions = new ArrayList<>();
+
+  private long saved;
+  private long bytes;
+  private long unchanged;
+
+  /** How many values have been requested so far. */
+  private long requests;
+
+  /**
+   * @param folder the prefix of the keys
+   * @param since an earlier backup, whose values are left out
+   */
+  BackupRun(
+      RemoteKeys keys,
+      String folder,
+      Selection selection,
+      Optional<Archive> since,
+      FailureLog failures) {
+    this.keys = keys;
+    this.folder = folder;
+    this.selection = selection;
+    this.since = since;
+    this.failures = failures;
+    this.history =
+        new SavedHistory(keys, folder, key -> !selection.excludes(key, folder), since, failures);
+  }
+
+  /** Names the keys whose values {@link #write} would save. */
+  void preview(Consumer<String> names) throws IOException {
+    try (KeyList.Reader before = before()) {
+      list(
+          (line, size) -> {
+            if (has(before, line)) {
+              unchanged++;
+            } else {
+              saved++;
+              names.accept(line.key().text());
+            }
+          });
+    }
+  }
+
+  /** Writes the whole backup. */
+  Manifest write(ArchiveWriter archive, Instant begun) throws IOException {
+    new KeyVersions(keys).requireHistories(folder);
+    try (Closer lists = Closer.create()) {
+      KeyList present = lists.register(new KeyList(NAME));
+      run(archive, 1, lists.register(new KeyList(NAME)), present);
+      // Save the history before the further runs, which then find a held value that undo brings
+      // back meanwhile.
+      KeyList former = lists.register(new KeyList(NAME));
+      history.run(archive, 1, new KeyList(NAME), former);
+      boolean hasNews = true;
+      for (int number = 2; hasNews && number <= MAX_RUNS; number++) {
+        long before = requests;
+        KeyList next = lists.register(new KeyList(NAME));
+        run(archive, number, present, next);
+        present = next;
+        hasNews = requests > before;
+        if (hasNews) {
+          // The values that the changed keys had before are old versions now.
+          KeyList all = lists.register(new KeyList(NAME));
+          history.run(archive, number, former, all);
+          former = all;
+        }
+      }
+      if (hasNews) {
+        omissions.add("the last changes of objects that kept changing");
+      }
+      Optional<SettingsDocument> settings = settings();
+      KeyList named = lists.register(new KeyList(NAME));
+      if (!history.nameAuthors(present, named)) {
+        omissions.add("who stored some objects (the store is damaged)");
+      }
+      KeyList described = lists.register(new KeyList(NAME));
+      history.describePresent(
+          named, settings.map(it -> it.withVersions().keySet()).orElse(Set.of()), described);
+      Manifest manifest = manifest(settings, begun);
+      archive.finish(manifest, former, described);
+      return manifest;
+    }
+  }
+
+  private interface LineReader {
+    void read(Line line, long size) throws IOException;
+  }
+
+  private void list(LineReader reader) throws IOException {
+    keys.salvage(
+        folder,
+        entry -> {
+          if (isWanted(entry.key())) {
+            reader.read(Line.of(entry), entry.size());
+          }
+        });
+  }
+
+  /** Leaves out excluded keys, and the notes about webhooks, whose events are in no backup. */
+  private boolean isWanted(String key) {
+    return !key.startsWith(InternalKeys.EVENT_NOTES) && !selection.excludes(key, folder);
+  }
+
+  private KeyList.Reader before() throws IOException {
+    return since.isPresent() ? since.get().list(Part.PRESENT) : new KeyList(NAME).open();
+  }
+
+  /** Whether the earlier backup has this version in a first run, where all releases find it. */
+  private static boolean has(KeyList.Reader before, Line wanted) throws IOException {
+    return before
+        .find(wanted.key())
+        .filter(line -> line.isSaved() && line.ofFirstRun().isEmpty())
+        .filter(line -> line.etag().equals(wanted.etag()))
+        .isPresent();
+  }
+
+  /**
+   * Saves the values that the runs so far lack. Keys that are gone stay in the list, since their
+   * new names may be missed.
+   */
+  private void run(ArchiveWriter archive, int number, KeyList soFar, KeyList next)
+      throws IOException {
+    try (KeyList.Reader known = soFar.open();
+        KeyList.Reader before = before();
+        ReadAhead steps = new ReadAhead(keys)) {
+      list(
+          (listed, size) -> {
+            while (known.isBefore(listed.key())) {
+              Line gone = known.read().orElseThrow();
+              steps.add(() -> next.add(gone));
+            }
+            Optional<Line> line = known.find(listed.key());
+            if (number == 1 && has(before, listed)) {
+              unchanged++;
+              steps.add(() -> next.add(listed));
+            } else if (line.isEmpty() || isOutdated(line.get(), listed)) {
+              steps.add(
+                  Call.ofKey("GET", listed.key().text()),
+                  size,
+                  request -> addTo(next, save(archive, number, listed, line, request)));
+            } else {
+              steps.add(() -> next.add(line.get()));
+            }
+          });
+      steps.finish();
+      known.forEach(next::add);
+    }
+  }
+
+  private static void addTo(KeyList list, Optional<Line> line) throws IOException {
+    if (line.isPresent()) {
+      list.add(line.get());
+    }
+  }
+
+  /**
+   * Whether a saved key has changed since. A key that has failed was already reported, and a key
+   * beside a damaged record has no ETag to compare.
+   */
+  private static boolean isOutdated(Line known, Line listed) {
+    return known.isSaved() && listed.isSaved() && !known.etag().equals(listed.etag());
+  }
+
+  /** Saves the value of a key, and returns the line that the key has afterwards. */
+  private Optional<Line> save(
+      ArchiveWriter archive, int run, Line listed, Optional<Line> former, ReadAhead.Request request)
+      throws IOException {
+    Key key = listed.key();
+    requests++;
+    try (Value value = request.open()) {
+      // Prefer the listed times, which have milliseconds, unless the key has changed since.
+      Line line =
+          listed.etag().equals(value.header("ETag").orElse(null)) ? listed : line(key, value);
+      archive.add(Integer.toString(run), line, value);
+      saved += former.isEmpty() ? 1 : 0;
+      bytes += value.size();
+      return Optional.of(run == 1 ? line : line.replacing(former));
+    } catch (CommandFailure e) {
+      if (e.concernsAllKeys()) {
+        throw e;
+      }
+      if (e.is(ErrorCode.NOT_FOUND)) {
+        // The key was deleted since it was listed.
+        return former;
+      }
+      failures.add("kv:" + key.text(), e);
+      return former.or(() -> Optional.of(Line.ofUnsaved(key)));
+    }
+  }
+
+  private static Line line(Key key, Value value) {
+    return new Line(
+            key,
+            value.header("ETag").orElse(null),
+            new GivenTimes(
+                Archive.httpDate(value.header("Last-Modified").orElse(null)),
+                Archive.httpDate(value.header("Expires").orElse(null))))
+        .asNewest(value.header(KvProtocol.VERSION_ID), false);
+  }
+
+  /**
+   * Reads the settings, unless the backup is of a folder, and records what the backup leaves out.
+   */
+  private Optional<SettingsDocument> settings() throws IOException {
+    if (history.heldLeftOut() > 0) {
+      omissions.add(
+          "%,d held versions (they need the admin right)".formatted(history.heldLeftOut()));
+    }
+    if (selection.excludesAny()) {
+      omissions.add("objects that the backup's --exclude matches");
+    }
+    Optional<SettingsDocument> settings = Optional.empty();
+    if (folder.isEmpty()) {
+      settings = new Settings(keys, failures, omissions).save();
+    } else {
+      omissions.add("objects outside kv:" + folder);
+      omissions.add(Settings.NAME);
+    }
+    return settings;
+  }
+
+  private Manifest manifest(Optional<SettingsDocument> settings, Instant begun) {
+    boolean isWhole = !selection.excludesAny() && failures.count() + history.heldLeftOut() == 0;
+    return new Manifest(
+        cluster(),
+        folder,
+        selection.excluded().stream().map(ExcludePattern::text).toList(),
+        since.isPresent(),
+        settings,
+        List.copyOf(omissions),
+        isWhole ? history.gaps(begun) : Map.of());
+  }
+
+  private String cluster() {
+    try {
+      return Strings.nullToEmpty(keys.about().cluster());
+    } catch (IOException e) {
+      // A proxy may hide the route. The id only helps to notice a wrong file.
+      return "";
+    }
+  }
+
+  /** The line for the user that sums up the backup. */
+  String summary() {
+    return "%,d objects %s, %,d unchanged (earlier backup: %s)%s%s"
+        .formatted(
+            saved,
+            selection.isDryRun()
+                ? "would be saved"
+                : "saved (%,d bytes)".formatted(bytes + history.bytes()),
+            unchanged,
+            since.map(Archive::toString).orElse("none"),
+            Restore.unlessZero(failures.count(), "failed"),
+            Restore.unlessZero(history.held(), "held versions")
+                + Restore.unlessZero(history.versions(), "old versions"));
+  }
+}

@@ -1,0 +1,160 @@
+package io.kittenfs.commands.backup;
+
+import com.google.common.collect.Iterables;
+import com.google.common.io.Closer;
+import io.kittenfs.commands.ClientCommand;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.model.GivenVersion;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * A backup, together with the earlier backups that it continues.
+ *
+ * @param isWanted selects keys
+ */
+record Chain(List<Archive> archives, Predicate<String> isWanted) {
+  /** Receives a key, and the newest backup that has its value. */
+  interface Visitor {
+    /** Returns whether to go on. */
+    boolean visit(Line line, Optional<Archive.Values> source) throws IOException;
+  }
+
+  /**
+   * What a restore would take from the chain.
+   *
+   * @param keys the number of wanted keys
+   * @param held the number of wanted held values
+   * @param versions the number of wanted old versions
+   * @param unused the files whose values are all outdated
+   */
+  record Contents(long keys, long held, long versions, Set<Archive> unused) {}
+
+  Archive last() {
+    return Iterables.getLast(archives);
+  }
+
+  /** Visits a part of the last backup. All runs are sorted, so each is read once. */
+  void visit(Part part, Visitor visitor) throws IOException {
+    try (Closer closer = Closer.create();
+        KeyList.Reader list = last().list(part)) {
+      List<Archive.Values> runs = new ArrayList<>();
+      for (Archive archive : archives) {
+        runs.addAll(archive.values(part, closer));
+      }
+      for (Optional<Line> line = list.read(); line.isPresent(); line = list.read()) {
+        if (isWanted.test(line.get().key().text())
+            && !visitor.visit(line.get(), find(runs, line.get()))) {
+          return;
+        }
+      }
+    }
+  }
+
+  private static Optional<Archive.Values> find(List<Archive.Values> runs, Line line)
+      throws IOException {
+    Optional<Archive.Values> source = Optional.empty();
+    for (Archive.Values run : runs) {
+      if (run.find(line)) {
+        source = Optional.of(run);
+      }
+    }
+    return source;
+  }
+
+  /** Fails unless the files belong together, and have the values of all wanted keys. */
+  Contents requireWhole() throws IOException {
+    for (int number = 1; number < archives.size(); number++) {
+      requireOrder(archives.get(number - 1), archives.get(number));
+    }
+    for (Archive earlier : archives.subList(0, archives.size() - 1)) {
+      requireWithinLast(earlier);
+    }
+    Set<Archive> unused = new LinkedHashSet<>(archives);
+    unused.removeIf(archive -> archive.equals(last()) || !archive.hasValues());
+    long held =
+        count(Part.HELD, line -> true, unused)
+            + count(Part.HISTORY, line -> line.is(GivenVersion.Kind.HELD), unused);
+    return new Contents(
+        count(Part.PRESENT, line -> true, unused),
+        held,
+        count(Part.HISTORY, line -> line.is(GivenVersion.Kind.VERSION), unused),
+        unused);
+  }
+
+  private static void requireOrder(Archive earlier, Archive later) throws CommandFailure {
+    if (later.manifest().flatMap(it -> earlier.manifest().filter(it::isUnrelatedTo)).isPresent()) {
+      throw new CommandFailure(
+          ("%s is of another store or folder than %s. Nothing was restored. Give each a command"
+                  + " of its own.")
+              .formatted(later, earlier));
+    }
+    if (later.isOlderThan(earlier)) {
+      throw new CommandFailure(
+          ("%s is older than %s. Nothing was restored. Name the backups from the oldest to the"
+                  + " newest.")
+              .formatted(later, earlier));
+    }
+  }
+
+  /** Only the keys of the last backup are restored, so it must not have left out a wanted one. */
+  private void requireWithinLast(Archive earlier) throws IOException {
+    Manifest last = last().manifest().orElse(Manifest.DAMAGED);
+    if (last.folder().isEmpty() && last.excluded().isEmpty()) {
+      return;
+    }
+    Predicate<String> isLeftOut = isWanted.and(last.scope().negate());
+    try (KeyList.Reader list = earlier.list(Part.PRESENT)) {
+      for (Optional<Line> line = list.read(); line.isPresent(); line = list.read()) {
+        if (isLeftOut.test(line.get().key().text())) {
+          throw new CommandFailure(
+              ClientCommand.printable(
+                  ("%s has kv:%s, which %s was not made for. Nothing was restored. Restore the backups"
+                          + " before %3$s alone. Then repeat this command with%s.")
+                      .formatted(earlier, line.get().key().text(), last(), flagsFor(last))),
+              CommandFailure.USAGE);
+        }
+      }
+    }
+  }
+
+  private static String flagsFor(Manifest backup) {
+    return (backup.folder().isEmpty()
+            ? ""
+            : " --only " + ClientCommand.quoted("kv:" + backup.folder()))
+        + backup.excluded().stream()
+            .map(pattern -> " --exclude " + ClientCommand.quoted(pattern))
+            .collect(Collectors.joining());
+  }
+
+  /**
+   * Counts lines of a part. Fails if the chain lacks a value for them, since a backup made with
+   * {@code --since} has only some of its values.
+   */
+  private long count(Part part, Predicate<Line> which, Set<Archive> unused) throws IOException {
+    AtomicLong all = new AtomicLong();
+    AtomicLong missing = new AtomicLong();
+    visit(
+        part,
+        (line, source) -> {
+          all.addAndGet(which.test(line) ? 1 : 0);
+          source.ifPresent(values -> unused.remove(values.archive()));
+          missing.addAndGet(which.test(line) && line.hasValue() && source.isEmpty() ? 1 : 0);
+          return true;
+        });
+    if (missing.get() > 0) {
+      throw new CommandFailure(
+          ("%s needs earlier backups for %,d of its %,d %s. Nothing was restored. Name them"
+                  + " first, from the oldest to the newest: kittenfs restore EARLIER %1$s")
+              .formatted(last(), missing.get(), all.get(), part.plural()));
+    }
+    return all.get();
+  }
+}

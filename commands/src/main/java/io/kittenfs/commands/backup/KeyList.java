@@ -1,0 +1,165 @@
+package io.kittenfs.commands.backup;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.io.ByteSource;
+import com.google.common.io.MoreFiles;
+import io.kittenfs.api.internal.ApiJson;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.Sequence;
+import io.kittenfs.commands.Spool;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.model.Key;
+import java.io.BufferedOutputStream;
+import java.io.BufferedReader;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Keys in ascending order, as lines of JSON in a temporary file. Not thread-safe. */
+final class KeyList implements Closeable {
+  private static final ObjectMapper JSON = ApiJson.builder().build();
+
+  private final String backup;
+
+  /** The file and its stream are null while the list is empty. */
+  private Path file;
+
+  private OutputStream out;
+
+  /**
+   * @param backup what messages call the backup
+   */
+  KeyList(String backup) {
+    this.backup = backup;
+  }
+
+  private OutputStream out() throws IOException {
+    if (out == null) {
+      file = Spool.create();
+      out = new BufferedOutputStream(Files.newOutputStream(file));
+    }
+    return out;
+  }
+
+  void add(Line line) throws IOException {
+    out().write(JSON.writeValueAsString(line.json()).getBytes(StandardCharsets.UTF_8));
+    out().write('\n');
+  }
+
+  /** Adds the {@link #bytes} of a list. */
+  void addAll(InputStream lines) throws IOException {
+    lines.transferTo(out());
+  }
+
+  ByteSource bytes() throws IOException {
+    if (out == null) {
+      return ByteSource.empty();
+    }
+    out.flush();
+    return MoreFiles.asByteSource(file);
+  }
+
+  Reader open() throws IOException {
+    return new Reader();
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (out != null) {
+      try {
+        out.close();
+      } finally {
+        Files.deleteIfExists(file);
+      }
+    }
+  }
+
+  /** Reads the list once. Not thread-safe. */
+  final class Reader implements Closeable {
+    private final BufferedReader lines;
+    private Optional<Line> next;
+
+    private Reader() throws IOException {
+      lines =
+          new BufferedReader(
+              new InputStreamReader(bytes().openStream(), StandardCharsets.UTF_8.newDecoder()));
+      next = parse();
+    }
+
+    private Optional<Line> parse() throws IOException {
+      try {
+        String line = lines.readLine();
+        return line == null
+            ? Optional.empty()
+            : Optional.of(Line.of(JSON.readValue(line, Line.Json.class)));
+      } catch (CharacterCodingException | JsonProcessingException | KittenException e) {
+
+        throw new CommandFailure("The list of objects in " + backup + " is damaged.");
+      }
+    }
+
+    /** The next key; empty after the last one. */
+    Optional<Line> read() throws IOException {
+      Optional<Line> line = next;
+      if (line.isPresent()) {
+        next = parse();
+      }
+      return line;
+    }
+
+    /** Reads all lines that are left. */
+    void forEach(Sequence.Visitor<? super Line> visitor) throws IOException {
+      while (hasNext()) {
+        visitor.visit(read().orElseThrow());
+      }
+    }
+
+    /** The line that {@link #read} returns next. */
+    Optional<Line> peek() {
+      return next;
+    }
+
+    boolean hasNext() {
+      return next.isPresent();
+    }
+
+    /** Whether the next key comes before this one. */
+    boolean isBefore(Key key) {
+      return next.filter(line -> line.key().compareTo(key) < 0).isPresent();
+    }
+
+    /** Reads up to a key, and returns its line if the list has it. */
+    Optional<Line> find(Key key) throws IOException {
+      while (isBefore(key)) {
+        next = parse();
+      }
+      return next.filter(line -> line.key().equals(key)).isPresent() ? read() : Optional.empty();
+    }
+
+    /** Reads a list of histories up to a version of a key, and returns whether the list has it. */
+    boolean has(Line wanted) throws IOException {
+      while (isBefore(wanted.key())
+          || next.filter(
+                  line -> line.key().equals(wanted.key()) && line.id().compareTo(wanted.id()) > 0)
+              .isPresent()) {
+        next = parse();
+      }
+      return next.filter(
+              line -> line.key().equals(wanted.key()) && line.etag().equals(wanted.etag()))
+          .isPresent();
+    }
+
+    @Override
+    public void close() throws IOException {
+      lines.close();
+    }
+  }
+}

@@ -1,0 +1,210 @@
+package io.kittenfs.commands.backup;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.google.common.base.Strings;
+import io.kittenfs.api.ListingEntry;
+import io.kittenfs.api.VersionEntry;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.StoredFields;
+import io.kittenfs.model.GivenOrigin;
+import io.kittenfs.model.GivenTimes;
+import io.kittenfs.model.GivenVersion;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.VersionId;
+import io.kittenfs.wire.VersionDetails;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * A key in a list of a backup.
+ *
+ * @param etag the version of its value; empty text if the value could not be read
+ * @param times as they were when the list was written: an expiry can change without the version.
+ *     Empty in backups that have only the header {@link Archive#EXPIRES}
+ * @param ofFirstRun what earlier releases read instead, if the value is in a later run
+ * @param fields those of {@link VersionDetails#CHANGING} as they were when the list was written;
+ *     empty if only the entry of the value has them
+ * @param storedBy names the token that stored a value without a version; empty if that is unknown
+ */
+record Line(
+    Key key,
+    String etag,
+    GivenTimes times,
+    Optional<Line> ofFirstRun,
+    Optional<Map<String, String>> fields,
+    String storedBy) {
+  /** A line as it is stored. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record Json(
+      String key,
+      String etag,
+      Instant modifiedAt,
+      Instant expiresAt,
+      Place version,
+      Map<String, String> fields,
+      String storedBy,
+      Json later) {}
+
+  /** A {@link GivenVersion} as it is stored. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record Place(
+      String id, GivenVersion.Kind kind, boolean nullVersion, Instant endedAt, GivenOrigin origin) {
+    static Place of(GivenVersion given) {
+      return new Place(
+          given.id().text(),
+          given.kind(),
+          given.isNull(),
+          given.ended().orElse(null),
+          given.origin().equals(GivenOrigin.NONE) ? null : given.origin());
+    }
+
+    GivenVersion given() {
+      return new GivenVersion(
+          VersionId.of(Strings.nullToEmpty(id)),
+          kind,
+          nullVersion,
+          Optional.ofNullable(endedAt),
+          Objects.requireNonNullElse(origin, GivenOrigin.NONE));
+    }
+  }
+
+  Line(Key key, String etag, GivenTimes times) {
+    this(key, etag, times, Optional.empty(), Optional.empty(), "");
+  }
+
+  static Line ofUnsaved(Key key) {
+    return new Line(key, "", GivenTimes.NONE);
+  }
+
+  /** The line of a present value. */
+  static Line of(ListingEntry listed) {
+    RemoteKeys.Entry entry = RemoteKeys.entry(listed);
+    return new Line(Key.of(entry.key()), entry.etag(), entry.times())
+        .asNewest(Optional.ofNullable(listed.version()), listed.nullVersion() != null);
+  }
+
+  /** This line with the id that its value has in a bucket with versions. */
+  Line asNewest(Optional<String> id, boolean isNull) {
+    return id.map(
+            text ->
+                new GivenVersion(
+                    VersionId.of(text), GivenVersion.Kind.VERSION, isNull, Optional.empty()))
+        .map(place -> new Line(key, etag, times.with(place)))
+        .orElse(this);
+  }
+
+  /**
+   * The line of a former value or a delete marker. Its version id and digest take the place of the
+   * ETag.
+   */
+  static Line of(VersionEntry former) {
+    Optional<ListingEntry> value = Optional.ofNullable(former.value());
+    GivenVersion.Kind kind =
+        switch (former.kind()) {
+          case MARKER -> GivenVersion.Kind.MARKER;
+          case UNDO -> GivenVersion.Kind.HELD;
+          default -> GivenVersion.Kind.VERSION;
+        };
+    return new Line(
+        Key.of(former.key()),
+        former.version() + " " + value.map(ListingEntry::digest).orElse(""),
+        new GivenTimes(
+            value.map(ListingEntry::modifiedAt),
+            value.filter(any -> kind == GivenVersion.Kind.HELD).map(ListingEntry::expiresAt),
+            Optional.of(
+                new GivenVersion(
+                    VersionId.of(former.version()),
+                    kind,
+                    former.nullVersion(),
+                    Optional.ofNullable(former.endedAt())))));
+  }
+
+  /** This line with the origin and the fields that the list of histories has for its version. */
+  Line with(VersionEntry entry, Optional<VersionDetails> details) throws CommandFailure {
+    StoredFields.requireTags(details.map(VersionDetails::fields).orElse(Map.of())::get);
+    GivenOrigin origin =
+        details
+            .map(VersionDetails::origin)
+            .orElse(GivenOrigin.NONE)
+            .by(entry.storedBy(), entry.endedBy())
+            .withHeld(entry.held() && is(GivenVersion.Kind.VERSION));
+    return new Line(
+        key,
+        etag,
+        times.with(times.version().orElseThrow().with(origin)),
+        ofFirstRun,
+        details.map(VersionDetails::fields),
+        storedBy);
+  }
+
+  /** This line with the name of the token that stored its value. */
+  Line by(String token) {
+    return new Line(key, etag, times, ofFirstRun, fields, token);
+  }
+
+  /** Whether this line can be restored only into a bucket with versions. */
+  boolean isVersion() {
+    return times.version().isPresent() && !is(GivenVersion.Kind.HELD);
+  }
+
+  /** The id of its version; empty text without one. */
+  String id() {
+    return times.version().map(place -> place.id().text()).orElse("");
+  }
+
+  boolean is(GivenVersion.Kind kind) {
+    return times.version().filter(place -> place.kind() == kind).isPresent();
+  }
+
+  /** Whether some run must have its value. */
+  boolean hasValue() {
+    return isSaved() && !is(GivenVersion.Kind.MARKER);
+  }
+
+  boolean isSaved() {
+    return !etag.isEmpty();
+  }
+
+  /**
+   * This line as that of a later run, which replaces the former line of its key. The line of the
+   * first run is kept for earlier releases.
+   */
+  Line replacing(Optional<Line> former) {
+    Line first = former.map(line -> line.ofFirstRun.orElse(line)).orElse(ofUnsaved(key));
+    return new Line(key, etag, times, Optional.of(first), fields, storedBy);
+  }
+
+  Json json() {
+    return ofFirstRun.isPresent() ? ofFirstRun.get().json(json(null)) : json(null);
+  }
+
+  private Json json(Json later) {
+    return new Json(
+        key.text(),
+        etag,
+        times.modified().orElse(null),
+        times.expires().orElse(null),
+        times.version().map(Place::of).orElse(null),
+        fields.orElse(null),
+        Strings.emptyToNull(storedBy),
+        later);
+  }
+
+  static Line of(Json json) {
+    Line line =
+        new Line(
+            Key.of(Strings.nullToEmpty(json.key())),
+            Strings.nullToEmpty(json.etag()),
+            new GivenTimes(
+                Optional.ofNullable(json.modifiedAt()),
+                Optional.ofNullable(json.expiresAt()),
+                Optional.ofNullable(json.version()).map(Place::given)),
+            Optional.empty(),
+            Optional.ofNullable(json.fields()),
+            Strings.nullToEmpty(json.storedBy()));
+    return json.later() == null ? line : of(json.later()).replacing(Optional.of(line));
+  }
+}

@@ -1,0 +1,113 @@
+package io.kittenfs.commands.backup;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.google.common.hash.Hashing;
+import io.kittenfs.commands.selection.ExcludePattern;
+import io.kittenfs.model.Gap;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.wire.WireJson;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * What a backup has beside values and lists.
+ *
+ * @param cluster the id of its cluster; empty text if unknown
+ * @param folder the prefix of its keys
+ * @param excluded the patterns of its {@code --exclude}; none in backups of 1.0.0 and earlier
+ * @param continues whether it was made with {@code --since}
+ * @param settings tokens and bucket settings, as the master has sent them
+ * @param omissions what it lacks, and other backups may have
+ * @param gaps for each bucket whose whole history it has, what that history lacks
+ */
+record Manifest(
+    String cluster,
+    String folder,
+    List<String> excluded,
+    boolean continues,
+    Optional<SettingsDocument> settings,
+    List<String> omissions,
+    Map<String, List<Gap>> gaps) {
+  static final Manifest OF_EARLIER_RELEASE =
+      new Manifest(
+          "",
+          "",
+          List.of(),
+          false,
+          Optional.empty(),
+          List.of(Settings.NAME + ", and held versions (an earlier release made the backup)"),
+          Map.of());
+
+  /** Stands for a manifest that cannot be read. */
+  static final Manifest DAMAGED =
+      new Manifest("", "", List.of(), false, Optional.empty(), List.of(Settings.NAME), Map.of());
+
+  /** A manifest as it is stored. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  private record Json(
+      String cluster,
+      String folder,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> excluded,
+      boolean continues,
+      SettingsDocument settings,
+      List<String> omissions,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<Gap>> gaps) {}
+
+  /** Parses a manifest; empty if the bytes do not have this digest. */
+  static Optional<Manifest> read(byte[] bytes, String digest) throws IOException {
+    if (!digest(bytes).equals(digest)) {
+      return Optional.empty();
+    }
+    Json json = WireJson.read(bytes, Json.class);
+    return Optional.of(
+        new Manifest(
+            json.cluster(),
+            json.folder(),
+            Objects.requireNonNullElse(json.excluded(), List.of()),
+            json.continues(),
+            Optional.ofNullable(json.settings()),
+            json.omissions(),
+            Objects.requireNonNullElse(json.gaps(), Map.of())));
+  }
+
+  static String digest(byte[] bytes) {
+    return Metadata.reprDigestOf(Hashing.sha256().hashBytes(bytes));
+  }
+
+  byte[] json() {
+    return WireJson.write(
+        new Json(cluster, folder, excluded, continues, settings.orElse(null), omissions, gaps));
+  }
+
+  /** Whether this backup is known to be of another cluster or folder than an earlier one. */
+  boolean isUnrelatedTo(Manifest earlier) {
+    return !continues
+        && !cluster.isEmpty()
+        && !earlier.cluster.isEmpty()
+        && !(cluster.equals(earlier.cluster) && earlier.folder.startsWith(folder));
+  }
+
+  /** Selects the keys that the backup would have if they existed. */
+  Predicate<String> scope() {
+    List<ExcludePattern> patterns = excluded.stream().map(ExcludePattern::parse).toList();
+    return key ->
+        key.startsWith(folder)
+            && patterns.stream()
+                .noneMatch(pattern -> pattern.matches(key.substring(folder.length())));
+  }
+
+  /**
+   * The last line that a command prints: what the backup omits, and what the command has omitted.
+   */
+  String notIncluded(List<String> further) {
+    return "Not included: "
+        + String.join("; ", Stream.concat(omissions.stream(), further.stream()).toList())
+        + (omissions.isEmpty() && further.isEmpty() ? "" : "; ")
+        + "the store's secret and certificates; node-local keys; what undo keeps without holding it.";
+  }
+}

@@ -1,0 +1,405 @@
+package io.kittenfs.commands.backup;
+
+import com.google.common.collect.Maps;
+import com.google.common.collect.Multiset;
+import com.google.common.io.Closer;
+import io.kittenfs.commands.ClientCommand;
+import io.kittenfs.commands.CommandContext;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.FailureLog;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.Sequence;
+import io.kittenfs.commands.backup.RestoreTarget.Outcome;
+import io.kittenfs.commands.selection.AmbiguousPatterns;
+import io.kittenfs.commands.selection.ExcludePattern;
+import io.kittenfs.commands.selection.Selection;
+import io.kittenfs.model.GivenVersion;
+import io.kittenfs.wire.backup.SavedSettings;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Stores what a backup has in a cluster, or checks the backup. */
+@Command(
+    name = "restore",
+    description = {
+      "Puts the objects of a backup into a store of any size, as they were at that time.",
+      "Other objects in the store do not change. An empty store also gets the tokens and the settings of buckets."
+    })
+public final class Restore extends ClientCommand {
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "FILE",
+      description =
+          "The backup; a dash for standard input. If made with --since, name the earlier ones"
+              + " before it, in order. Or all drives of a MinIO that has stopped.")
+  private List<Path> files;
+
+  @Option(
+      names = "--missing",
+      description = "Only restore objects that the store lacks; those that it has do not change.")
+  private boolean isOnlyMissing;
+
+  @Option(
+      names = "--only",
+      paramLabel = "kv:KEY",
+      description = "Only this object, or the objects of this folder.")
+  private String only;
+
+  @Option(names = "--check", description = "Only compare all digests. Needs no store.")
+  private boolean isCheck;
+
+  @Option(
+      names = "--settings",
+      negatable = true,
+      description =
+          "Add the tokens and bucket settings also to a store in use. --no-settings"
+              + " never restores them.")
+  private Boolean wantsSettings;
+
+  @Option(
+      names = "--no-versions",
+      description = "Restore only the present objects, without their old versions, ids and locks.")
+  private boolean isWithoutVersions;
+
+  @Option(
+      names = {"-y", "--yes"},
+      description = "Do not ask before replacing objects that undo cannot bring back.")
+  private boolean isSure;
+
+  @Mixin private final Importer importer;
+
+  @Mixin private Selection selection;
+
+  /** What this command leaves out of the backup. */
+  private final List<String> omissions = new ArrayList<>();
+
+  private boolean hasAsked;
+
+  /**
+   * Reads the files of another program instead of a backup. Its flags join those of the command.
+   */
+  public interface Importer {
+    /** Imports or checks these files. Returns false if they are not of that program. */
+    boolean run(Restore command, RemoteKeys keys, List<Path> files) throws IOException;
+  }
+
+  public Restore(CommandContext context, Importer importer) {
+    super(context);
+    this.importer = importer;
+  }
+
+  @Override
+  protected int run(RemoteKeys keys) throws IOException {
+    if (importer.run(this, keys, files)) {
+      return 0;
+    }
+    String named = only == null ? "" : keyOrFolder(only);
+    FailureLog failures = new FailureLog(messages());
+    try (Closer closer = Closer.create()) {
+      List<Archive> archives = new ArrayList<>();
+      for (Path file : files) {
+        archives.add(closer.register(Archive.read(file, context().in())));
+      }
+      Chain chain = new Chain(archives, key -> isWanted(key, named));
+      requireMatchingPaths(chain.last(), named);
+      new AmbiguousPatterns(this, selection)
+          .refuseFor(namesBelow(RemoteKeys.folder(named), chain.last()));
+      Chain.Contents contents = examine(chain, failures);
+      if (isCheck) {
+        check(chain, contents, failures);
+      } else {
+        Settings settings = new Settings(keys, failures, omissions);
+        requirePlaceForVersions(keys, chain, named, settings);
+        Optional<SavedSettings> rest = restoreSettings(settings, chain.last());
+        boolean isWhole = restore(keys, chain, failures);
+        if (rest.isPresent()) {
+          settings.restoreRest(rest.get(), selection.isDryRun(), messages());
+        }
+        if (isWhole && !selection.isDryRun() && !selection.excludesAny()) {
+          settings.restoreGaps(
+              Maps.filterKeys(
+                  chain.last().manifest().orElse(Manifest.DAMAGED).gaps(),
+                  bucket -> isWanted(bucket + "/", named)));
+        }
+      }
+      Manifest manifest = chain.last().manifest().orElse(Manifest.DAMAGED);
+      messages().println(printable(manifest.notIncluded(omissions)));
+    }
+    return failures.exitCode();
+  }
+
+  /** Whether a flag chooses what to restore. */
+  public boolean isSelective() {
+    return only != null
+        || isOnlyMissing
+        || isWithoutVersions
+        || wantsSettings != null
+        || selection.excludesAny();
+  }
+
+  /** Whether a flag forbids all writes. */
+  public boolean isReadOnly() {
+    return isCheck || selection.isDryRun();
+  }
+
+  private static Sequence<String> namesBelow(String folder, Archive backup) {
+    Sequence<Line> all =
+        visitor -> {
+          try (KeyList.Reader lines = backup.list(Part.PRESENT)) {
+            lines.forEach(visitor);
+          }
+        };
+    return all.map(line -> line.key().text())
+        .filter(key -> key.startsWith(folder))
+        .map(key -> key.substring(folder.length()));
+  }
+
+  private void requirePlaceForVersions(
+      RemoteKeys keys, Chain chain, String named, Settings settings) throws IOException {
+    if (isWithoutVersions) {
+      omissions.add("old versions, ids and locks");
+      return;
+    }
+    HistoryCheck check =
+        new HistoryCheck(keys, chain, named, isOnlyMissing, context().clock().instant());
+    if (check.hasVersions()) {
+      Optional<SettingsDocument> saved =
+          chain.last().manifest().flatMap(Manifest::settings).filter(any -> includesSettings());
+      check.require(
+          saved.isPresent() && settings.wouldRestore(saved.get(), wantsSettings != null)
+              ? saved.get().withVersions()
+              : Map.of());
+    }
+  }
+
+  private boolean includesSettings() {
+    return wantsSettings == null ? only == null : wantsSettings;
+  }
+
+  private boolean isWanted(String key, String named) {
+    return (key.equals(named) || key.startsWith(RemoteKeys.folder(named)))
+        && !selection.excludes(key, named);
+  }
+
+  /**
+   * Refuses a path in {@code --exclude} that matches no key of the backup, but would if it began at
+   * another level of the folder that was saved or is restored.
+   */
+  private void requireMatchingPaths(Archive backup, String named) throws IOException {
+    String folder = RemoteKeys.folder(named);
+    for (ExcludePattern pattern : selection.excluded()) {
+      Optional<String> missed =
+          pattern.isPath() ? missedBy(pattern, backup, folder) : Optional.empty();
+      if (missed.isPresent()) {
+        throw wrong(
+            printable(
+                "--exclude %s would not leave out kv:%s, because patterns begin below kv:%s. Nothing was restored."
+                    .formatted(pattern.text(), missed.get(), folder)));
+      }
+    }
+  }
+
+  private static Optional<String> missedBy(ExcludePattern pattern, Archive backup, String folder)
+      throws IOException {
+    String saved = backup.manifest().orElse(Manifest.DAMAGED).folder();
+    String outer = saved.startsWith(folder) ? saved : folder;
+    Optional<String> missed = Optional.empty();
+    try (KeyList.Reader list = backup.list(Part.PRESENT)) {
+      for (Optional<Line> line = list.read(); line.isPresent(); line = list.read()) {
+        String key = line.get().key().text();
+        if (!key.startsWith(folder)) {
+          continue;
+        }
+        if (pattern.matches(key.substring(folder.length()))) {
+          return Optional.empty();
+        }
+        int start = 0;
+        do {
+          missed = pattern.matches(key.substring(start)) ? Optional.of(key) : missed;
+          start = outer.indexOf('/', start) + 1;
+        } while (start > 0 && key.startsWith(outer));
+      }
+    }
+    return missed;
+  }
+
+  private Chain.Contents examine(Chain chain, FailureLog failures) throws IOException {
+    Chain.Contents contents = chain.requireWhole();
+    if (only != null) {
+      if (contents.keys() + contents.held() + contents.versions() == 0) {
+        throw new CommandFailure(
+            chain.last() + " has nothing under kv:" + printable(key(only)) + ".",
+            CommandFailure.NOT_FOUND);
+      }
+      omissions.add("objects outside kv:" + key(only));
+    } else {
+      for (Archive unused : contents.unused()) {
+        messages().printf("%s is not used: %s needs none of its versions.%n", unused, chain.last());
+      }
+    }
+    if (selection.excludesAny()) {
+      omissions.add("objects that --exclude matches");
+    }
+    for (Archive archive : isCheck ? chain.archives() : List.of(chain.last())) {
+      if (archive.manifest().isEmpty()) {
+        failures.add(archive.toString(), "its manifest is damaged");
+      }
+    }
+    return contents;
+  }
+
+  /** Also reads values that a later backup replaces, since an earlier one can be restored alone. */
+  private void check(Chain chain, Chain.Contents contents, FailureLog failures) throws IOException {
+    for (Archive archive : chain.archives()) {
+      for (Part part : Part.values()) {
+        new Chain(List.of(archive), chain.isWanted())
+            .visit(
+                part,
+                (line, source) -> {
+                  try {
+                    if (source.isPresent()) {
+                      source.get().check();
+                    } else if (!line.isSaved() && archive.equals(chain.last())) {
+                      throw RestoreRun.unsaved();
+                    }
+                  } catch (CommandFailure e) {
+                    failures.add(archive + ": " + RestoreRun.name(line, part), e);
+                  }
+                  return true;
+                });
+      }
+    }
+    messages()
+        .printf(
+            "%,d objects checked%s%s%n",
+            contents.keys(),
+            unlessZero(contents.held(), "held versions")
+                + unlessZero(contents.versions(), "old versions"),
+            unlessZero(failures.count(), "failed"));
+  }
+
+  private Optional<SavedSettings> restoreSettings(Settings settings, Archive backup)
+      throws IOException {
+    Optional<SettingsDocument> saved = backup.manifest().flatMap(Manifest::settings);
+    boolean isForced = wantsSettings != null && wantsSettings;
+    if (saved.isEmpty()) {
+      if (isForced) {
+        throw new CommandFailure(backup + " has no " + Settings.NAME + ". Nothing was restored.");
+      }
+    } else if (includesSettings()) {
+      return settings.restore(saved.get(), isForced, selection.isDryRun(), messages());
+    } else {
+      omissions.add(Settings.NAME);
+    }
+    return Optional.empty();
+  }
+
+  /** Returns whether the cluster has all of the saved histories now. */
+  private boolean restore(RemoteKeys keys, Chain chain, FailureLog failures) throws IOException {
+    boolean isDryRun = selection.isDryRun();
+    RestoreTarget target =
+        new RestoreTarget(keys, this::requireConsent, context().clock(), isOnlyMissing, isDryRun);
+    RestoreRun run = new RestoreRun(chain, failures);
+    // First, because only a key that does not exist takes a held value.
+    Multiset<Outcome> held = run.forEach(Part.HELD, any -> true, target::hold);
+    Multiset<Outcome> present =
+        run.forEach(
+            Part.PRESENT,
+            any -> true,
+            value -> {
+              Outcome outcome =
+                  target.store(isWithoutVersions ? value.withoutId().unlocked() : value);
+              if (isDryRun && outcome == Outcome.RESTORED) {
+                Selection.would(this, "restore", "kv:" + value.key());
+              }
+              return outcome;
+            });
+    held.addAll(
+        run.forEach(Part.HISTORY, line -> line.is(GivenVersion.Kind.HELD), target::addFormer));
+    // Restore the marker at the top of each history first, or the cluster would add a marker of its
+    // own above an older entry.
+    Predicate<Line> isNewest =
+        line -> line.times().version().flatMap(GivenVersion::ended).isEmpty();
+    Predicate<Line> isMarker = line -> !isWithoutVersions && line.is(GivenVersion.Kind.MARKER);
+    Multiset<Outcome> markers =
+        run.forEach(Part.HISTORY, isMarker.and(isNewest), target::addFormer);
+    markers.addAll(run.forEach(Part.HISTORY, isMarker.and(isNewest.negate()), target::addFormer));
+    Multiset<Outcome> versions =
+        run.forEach(
+            Part.HISTORY,
+            line -> !isWithoutVersions && line.is(GivenVersion.Kind.VERSION),
+            target::addFormer);
+    messages()
+        .printf(
+            "%,d objects %s%s%s%s%s%s%n",
+            present.count(Outcome.RESTORED),
+            isDryRun ? "would be restored" : "restored",
+            unlessZero(present.count(Outcome.THERE), "were there"),
+            unlessZero(present.count(Outcome.EXPIRED), "have expired"),
+            unlessZero(failures.count(), "failed"),
+            unlessZero(held.count(Outcome.RESTORED), "held versions")
+                + unlessZero(versions.count(Outcome.RESTORED), "old versions"),
+            failures.isStopped() ? "; any others were not tried" : "");
+    int leftOut = versions.count(Outcome.LEFT_OUT) + markers.count(Outcome.LEFT_OUT);
+    if (leftOut > 0) {
+      failures.add(
+          "%,d old versions and deletions".formatted(leftOut),
+          "their objects have other versions in their place. Restore into an empty store.");
+    }
+    if (target.hasLostIds()) {
+      omissions.add("the ids of present versions (their objects have other versions here)");
+    }
+    if (target.hasLostOrigins()) {
+      omissions.add("who stored each version (all machines must be upgraded)");
+    }
+    if (target.hasLostAuthors()) {
+      omissions.add("who stored each object (it needs the admin right, and all machines upgraded)");
+    }
+    if (target.hasLostHolds()) {
+      omissions.add("the holds of old versions (all machines must be upgraded)");
+    }
+    if (held.contains(Outcome.LEFT_OUT)) {
+      omissions.add(
+          "%,d held versions (they need the admin right, undo, and objects that are not in use)"
+              .formatted(held.count(Outcome.LEFT_OUT)));
+    }
+    return !isWithoutVersions
+        && failures.count() == 0
+        && !target.hasLostIds()
+        && !target.hasLostOrigins()
+        && !held.contains(Outcome.LEFT_OUT);
+  }
+
+  static String unlessZero(long count, String what) {
+    return count == 0 ? "" : ", %,d %s".formatted(count, what);
+  }
+
+  /**
+   * Fails unless the user agrees to a replacement that cannot be undone. Asks once for all keys.
+   */
+  private synchronized void requireConsent(String key, String why) throws IOException {
+    if (!isSure && selection.isDryRun()) {
+      messages().printf("kv:%s would need --yes: %s.%n", printable(key), why);
+      return;
+    }
+    if (!isSure && !hasAsked) {
+      hasAsked = true;
+      isSure =
+          isConfirmed(
+              "Replacing kv:%s cannot be undone: %s. Replace it, and all others like it?"
+                  .formatted(printable(key), why));
+    }
+    if (!isSure) {
+      throw new CommandFailure("not replaced, because " + why + ". --yes replaces it.");
+    }
+  }
+}

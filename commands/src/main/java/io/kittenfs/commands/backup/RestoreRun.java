@@ -1,0 +1,105 @@
+package io.kittenfs.commands.backup;
+
+import com.google.common.collect.ConcurrentHashMultiset;
+import com.google.common.collect.Multiset;
+import io.kittenfs.commands.BoundedPool;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.FailureLog;
+import io.kittenfs.commands.backup.RestoreTarget.Outcome;
+import io.kittenfs.model.GivenVersion;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+
+/** Reads the values of backups, and stores several at a time. Used by one thread. */
+final class RestoreRun {
+  private static final int PARALLELISM = 8;
+
+  /** Stores a value. */
+  interface Step {
+    Outcome apply(SavedValue value) throws IOException;
+  }
+
+  /** A key, and whether all its versions that were begun so far have been stored. */
+  private record OfKey(String key, CompletableFuture<Boolean> areStored) {
+    static final OfKey NONE = new OfKey("", CompletableFuture.completedFuture(true));
+
+    /** Makes a step wait for those versions, if its value must be stored after them. */
+    Step before(Step step) {
+      return value -> {
+        if (value.followsNewerVersions() && !areStored.join()) {
+          throw new CommandFailure("a newer version must be restored first. Repeat this.");
+        }
+        return step.apply(value);
+      };
+    }
+  }
+
+  private final Chain chain;
+  private final FailureLog failures;
+
+  RestoreRun(Chain chain, FailureLog failures) {
+    this.chain = chain;
+    this.failures = failures;
+  }
+
+  static String name(Line line, Part part) {
+    boolean isHeld = part == Part.HELD || line.is(GivenVersion.Kind.HELD);
+    return (isHeld
+            ? "The held version of kv:"
+            : part == Part.HISTORY ? "Version " + line.id() + " of kv:" : "kv:")
+        + line.key().text();
+  }
+
+  static CommandFailure unsaved() {
+    return new CommandFailure(
+        "the backup could not read it. Restore an earlier one with --missing.");
+  }
+
+  /** Applies a step to some values of a part. */
+  Multiset<Outcome> forEach(Part part, Predicate<Line> which, Step step) throws IOException {
+    Multiset<Outcome> outcomes = ConcurrentHashMultiset.create();
+    AtomicReference<OfKey> last = new AtomicReference<>(OfKey.NONE);
+    try (BoundedPool threads = new BoundedPool(PARALLELISM, 2 * PARALLELISM)) {
+      chain.visit(
+          part,
+          (line, source) -> {
+            if (!which.test(line)) {
+              return !failures.isStopped();
+            }
+            try {
+              SavedValue value =
+                  line.is(GivenVersion.Kind.MARKER)
+                      ? SavedValue.marker(line)
+                      : source.orElseThrow(RestoreRun::unsaved).read(line);
+
+              OfKey newer = last.get().key().equals(value.key()) ? last.get() : OfKey.NONE;
+              CompletableFuture<Boolean> isStored =
+                  CompletableFuture.supplyAsync(
+                      () -> store(name(line, part), value, newer.before(step), outcomes),
+                      threads.taking(1));
+              last.set(
+                  new OfKey(
+                      value.key(), newer.areStored().thenCombine(isStored, Boolean::logicalAnd)));
+            } catch (CommandFailure e) {
+              failures.add(name(line, part), e);
+            }
+            return !failures.isStopped();
+          });
+    }
+    return outcomes;
+  }
+
+  private boolean store(String name, SavedValue value, Step step, Multiset<Outcome> outcomes) {
+    try (value) {
+      if (!failures.isStopped()) {
+        outcomes.add(step.apply(value));
+      }
+      return true;
+    } catch (IOException | RuntimeException | Error e) {
+      failures.addFromTask(name, e);
+      return false;
+    }
+  }
+}

@@ -1,0 +1,374 @@
+package io.kittenfs.commands.backup;
+
+import io.kittenfs.api.ListingEntry;
+import io.kittenfs.client.Value;
+import io.kittenfs.client.internal.Call;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.selection.KeyVersions;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.model.GivenVersion;
+import io.kittenfs.model.InternalKeys;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.ObjectLock;
+import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.Span;
+import io.kittenfs.wire.KvProtocol;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+
+/** Stores saved values in a cluster, and loses nothing there without consent. Thread-safe. */
+final class RestoreTarget {
+  private static final int MAX_ATTEMPTS = 8;
+
+  /** A read is repeated, because the network may be why a value does not arrive. */
+  private static final int READ_ATTEMPTS = 3;
+
+  /** What a restore has done with a value. */
+  enum Outcome {
+    RESTORED,
+    THERE,
+    EXPIRED,
+    /** A former value that the cluster cannot take. */
+    LEFT_OUT
+  }
+
+  /** Decides about a change that undo cannot revert. */
+  interface Consent {
+    /** Throws unless the key may be replaced. */
+    void require(String key, String why) throws IOException;
+  }
+
+  private final RemoteKeys keys;
+  private final KeyVersions versions;
+  private final Consent consent;
+  private final InstantSource clock;
+  private final boolean isOnlyMissing;
+  private final boolean isDryRun;
+
+  private volatile boolean hasLostIds;
+  private volatile boolean hasLostAuthors;
+  private volatile boolean hasLostHolds;
+  private volatile boolean takesAuthors = true;
+  private Optional<Boolean> takesOrigins = Optional.empty();
+
+  /** Empty until a node has reported whether undo is off. */
+  private Optional<Boolean> isUndoOff = Optional.empty();
+
+  /**
+   * @param isOnlyMissing whether keys that have another value are left as they are
+   */
+  RestoreTarget(
+      RemoteKeys keys,
+      Consent consent,
+      InstantSource clock,
+      boolean isOnlyMissing,
+      boolean isDryRun) {
+    this.keys = keys;
+    this.versions = new KeyVersions(keys);
+    this.consent = consent;
+    this.clock = clock;
+    this.isOnlyMissing = isOnlyMissing;
+    this.isDryRun = isDryRun;
+  }
+
+  /**
+   * Stores a value, unless the key has it already: storing it again would push out the value that
+   * is kept for undo.
+   */
+  Outcome store(SavedValue saved) throws IOException {
+    Optional<Outcome> withId =
+        saved.times().version().isPresent() && !isDryRun ? storeWithId(saved) : Optional.empty();
+    if (withId.isPresent()) {
+      return withId.get();
+    }
+    SavedValue value = saved.withoutId();
+    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+      Outcome asNew = putObject(value, Map.of("If-None-Match", "*"));
+      if (asNew != Outcome.THERE || isOnlyMissing) {
+        return asNew;
+      }
+      Optional<Outcome> outcome = replace(value);
+      if (outcome.isPresent()) {
+        return outcome.get();
+      }
+    }
+    throw new CommandFailure("others keep changing it");
+  }
+
+  /** Stores a value as a new version. It keeps its author, if the cluster and the token allow. */
+  private Outcome putObject(SavedValue value, Map<String, String> condition) throws IOException {
+    boolean isRefused = false;
+    if (takesAuthors && !InternalKeys.isOfUpload(Key.of(value.key()))) {
+      try {
+        return put(value.asObject(), KvProtocol.VERSIONS, condition);
+      } catch (CommandFailure e) {
+        if (!mayNeedUpgrade(e) && (e.concernsAllKeys() || !Settings.isNotOffered(e))) {
+          throw e;
+        }
+        isRefused = true;
+      }
+    }
+    Outcome outcome = put(value, "/kv", condition);
+    if (isRefused) {
+      takesAuthors = false;
+    }
+    if (outcome == Outcome.RESTORED && !takesAuthors && !value.storedBy().isEmpty()) {
+      hasLostAuthors = true;
+    }
+    return outcome;
+  }
+
+  /**
+   * Whether a refusal is the kind with which a cluster of format 6 refuses what it cannot store.
+   */
+  private static boolean mayNeedUpgrade(CommandFailure refusal) {
+    return refusal.is(ErrorCode.CONFLICT) || refusal.is(ErrorCode.INVALID_REQUEST);
+  }
+
+  /** Whether a value names the restoring token instead of its saved one. */
+  boolean hasLostAuthors() {
+    return hasLostAuthors;
+  }
+
+  /** Whether an old version was added without its hold. */
+  boolean hasLostHolds() {
+    return hasLostHolds;
+  }
+
+  /**
+   * Stores a value under its saved version id. Empty if the caller must store it as a new version
+   * instead.
+   */
+  private Optional<Outcome> storeWithId(SavedValue value) throws IOException {
+    Outcome outcome = addVersion(value);
+    if (outcome == Outcome.LEFT_OUT || (outcome == Outcome.THERE && !hasWithLock(value))) {
+      hasLostIds = true;
+    } else if (outcome == Outcome.EXPIRED) {
+      Outcome unused = addVersion(value.asExpired());
+      return Optional.of(outcome);
+    }
+    // The key may still be missing, because the cluster may have a later deletion.
+    return outcome == Outcome.RESTORED && keys.exists(value.key())
+        ? Optional.of(outcome)
+        : Optional.empty();
+  }
+
+  /** Whether a present value became a new version, because the cluster does not take its id. */
+  boolean hasLostIds() {
+    return hasLostIds;
+  }
+
+  /** Adds a former value to the history of its key. No present value changes. */
+  Outcome addFormer(SavedValue value) throws IOException {
+    GivenVersion place = value.times().version().orElseThrow();
+    if (place.kind() == GivenVersion.Kind.HELD && isUndoOff()) {
+      return Outcome.LEFT_OUT;
+    }
+    if (place.kind() != GivenVersion.Kind.MARKER && hasWithLock(value)) {
+      return Outcome.THERE;
+    }
+    Outcome outcome = isDryRun ? Outcome.RESTORED : addVersion(value);
+    return outcome == Outcome.THERE ? Outcome.LEFT_OUT : outcome;
+  }
+
+  /**
+   * Whether the cluster has a version already. If its lock is weaker there, the saved lock is
+   * applied.
+   */
+  private boolean hasWithLock(SavedValue value) throws IOException {
+    ObjectLock there;
+    try (Value head =
+        keys.send(
+            Call.ofVersion(
+                "HEAD", value.key(), value.times().version().orElseThrow().id().text()))) {
+      there = ObjectLock.parse(head.header(RepresentationFields.LOCK).orElse(""));
+    } catch (CommandFailure e) {
+      if (e.concernsAllKeys() || !Settings.isNotOffered(e)) {
+        throw e;
+      }
+      return false;
+    }
+    if (!isDryRun && !there.atLeast(value.lock()).equals(there)) {
+      Outcome unused = put(sendable(value.withoutFormat7()), KvProtocol.VERSIONS, Map.of());
+    }
+    return true;
+  }
+
+  /**
+   * The value in a form that the cluster accepts. A cluster that is not upgraded takes no origins,
+   * and is recognized by a gap without an end in its history.
+   */
+  private synchronized SavedValue sendable(SavedValue value) throws IOException {
+    if (value.times().equals(value.times().withoutOrigin())) {
+      return value;
+    }
+    if (takesOrigins.isEmpty()) {
+      takesOrigins =
+          Optional.of(
+              versions.firstPage(value.key(), Map.of("details", "true")).stream()
+                  .flatMap(page -> page.gapsBelow(value.key()).stream())
+                  .noneMatch(gap -> gap.span().to() == Span.OPEN));
+    }
+    return takesOrigins.get() ? value : value.withoutOrigin();
+  }
+
+  /** Whether versions were stored without their authors, because the cluster is not upgraded. */
+  synchronized boolean hasLostOrigins() {
+    return !takesOrigins.orElse(true);
+  }
+
+  /**
+   * Stores a value under its version id. Returns {@code THERE} if the key has a value that is in
+   * the way.
+   */
+  private Outcome addVersion(SavedValue value) throws IOException {
+    boolean isPresent =
+        value
+            .times()
+            .version()
+            .filter(place -> place.kind() == GivenVersion.Kind.VERSION && place.ended().isEmpty())
+            .isPresent();
+    try {
+      return put(
+          sendable(value),
+          KvProtocol.VERSIONS,
+          isPresent ? Map.of("If-None-Match", "*") : Map.of());
+    } catch (CommandFailure e) {
+      if (!value.times().equals(value.times().withoutFormat7()) && mayNeedUpgrade(e)) {
+        Outcome outcome = addVersion(value.withoutFormat7());
+        if (outcome == Outcome.RESTORED && value.times().isHeldVersion()) {
+          hasLostHolds = true;
+        }
+        return outcome;
+      }
+      if (!e.concernsAllKeys()
+          && (Settings.isNotOffered(e)
+              || e.is(ErrorCode.CONFLICT)
+              || (isPresent && e.is(ErrorCode.INVALID_REQUEST)))) {
+        return Outcome.LEFT_OUT;
+      }
+      throw e;
+    }
+  }
+
+  /**
+   * Replaces the present value of a key, with consent if undo would lose something. Empty if the
+   * key has changed meanwhile.
+   */
+  private Optional<Outcome> replace(SavedValue value) throws IOException {
+    Map<String, String> condition;
+    Optional<String> loss;
+    try (Value present = keys.send("HEAD", value.key())) {
+      boolean isSame = value.isShownBy(present);
+      if (isSame && isReadable(value.key(), READ_ATTEMPTS)) {
+        return Optional.of(Outcome.THERE);
+      }
+      if (present.header("ETag").isEmpty()) {
+        throw new CommandFailure("a proxy has removed its ETag. Set KITTEN_URL to a node.");
+      }
+      condition = Map.of("If-Match", present.etag());
+      loss = isSame ? lossByRepair(value.key()) : loss(present);
+    } catch (CommandFailure e) {
+      if (e.is(ErrorCode.NOT_FOUND)) {
+        return Optional.empty();
+      }
+      if (!e.is(ErrorCode.FORBIDDEN)) {
+        throw e;
+      }
+      condition = Map.of();
+      loss = Optional.of("this token cannot read what undo keeps");
+    }
+    if (loss.isPresent()) {
+      consent.require(value.key(), loss.get());
+    }
+    return isDryRun
+        ? Optional.of(Outcome.RESTORED)
+        : Optional.of(putObject(value, condition)).filter(outcome -> outcome != Outcome.THERE);
+  }
+
+  /** Reads the whole value, because a damaged value still has the right header fields. */
+  private boolean isReadable(String key, int attempts) throws IOException {
+    try (Value present = keys.send("GET", key)) {
+      RemoteKeys.copy(present, OutputStream.nullOutputStream());
+      return true;
+    } catch (CommandFailure e) {
+      if (e.concernsAllKeys() || e.is(ErrorCode.UNAVAILABLE) || e.is(ErrorCode.NOT_FOUND)) {
+        throw e;
+      }
+      return attempts > 1 && isReadable(key, attempts - 1);
+    }
+  }
+
+  /** What is lost if a value that cannot be read is stored again. */
+  private Optional<String> lossByRepair(String key) throws IOException {
+    return versions
+        .keptFor(key)
+        .filter(former -> !KeyVersions.isHeld(former))
+        .map(former -> "it cannot be read, and would displace the earlier version that undo keeps");
+  }
+
+  /** Why undo could not bring back the present value of a key after it was replaced. */
+  private Optional<String> loss(Value present) throws IOException {
+    return present.header(KvProtocol.VERSION_ID).isEmpty() && isUndoOff()
+        ? Optional.of("the store keeps nothing for undo")
+        : Optional.empty();
+  }
+
+  private synchronized boolean isUndoOff() throws IOException {
+    if (isUndoOff.isEmpty()) {
+      isUndoOff = versions.isUndoOff();
+    }
+    return isUndoOff.orElseThrow(
+        () ->
+            CommandFailure.unavailable(
+                "the node does not tell now whether undo is on. Try again."));
+  }
+
+  /** Makes a value the held one of its key, if the cluster has nothing of that key. */
+  Outcome hold(SavedValue value) throws IOException {
+    try {
+      Optional<ListingEntry> former = versions.keptFor(value.key());
+      if (former.isPresent()) {
+        return value.hasContentOf(former.get()) ? Outcome.THERE : Outcome.LEFT_OUT;
+      }
+      Outcome outcome =
+          isUndoOff() ? Outcome.LEFT_OUT : put(value, SavedValue.HELD_ROUTE, Map.of());
+      return outcome == Outcome.THERE ? Outcome.LEFT_OUT : outcome;
+    } catch (CommandFailure e) {
+      if (!e.concernsAllKeys() && (Settings.isNotOffered(e) || e.is(ErrorCode.INVALID_REQUEST))) {
+        return Outcome.LEFT_OUT;
+      }
+      throw e;
+    }
+  }
+
+  /**
+   * Sends a value. A dry run only returns the outcome that a write with the condition "key is new"
+   * would have.
+   */
+  private Outcome put(SavedValue value, String route, Map<String, String> condition)
+      throws IOException {
+    if (isDryRun) {
+      if (value.times().expires().filter(end -> !end.isAfter(clock.instant())).isPresent()) {
+        return Outcome.EXPIRED;
+      }
+      return keys.exists(value.key()) ? Outcome.THERE : Outcome.RESTORED;
+    }
+    try {
+      value.put(keys, route, condition);
+      return Outcome.RESTORED;
+    } catch (CommandFailure e) {
+      if (e.is(ErrorCode.GONE)) {
+        return Outcome.EXPIRED;
+      }
+      if (e.is(ErrorCode.PRECONDITION_FAILED)) {
+        return Outcome.THERE;
+      }
+      throw e;
+    }
+  }
+}

@@ -1,0 +1,190 @@
+package io.kittenfs.commands.backup;
+
+import com.google.common.collect.Maps;
+import com.google.common.hash.Hashing;
+import com.google.common.hash.HashingInputStream;
+import com.google.common.io.ByteStreams;
+import io.kittenfs.api.ListingEntry;
+import io.kittenfs.client.Body;
+import io.kittenfs.client.Value;
+import io.kittenfs.client.internal.Call;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.Spool;
+import io.kittenfs.commands.StoredFields;
+import io.kittenfs.model.GivenTimes;
+import io.kittenfs.model.GivenVersion;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.model.ObjectLock;
+import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.wire.VersionDetails;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+
+/**
+ * A value that was read from a backup.
+ *
+ * @param fields its stored fields and its digest, as a GET returns them
+ * @param storedBy names the token that stored it; empty if that is unknown
+ * @param spool the temporary file with a large value
+ */
+record SavedValue(
+    String key,
+    Map<String, String> fields,
+    GivenTimes times,
+    String storedBy,
+    Body body,
+    Optional<Path> spool)
+    implements Closeable {
+  /** The route for held values. */
+  static final String HELD_ROUTE = "/kv:held";
+
+  /** Larger values are buffered on disk instead of in memory. */
+  private static final int SMALL_BYTES = 1 << 20;
+
+  private static final String DIGEST = "Repr-Digest";
+
+  /**
+   * Reads the content of an entry.
+   *
+   * @throws CommandFailure when it is damaged
+   */
+  static SavedValue read(Line line, TarArchiveEntry entry, InputStream content) throws IOException {
+    Map<String, String> fields =
+        StoredFields.read(name -> entry.getExtraPaxHeader(Archive.FIELD + name));
+    line.fields()
+        .ifPresent(
+            latest -> {
+              fields.keySet().removeAll(VersionDetails.CHANGING);
+              fields.putAll(latest);
+            });
+    GivenTimes times =
+        line.times().isEmpty()
+            ? new GivenTimes(
+                Optional.empty(), Archive.httpDate(entry.getExtraPaxHeader(Archive.EXPIRES)))
+            : line.times();
+    HashingInputStream bytes = new HashingInputStream(Hashing.sha256(), content);
+    Optional<Path> spool =
+        entry.getSize() > SMALL_BYTES ? Optional.of(Spool.of(bytes)) : Optional.empty();
+    Body body = spool.isPresent() ? Body.of(spool.get()) : Body.of(bytes.readAllBytes());
+    fields.put(DIGEST, Metadata.reprDigestOf(bytes.hash()));
+    String storedBy =
+        times.version().map(place -> place.origin().storedBy()).orElse(line.storedBy());
+    SavedValue value = new SavedValue(line.key().text(), fields, times, storedBy, body, spool);
+    if (!fields.get(DIGEST).equals(entry.getExtraPaxHeader(Archive.DIGEST))) {
+      value.close();
+      throw damaged();
+    }
+    return value;
+  }
+
+  /** A delete marker, which has a line in the list but no tar entry. */
+  static SavedValue marker(Line line) {
+    return new SavedValue(
+        line.key().text(), Map.of(), line.times(), "", Body.of(new byte[0]), Optional.empty());
+  }
+
+  /** This value without its version id, to be stored as a new version. */
+  SavedValue withoutId() {
+    return with(new GivenTimes(times.modified(), times.expires()));
+  }
+
+  /** This value as a new version that keeps the name of its author. */
+  SavedValue asObject() {
+    return with(times.with(GivenVersion.ofObject(storedBy)));
+  }
+
+  /** Leaves out what a cluster of format 6 would refuse. */
+  SavedValue withoutFormat7() {
+    return with(times.withoutFormat7());
+  }
+
+  private SavedValue with(GivenTimes other) {
+    return new SavedValue(key, fields, other, storedBy, body, spool);
+  }
+
+  /** Leaves out the lock, for a restore without versions. */
+  SavedValue unlocked() {
+    return new SavedValue(
+        key,
+        Maps.filterKeys(fields, name -> !name.equals(RepresentationFields.LOCK)),
+        times,
+        storedBy,
+        body,
+        spool);
+  }
+
+  /** Leaves out what a cluster of format 5 would refuse. */
+  SavedValue withoutOrigin() {
+    return with(times.withoutOrigin());
+  }
+
+  ObjectLock lock() {
+    return ObjectLock.parse(fields.getOrDefault(RepresentationFields.LOCK, ""));
+  }
+
+  /**
+   * Whether the newer versions of its key must be stored first. No version can be placed above a
+   * locked one, and a version that shares the bytes of a newer one needs those bytes.
+   */
+  boolean followsNewerVersions() {
+    return fields.containsKey(RepresentationFields.LOCK)
+        || times.version().filter(place -> !place.origin().sameAs().isEmpty()).isPresent();
+  }
+
+  /** This value as an old version that ended when it expired. */
+  SavedValue asExpired() {
+    GivenVersion was = times.version().orElseThrow();
+    GivenVersion old =
+        new GivenVersion(was.id(), was.kind(), was.isNull(), times.expires(), was.origin());
+    return with(new GivenTimes(times.modified(), Optional.empty(), Optional.of(old)));
+  }
+
+  /** Fails as {@link #read} does, but keeps nothing. */
+  static void check(TarArchiveEntry entry, InputStream content) throws IOException {
+    HashingInputStream bytes = new HashingInputStream(Hashing.sha256(), content);
+    ByteStreams.exhaust(bytes);
+    if (!Metadata.reprDigestOf(bytes.hash()).equals(entry.getExtraPaxHeader(Archive.DIGEST))) {
+      throw damaged();
+    }
+  }
+
+  private static CommandFailure damaged() {
+    return new CommandFailure("its version is damaged in the backup");
+  }
+
+  boolean hasContentOf(ListingEntry listed) {
+    return RemoteKeys.entry(listed).hasDigest(fields.get(DIGEST));
+  }
+
+  /** Whether the header of a response shows this value, with its fields and its expiry. */
+  boolean isShownBy(Value present) {
+    Map<String, String> shown = StoredFields.of(present);
+    shown.put(DIGEST, present.header(DIGEST).orElse(null));
+    return shown.equals(Maps.filterKeys(fields, name -> !name.equals(RepresentationFields.LOCK)))
+        && present
+            .expiresAt()
+            .equals(times.expires().map(time -> time.truncatedTo(ChronoUnit.SECONDS)));
+  }
+
+  /** Sends this value to a route, with the header fields of a condition. */
+  void put(RemoteKeys keys, String route, Map<String, String> condition) throws IOException {
+    Map<String, String> headers = StoredFields.ofPut(fields, body.length());
+    headers.putAll(condition);
+    keys.put(Call.of("PUT", route).with("key", key).withHeaders(headers), body, times);
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (spool.isPresent()) {
+      Files.delete(spool.get());
+    }
+  }
+}

@@ -1,0 +1,186 @@
+package io.kittenfs.commands.backup;
+
+import com.google.common.collect.Maps;
+import io.kittenfs.client.internal.Call;
+import io.kittenfs.client.internal.Transport;
+import io.kittenfs.commands.ClientCommand;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.FailureLog;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.model.BucketSettings;
+import io.kittenfs.model.Gap;
+import io.kittenfs.model.PublicPrefixes;
+import io.kittenfs.model.Setting;
+import io.kittenfs.wire.backup.RestoreReport;
+import io.kittenfs.wire.backup.SavedSettings;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Saves and restores the tokens and bucket settings of a cluster.
+ *
+ * @param omissions receives what is left out
+ */
+record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
+  static final String NAME = "tokens and bucket settings";
+
+  /**
+   * Whether a request was refused because the token lacks the right, or because the node lacks the
+   * route: a worker, or an earlier release.
+   */
+  static boolean isNotOffered(CommandFailure refusal) {
+    return Stream.of(
+            ErrorCode.UNAUTHENTICATED,
+            ErrorCode.FORBIDDEN,
+            ErrorCode.NOT_FOUND,
+            ErrorCode.METHOD_NOT_ALLOWED)
+        .anyMatch(refusal::is);
+  }
+
+  private static String remedy(CommandFailure refusal) {
+    return refusal.is(ErrorCode.UNAUTHENTICATED) || refusal.is(ErrorCode.FORBIDDEN)
+        ? "they need a token with the admin right"
+        : "KITTEN_URL must name a master of this release";
+  }
+
+  Optional<SettingsDocument> save() throws IOException {
+    try {
+      return Optional.of(keys.read(Call.of("GET", "/settings:backup"), SettingsDocument.class));
+    } catch (CommandFailure e) {
+      if (isNotOffered(e)) {
+        omissions.add(NAME + " (" + remedy(e) + ")");
+      } else {
+        failures.add("Settings", e);
+        omissions.add(NAME);
+      }
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Restores all settings but quotas and event rules. Those wait until the keys are restored,
+   * because a bucket may have been above its quota, and restored keys must cause no events.
+   *
+   * @param isForced whether the cluster may be in use
+   * @return the settings that are due after the keys
+   * @throws CommandFailure if a repetition may succeed; once it had keys, the cluster would count
+   *     as in use
+   */
+  Optional<SavedSettings> restore(
+      SettingsDocument saved, boolean isForced, boolean isDryRun, PrintWriter messages)
+      throws IOException {
+    if (saved.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<SavedSettings> rest = saved.afterKeys();
+    try {
+      if (rest.isPresent()) {
+        RestoreReport planned = send(rest.get(), isForced, true);
+        if (!planned.needsForce().isEmpty()) {
+          tell(planned, true, messages);
+          rest = Optional.empty();
+        }
+      }
+      tell(send(saved.beforeKeys(), isForced, isDryRun), isDryRun, messages);
+      return rest;
+    } catch (CommandFailure e) {
+      if (e.concernsAllKeys()) {
+        throw e;
+      }
+      if (isForced || !isNotOffered(e)) {
+        messages.println(
+            "No object was restored, because " + NAME + " come first. --no-settings skips them.");
+        throw e;
+      }
+      omissions.add(NAME + " (" + remedy(e) + "; then add --settings)");
+      return Optional.empty();
+    }
+  }
+
+  /** Restores what {@link #restore} has left for now. */
+  void restoreRest(SavedSettings rest, boolean isDryRun, PrintWriter messages) throws IOException {
+    try {
+      tell(send(rest, true, isDryRun), isDryRun, messages);
+    } catch (CommandFailure e) {
+      failures.add("Quotas and event rules", e.getMessage() + " Then repeat this with --settings.");
+      omissions.add("quotas and event rules");
+    }
+  }
+
+  /** Whether {@link #restore} would bring the settings of buckets. Changes nothing. */
+  boolean wouldRestore(SettingsDocument saved, boolean isForced) throws IOException {
+    try {
+      return send(saved.beforeKeys(), isForced, true).needsForce().isEmpty();
+    } catch (CommandFailure e) {
+      if (e.concernsAllKeys() || !isNotOffered(e)) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  /**
+   * Sends the gaps of the restored histories. Until then, the cluster treats those histories as
+   * incomplete.
+   */
+  void restoreGaps(Map<String, List<Gap>> gaps) throws IOException {
+    if (gaps.isEmpty()) {
+      return;
+    }
+    try {
+      Map<String, BucketSettings> there =
+          Maps.filterKeys(
+              keys.read(Call.of("GET", "/settings:backup"), SettingsDocument.class).withVersions(),
+              gaps::containsKey);
+      RestoreReport unused =
+          send(
+              new SavedSettings(
+                  null,
+                  PublicPrefixes.NONE,
+                  List.of(),
+                  Maps.transformEntries(
+                      there,
+                      (name, own) ->
+                          BucketSettings.NONE
+                              .with(Setting.VERSIONING, own.versioning())
+                              .with(Setting.RESTORED_GAPS, gaps.get(name)))),
+              true,
+              false);
+    } catch (CommandFailure e) {
+      if (!isNotOffered(e)) {
+        throw e;
+      }
+      omissions.add("the times from which histories are complete (" + remedy(e) + ")");
+    }
+  }
+
+  private RestoreReport send(Object settings, boolean isForced, boolean isDryRun)
+      throws IOException {
+    Call call =
+        Transport.post("/settings:restore", settings).with("force", Boolean.toString(isForced));
+    return keys.read(isDryRun ? call.with("dry_run", true) : call, RestoreReport.class);
+  }
+
+  private void tell(RestoreReport report, boolean isDryRun, PrintWriter messages) {
+    List<String> restored = report.restored();
+    if (!restored.isEmpty()) {
+      messages.println(
+          ClientCommand.printable(
+              (isDryRun ? "Would restore " : "Restored ") + String.join(", ", restored) + "."));
+    }
+    List<String> waiting = report.needsForce();
+    if (!waiting.isEmpty()) {
+      omissions.add(String.join(", ", waiting) + " (the store is in use; --settings adds them)");
+    }
+    omissions.addAll(report.leftOut());
+    for (RestoreReport.Failure failure : report.failed()) {
+      failures.add(failure.name(), failure.detail() + " Then repeat this with --settings.");
+      omissions.add(failure.name());
+    }
+  }
+}

@@ -1,0 +1,98 @@
+package io.kittenfs.commands.backup;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
+import com.google.common.collect.Maps;
+import io.kittenfs.model.BucketSettings;
+import io.kittenfs.model.PublicPrefixes;
+import io.kittenfs.model.Quota;
+import io.kittenfs.model.Setting;
+import io.kittenfs.model.Versioning;
+import io.kittenfs.wire.WireJson;
+import io.kittenfs.wire.backup.SavedSettings;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * {@link SavedSettings} as the master has sent them, also with members that this release does not
+ * know.
+ */
+record SettingsDocument(@JsonValue Map<String, Object> members) {
+  @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+  SettingsDocument {}
+
+  /**
+   * The parsed settings; empty if this release cannot read them, in which case the master reports
+   * why.
+   */
+  private Optional<SavedSettings> known() {
+    try {
+      return Optional.of(WireJson.read(WireJson.write(members), SavedSettings.class));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** The settings of the buckets that have versions. */
+  Map<String, BucketSettings> withVersions() {
+    return Maps.filterValues(
+        known().map(SavedSettings::buckets).orElse(Map.of()),
+        it -> it.versioning() != Versioning.OFF);
+  }
+
+  boolean hasTokens() {
+    return known().map(SavedSettings::sealedTokens).isPresent();
+  }
+
+  /**
+   * The settings that are restored after the keys: quotas and event rules. Empty if there are none.
+   */
+  Optional<SavedSettings> afterKeys() {
+    return known()
+        .filter(
+            it ->
+                it.hasQuotas()
+                    || it.buckets().values().stream()
+                        .anyMatch(bucket -> !bucket.events().isEmpty()))
+        .map(
+            it ->
+                new SavedSettings(
+                    null,
+                    PublicPrefixes.NONE,
+                    List.of(),
+                    Maps.transformValues(
+                        it.buckets(),
+                        bucket ->
+                            BucketSettings.NONE
+                                .with(Setting.QUOTA, bucket.quota())
+                                .with(Setting.EVENTS, bucket.events()))));
+  }
+
+  /** The settings that are restored before the keys: all but quotas and event rules. */
+  SettingsDocument beforeKeys() {
+    Map<String, Object> rest = new LinkedHashMap<>(members);
+    if (afterKeys().isPresent()) {
+      rest.put(
+          "buckets",
+          Maps.transformValues(
+              known().orElseThrow().buckets(),
+              bucket -> bucket.with(Setting.QUOTA, Quota.NONE).with(Setting.EVENTS, List.of())));
+    }
+    return new SettingsDocument(rest);
+  }
+
+  boolean isEmpty() {
+    return known()
+        .filter(
+            it ->
+                it.sealedTokens() == null
+                    && it.publicFolders().read().isEmpty()
+                    && it.publicFolders().list().isEmpty()
+                    && it.lifecycleRules().isEmpty()
+                    && it.buckets().isEmpty())
+        .isPresent();
+  }
+}

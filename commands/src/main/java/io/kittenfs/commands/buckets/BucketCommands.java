@@ -1,0 +1,350 @@
+package io.kittenfs.commands.buckets;
+
+import com.google.common.base.CharMatcher;
+import io.kittenfs.client.internal.Call;
+import io.kittenfs.commands.ClientCommand;
+import io.kittenfs.commands.CommandContext;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.Sequence;
+import io.kittenfs.commands.Since;
+import io.kittenfs.commands.selection.KeyVersions;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.model.BucketName;
+import io.kittenfs.model.PastBucket;
+import io.kittenfs.wire.BucketInfo;
+import io.kittenfs.wire.DroppedEvents;
+import io.kittenfs.wire.DueTotals;
+import io.kittenfs.wire.FolderTotals;
+import io.kittenfs.wire.KvProtocol;
+import io.kittenfs.wire.WireJson;
+import java.io.IOException;
+import java.util.List;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands for buckets. */
+@Command(
+    name = "bucket",
+    description = "Creates, lists and deletes buckets, and sets their quotas and versions.",
+    mixinStandardHelpOptions = true,
+    synopsisSubcommandLabel = "COMMAND")
+public final class BucketCommands {
+  private BucketCommands() {}
+
+  /** The command with its subcommands. */
+  public static CommandLine all(CommandContext context) {
+    return new CommandLine(new BucketCommands())
+        .addSubcommand(new Create(context))
+        .addSubcommand(new Show(context))
+        .addSubcommand(new Info(context))
+        .addSubcommand(new Change(context))
+        .addSubcommand(new Protect(context))
+        .addSubcommand(new At(context))
+        .addSubcommand(new DropEvents(context))
+        .addSubcommand(new Remove(context));
+  }
+
+  /** A command for one bucket. */
+  private abstract static class ForOne extends ClientCommand {
+    @Parameters(index = "0", paramLabel = "NAME", description = "Such as photos.")
+    private String place;
+
+    ForOne(CommandContext context) {
+      super(context);
+    }
+
+    final String name() {
+      return nameIn(place);
+    }
+
+    /**
+     * The bucket name in an argument, which may also be written as in other commands: kv:photos/.
+     */
+    final String nameIn(String argument) {
+      String name = CharMatcher.is('/').trimTrailingFrom(keyOrFolder(argument));
+      if (!BucketName.isValid(name)) {
+        throw wrong(BucketName.RULE + ".");
+      }
+      return name;
+    }
+
+    final List<String> aboutLock(RemoteKeys keys, BucketInfo bucket) throws IOException {
+      return new LockReport(keys, bucket, context().clock().instant()).lines();
+    }
+
+    final String path() {
+      return KvProtocol.BUCKETS + "/" + name();
+    }
+  }
+
+  @Command(
+      name = "create",
+      description =
+          "Creates a bucket. Then give its application a token: kittenfs token create gallery --bucket photos")
+  private static final class Create extends ForOne {
+    @Mixin private QuotaFlags quota;
+    @Mixin private VersionFlags versions;
+
+    @Option(
+        names = "--like",
+        paramLabel = "BUCKET",
+        description =
+            "Give it all settings of this bucket, also public folders and lock. Use it before kittenfs mv, to rename a bucket.")
+    private String model;
+
+    Create(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+      if (model != null && !(quota.isEmpty() && versions.isEmpty())) {
+        throw wrong("Give --like without other settings.");
+      }
+      Call call = versions.addedTo(quota.addedTo(Call.of("POST", path())));
+      keys.ask(model == null ? call : call.with("like", nameIn(model)));
+      messages().println("Created the bucket " + name() + ".");
+      return ExitCode.OK;
+    }
+  }
+
+  @Command(name = "ls", description = "Lists the buckets, with what they hold and their quotas.")
+  private static final class Show extends ClientCommand {
+    @Option(names = "--json", description = "Print a line of JSON for each bucket instead.")
+    private boolean isJson;
+
+    Show(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+      Sequence<BucketInfo> buckets = keys.buckets();
+      if (!isJson) {
+        out().println(BucketText.HEADING);
+      }
+      buckets.forEach(
+          bucket -> out().println(isJson ? WireJson.text(bucket) : BucketText.row(bucket)));
+      return ExitCode.OK;
+    }
+  }
+
+  @Command(name = "info", description = "Shows what a bucket holds, and all its settings.")
+  private static final class Info extends ForOne {
+    @Option(names = "--json", description = "Print JSON instead.")
+    private boolean isJson;
+
+    Info(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+      BucketInfo bucket = keys.ask(path(), BucketInfo.class);
+      (isJson
+              ? List.of(WireJson.text(bucket))
+              : BucketText.details(bucket, aboutLock(keys, bucket)))
+          .forEach(out()::println);
+      return ExitCode.OK;
+    }
+  }
+
+  @Command(
+      name = "set",
+      description =
+          "Changes the quota, the versions or the lock of a bucket. It has the flags of create. A lower quota deletes nothing.")
+  private static final class Change extends ForOne {
+    @Mixin private QuotaFlags quota;
+    @Mixin private VersionFlags versions;
+
+    @Option(
+        names = {"-y", "--yes"},
+        description = "At a terminal: do not ask before --keep-versions destroys old versions.")
+    private boolean isSure;
+
+    Change(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+      if (quota.isEmpty() && versions.isEmpty()) {
+        throw wrong("Give --quota, --quota-objects, --versions, --keep-versions or --lock.");
+      }
+      if (!isSure && versions.keptDays().isPresent() && context().isAtTerminal().getAsBoolean()) {
+        confirm(keys, versions.keptDays().get());
+      }
+      if (!quota.isEmpty()) {
+        keys.ask(quota.addedTo(Call.of("PUT", path() + "/quota")));
+      }
+      if (!versions.isEmpty()) {
+        keys.ask(versions.addedTo(Call.of("PUT", path() + "/versions")));
+      }
+      if (versions.changesLock()) {
+        BucketInfo bucket = keys.read(Call.of("GET", path()), BucketInfo.class);
+        messages()
+            .println(
+                bucket.settings().lock().mode() == null
+                    ? "New objects get no lock. Existing locks stay."
+                    : "New objects are locked from now on.");
+        aboutLock(keys, bucket).forEach(messages()::println);
+      }
+      return ExitCode.OK;
+    }
+
+    private void confirm(RemoteKeys keys, String days) throws IOException {
+      String amount;
+      try {
+        DueTotals due =
+            keys.read(
+                Call.of("GET", path() + "/due").with("noncurrent_days", days), DueTotals.class);
+        if (due.versions() == 0) {
+          return;
+        }
+        amount = "%,d old versions with %,d bytes".formatted(due.versions(), due.versionBytes());
+      } catch (CommandFailure e) {
+        if (!e.is(ErrorCode.NOT_FOUND)) {
+          throw e;
+        }
+        // If the bucket exists, the store runs a release that cannot count the old versions.
+        keys.ask(Call.of("GET", path()));
+        amount = "all old versions";
+      }
+      if (!isConfirmed(
+          "Destroy %s of %s that were deleted or replaced more than %s days ago? This cannot be undone."
+              .formatted(amount, name(), days))) {
+        throw new CommandFailure("Nothing was changed.");
+      }
+    }
+  }
+
+  @Command(
+      name = "lock",
+      description =
+          "Gives the lock of a bucket to the objects that lack it, such as those from before --lock. Nobody can end that early.")
+  private static final class Protect extends ForOne {
+    @Option(names = "--dry-run", description = "Only count them.")
+    private boolean isDryRun;
+
+    Protect(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+      Call call = Call.of("POST", KvProtocol.PROTECT).with("prefix", name() + "/");
+      FolderTotals totals =
+          isDryRun
+              ? keys.ask(call.with("dry_run", true), FolderTotals.class)
+              : keys.changeMany(call);
+      messages()
+          .printf(
+              "%s %,d objects.%n",
+              isDryRun ? "Would lock" : "Locked", isDryRun ? totals.keys() : totals.newlyLocked());
+      if (totals.locked() > 0) {
+        throw new CommandFailure(
+            "%,d objects keep a longer lock in the mode governance, which an admin can bypass. Shorten it through S3, and repeat this."
+                .formatted(totals.locked()));
+      }
+      return ExitCode.OK;
+    }
+  }
+
+  @Command(
+      name = "at",
+      description = "Prints the name under which any client reads a bucket as it was at a time.")
+  private static final class At extends ForOne {
+    @Parameters(index = "1", paramLabel = "TIME", description = "Such as yesterday.")
+    private Since time;
+
+    At(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+      String past = new PastBucket(name(), time.time(context().clock())).name();
+      if (!new KeyVersions(keys).hasAny(name() + "/")) {
+        throw CommandFailure.nothingUnder(name() + "/");
+      }
+      keys.buckets()
+          .forEach(
+              bucket -> {
+                if (bucket.name().equals(past)) {
+                  throw new CommandFailure(
+                      "A real bucket has the name " + past + ". Take another second.");
+                }
+              });
+      // Fails if the history is incomplete, or the token may not read it.
+      boolean unused = keys.isEmpty(past + "/");
+      if (!BucketName.isValid(past)) {
+        messages().println("This name is too long for S3. It works with kittenfs and under /kv.");
+      }
+      out().println(past);
+      return ExitCode.OK;
+    }
+  }
+
+  @Command(
+      name = "drop-events",
+      description =
+          "Drops the events of a bucket that wait for a webhook, also after the bucket was deleted. Its rules stay.")
+  private static final class DropEvents extends ForOne {
+    @Option(names = "--webhook", paramLabel = "NAME", description = "Only those for this webhook.")
+    private String webhook;
+
+    @Option(
+        names = "--only-notice",
+        description = "Keep the events that wait, and only end the notice that some were lost.")
+    private boolean isOnlyNotice;
+
+    DropEvents(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+      Call all = Call.of("DELETE", DroppedEvents.PATH + name()).with("only_notice", isOnlyNotice);
+      long events = 0;
+      int notices = 0;
+      for (boolean hasMore = true; hasMore; ) {
+        DroppedEvents step =
+            keys.ask(webhook == null ? all : all.with("webhook", webhook), DroppedEvents.class);
+        events += step.events();
+        notices += step.notices();
+        hasMore = step.more();
+      }
+      if (!isOnlyNotice) {
+        messages().printf("Dropped %,d events of the bucket %s.%n", events, name());
+      }
+      if (isOnlyNotice || notices > 0) {
+        messages()
+            .println(
+                notices > 0
+                    ? "Ended the notice of lost events."
+                    : "There was no notice of lost events.");
+      }
+      return ExitCode.OK;
+    }
+  }
+
+  @Command(
+      name = "rm",
+      description = "Deletes an empty bucket, with all its settings. Its tokens stay.")
+  private static final class Remove extends ForOne {
+    Remove(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+      keys.ask(Call.of("DELETE", path()));
+      return ExitCode.OK;
+    }
+  }
+}

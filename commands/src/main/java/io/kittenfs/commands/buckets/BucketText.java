@@ -1,0 +1,197 @@
+package io.kittenfs.commands.buckets;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.Multimap;
+import io.kittenfs.commands.ClientCommand;
+import io.kittenfs.commands.Display;
+import io.kittenfs.model.BucketSettings;
+import io.kittenfs.model.LockRule;
+import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.Quota;
+import io.kittenfs.model.Setting;
+import io.kittenfs.model.Usage;
+import io.kittenfs.model.Versioning;
+import io.kittenfs.wire.BucketInfo;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Formats buckets as human-readable text. */
+final class BucketText {
+  private static final String ROW = "%-24s  %13s  %8s  %s";
+  private static final String COUNTING = "counting";
+
+  static final String HEADING = ROW.formatted("bucket", "objects", "size", "quota");
+
+  private BucketText() {}
+
+  static String row(BucketInfo bucket) {
+    Optional<Usage> usage = Optional.ofNullable(bucket.usage());
+    String unknown = bucket.counting() ? COUNTING : "-";
+    return ROW.formatted(
+        bucket.name(),
+        usage.map(it -> number(it.objects())).orElse(unknown),
+        usage.map(it -> Display.size(it.bytes())).orElse(unknown),
+        bucket.settings() == null ? "-" : quota(bucket));
+  }
+
+  static List<String> details(BucketInfo bucket, List<String> aboutLock) {
+    Multimap<String, String> lines = LinkedListMultimap.create();
+    Optional<Usage> usage = Optional.ofNullable(bucket.usage());
+    BucketSettings settings = bucket.settings();
+    lines.put("bucket", bucket.name());
+    Optional.ofNullable(bucket.createdAt())
+        .ifPresent(time -> lines.put("created", Display.seconds(time)));
+    lines.put("objects", usage.map(it -> number(it.objects())).orElse(COUNTING));
+    lines.put("size", usage.map(BucketText::size).orElse(COUNTING));
+    lines.put("quota", quota(bucket));
+    usage
+        .filter(it -> it.overheadBytes() > settings.quota().maxOverhead() / 2)
+        .ifPresent(
+            it ->
+                lines.put(
+                    "overhead",
+                    Display.size(it.overheadBytes())
+                        + " of "
+                        + Display.size(settings.quota().maxOverhead())
+                        + " for keys and headers"));
+    if (settings.versioning() != Versioning.OFF) {
+      lines.put(
+          "versions",
+          settings.versioning().wireName()
+              + usage
+                  .map(
+                      it ->
+                          ", "
+                              + number(it.versions())
+                              + " of the objects are old versions or deletions")
+                  .orElse(""));
+    }
+    lines.put(
+        "history",
+        bucket.historyCompleteFrom() == null
+            ? "may be incomplete until all machines are upgraded"
+            : "complete since " + bucket.historyCompleteFrom());
+    if (settings.lock().enabled()) {
+      lines.put("lock", lock(settings.lock()));
+      lines.putAll("lock", aboutLock);
+    }
+    settings.open().read().forEach(prefix -> lines.put("public", "read kv:" + prefix));
+    settings.open().list().forEach(prefix -> lines.put("public", "list kv:" + prefix));
+    settings.expiries().forEach(rule -> lines.put("lifecycle", lifecycle(rule)));
+    settings
+        .get(Setting.CORS)
+        .forEach(
+            rule ->
+                lines.put(
+                    "CORS",
+                    String.join(",", rule.methods())
+                        + " from "
+                        + String.join(", ", rule.origins())));
+    settings
+        .events()
+        .forEach(
+            rule ->
+                lines.put(
+                    "events",
+                    "%s of %s*%s to %s"
+                        .formatted(
+                            String.join(", ", rule.events()),
+                            rule.prefix(),
+                            rule.suffix(),
+                            rule.target())));
+    settings.get(Setting.TAGS).forEach((key, value) -> lines.put("tag", key + "=" + value));
+    return lines.entries().stream()
+        .map(line -> "%-9s  %s".formatted(line.getKey(), ClientCommand.printable(line.getValue())))
+        .toList();
+  }
+
+  private static String lock(LockRule rule) {
+    if (rule.mode() == null) {
+      return "for the objects that ask for one";
+    }
+    return "%s, for %,d days after an object is %s"
+        .formatted(
+            rule.mode().wireName(),
+            rule.length().toDays(),
+            rule.renews() ? "deleted or replaced" : "stored");
+  }
+
+  private static String size(Usage usage) {
+    return Display.size(usage.bytes())
+        + (usage.uploadBytes() > 0
+            ? ", with " + Display.size(usage.uploadBytes()) + " of unfinished uploads"
+            : "")
+        + (usage.heldBytes() > 0
+            ? ", with " + Display.size(usage.heldBytes()) + " of held versions"
+            : "")
+        + (usage.versionBytes() > 0
+            ? ", with " + Display.size(usage.versionBytes()) + " of old versions"
+            : "");
+  }
+
+  private static String quota(BucketInfo bucket) {
+    Quota quota = bucket.settings().quota();
+    Optional<Usage> usage = Optional.ofNullable(bucket.usage());
+    List<String> limits = new ArrayList<>();
+    if (quota.bytes() != null) {
+      limits.add(
+          Display.size(quota.bytes())
+              + used(
+                  usage.map(
+                      it ->
+                          Math.max(
+                              percent(it.bytes(), quota.bytes()),
+                              percent(it.overheadBytes(), quota.maxOverhead())))));
+    }
+    if (quota.objects() != null) {
+      limits.add(
+          number(quota.objects())
+              + " objects"
+              + used(usage.map(it -> percent(it.objects(), quota.objects()))));
+    }
+    return limits.isEmpty() ? "none" : String.join(", ", limits);
+  }
+
+  private static String used(Optional<Long> percent) {
+    return percent.map(it -> " (" + it + " % used)").orElse("");
+  }
+
+  private static long percent(long used, long limit) {
+    return limit == 0 ? 100 : (long) (100.0 * used / limit);
+  }
+
+  private static String lifecycle(PrefixRules.Expiry rule) {
+    List<String> actions = new ArrayList<>();
+    ImmutableMap.of(
+            "objects",
+            rule.days(),
+            "old versions",
+            rule.noncurrentDays(),
+            "unfinished uploads",
+            rule.abortUploadsAfterDays())
+        .forEach(
+            (what, days) -> {
+              if (days > 0) {
+                actions.add(what + " after " + days + (days == 1 ? " day" : " days"));
+              }
+            });
+    if (rule.expiredMarkers()) {
+      actions.add("leftover delete markers");
+    }
+    return "in kv:"
+        + rule.prefix()
+        + ", delete "
+        + String.join(", ", actions)
+        + (rule.newerVersions() > 0
+            ? ", but keep the newest " + rule.newerVersions() + " old versions"
+            : "")
+        + (rule.enabled() ? "" : " (disabled)");
+  }
+
+  private static String number(long value) {
+    return String.format(Locale.ROOT, "%,d", value);
+  }
+}

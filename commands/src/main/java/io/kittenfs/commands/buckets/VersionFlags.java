@@ -1,0 +1,91 @@
+package io.kittenfs.commands.buckets;
+
+import io.kittenfs.cli.Readings;
+import io.kittenfs.client.internal.Call;
+import io.kittenfs.text.DurationText;
+import java.util.Optional;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/** The flags that set the versioning of a bucket. A picocli mixin. */
+final class VersionFlags {
+  @Option(
+      names = "--versions",
+      negatable = true,
+      description =
+          "Keep each object that is deleted or replaced, as an old version; or keep no further ones.")
+  private Boolean isEnabled;
+
+  @Option(
+      names = "--keep-versions",
+      paramLabel = "DAYS",
+      converter = Days.class,
+      description =
+          "Remove an old version after so many days, such as 30d; or forever, the default.")
+  private String days;
+
+  @Option(
+      names = "--lock",
+      paramLabel = "DAYS",
+      converter = LockDays.class,
+      description =
+          "Lock each object that is stored from now on, until so many days after it is deleted or replaced. Nobody can end that early, not even an admin. With none, new objects get no lock.")
+  private String lockDays;
+
+  /** Converts a number of days into the value of a query parameter. */
+  static class Days implements ITypeConverter<String>, Readings.Explaining {
+    @Override
+    public String convert(String text) {
+      return text.equalsIgnoreCase("forever") ? "forever" : number(text, "forever");
+    }
+
+    static String number(String text, String other) {
+      return DurationText.parseDays(text)
+          .orElseThrow(
+              () ->
+                  new TypeConversionException(
+                      "'" + text + "' is neither a number of days, such as 30d, nor " + other))
+          .toString();
+    }
+
+    @Override
+    public Optional<String> remark(String text) {
+      return DurationText.remark(text);
+    }
+  }
+
+  /** As {@link Days}, but a lock can be turned off, and cannot last for ever. */
+  static final class LockDays extends Days {
+    @Override
+    public String convert(String text) {
+      return text.matches("(?i)none|off|0d?") ? "none" : number(text, "none");
+    }
+  }
+
+  /** The days after which old versions are removed, if a flag gives a number. */
+  Optional<String> keptDays() {
+    return Optional.ofNullable(days).filter(text -> !text.equals("forever"));
+  }
+
+  boolean changesLock() {
+    return lockDays != null;
+  }
+
+  boolean isEmpty() {
+    return isEnabled == null && days == null && lockDays == null;
+  }
+
+  /**
+   * Adds the flags to a request. A time to keep or lock versions enables versioning, unless {@code
+   * --no-versions} is given.
+   */
+  Call addedTo(Call call) {
+    Call withState =
+        isEmpty()
+            ? call
+            : call.with("versioning", isEnabled == null || isEnabled ? "enabled" : "suspended");
+    Call withDays = days == null ? withState : withState.with("keep_versions", days);
+    return lockDays == null ? withDays : withDays.with("lock_days", lockDays);
+  }
+}

@@ -1,0 +1,2 @@
+/** The command {@code bucket}. */
+package io.kittenfs.commands.buckets;

@@ -1,0 +1,251 @@
+package io.kittenfs.commands.changes;
+
+import com.google.common.base.Strings;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
+import io.kittenfs.client.internal.Call;
+import io.kittenfs.commands.ClientCommand;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.ProgressLines;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.keys.FolderStep;
+import io.kittenfs.keys.FolderStep.Action;
+import io.kittenfs.keys.FolderStep.Note;
+import io.kittenfs.wire.KvProtocol;
+import io.kittenfs.wire.WireJson;
+import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Runs the steps of a plan with {@code POST /kv:batch}. A step is sent as a single request if the
+ * batch reports it as unavailable, or if a proxy does not pass the batch. Not thread-safe.
+ */
+final class KeyChanges {
+
+  private static final int MAX_LINES = 1_000;
+
+  /** The size at which a batch is sent: far below what proxies accept by default. */
+  private static final int MAX_BYTES = 256 << 10;
+
+  /** The errors with which a proxy refuses a whole batch, or a node refuses it for this token. */
+  private static final ImmutableSet<ErrorCode> NOT_OFFERED =
+      Sets.immutableEnumSet(
+          ErrorCode.INVALID_REQUEST,
+          ErrorCode.FORBIDDEN,
+          ErrorCode.NOT_FOUND,
+          ErrorCode.METHOD_NOT_ALLOWED,
+          ErrorCode.VALUE_TOO_LARGE);
+
+  private final RemoteKeys keys;
+  private final List<Change> waiting = new ArrayList<>();
+  private int bytes;
+  private final PrintWriter messages;
+  private long restored;
+  private long deleted;
+  private long overtaken;
+  private long staying;
+
+  /** False once a node of an earlier release has refused to hold a value. */
+  private boolean canHold = true;
+
+  /** A step, and its line of a batch. */
+  private record Change(FolderStep step, Map<String, Object> members, byte[] line) {
+    String key() {
+      return step.key();
+    }
+  }
+
+  private record Answer(String key, int status, String detail, String etag) {}
+
+  KeyChanges(RemoteKeys keys, PrintWriter messages) {
+    this.keys = keys;
+    this.messages = messages;
+  }
+
+  /**
+   * Runs a step, now or later.
+   *
+   * @param isConfirmed as for {@link FolderStep#line}
+   */
+  void add(FolderStep step, boolean isConfirmed) throws IOException {
+    Map<String, Object> members = step.line(isConfirmed);
+    if (!canHold) {
+      members.remove(KvProtocol.HOLD);
+    }
+    Change change = new Change(step, members, WireJson.write(members));
+    waiting.add(change);
+    bytes += change.line().length;
+    if (waiting.size() == MAX_LINES || bytes >= MAX_BYTES) {
+      flush();
+    }
+  }
+
+  /** Sends the waiting steps, and returns the totals. */
+  FolderWork.Result finish() throws IOException {
+    flush();
+    return new FolderWork.Result(restored, deleted, overtaken, staying);
+  }
+
+  private void flush() throws IOException {
+    for (Change refused : waiting.isEmpty() ? waiting : sendTogether()) {
+      try {
+        count(refused, sendAlone(refused), false);
+      } catch (CommandFailure e) {
+        if (!isUnchanged(e)) {
+          throw e;
+        }
+        count(refused, false, e.is(ErrorCode.PRECONDITION_FAILED) && keys.exists(refused.key()));
+      }
+    }
+    waiting.clear();
+    bytes = 0;
+  }
+
+  private void count(Change change, boolean hasChanged, boolean hasOtherValue) {
+    if (!hasChanged) {
+      Note why = change.step().ifUnchanged();
+      overtaken += hasOtherValue || why == Note.OVERTAKEN ? 1 : 0;
+      staying += why == Note.LOCKED || why == Note.HELD ? 1 : 0;
+    } else if (change.step().action() == Action.RESTORE) {
+      restored++;
+    } else {
+      deleted++;
+    }
+  }
+
+  /**
+   * Sends one change as a single request, and returns whether something has changed. Releases
+   * before 1.3 refuse some of the parameters.
+   */
+  private boolean sendAlone(Change change) throws IOException {
+    Action action = change.step().action();
+    try {
+      if (action == Action.DESTROY_VERSION) {
+        return keys.changeMany(request(change)).deleted() > 0;
+      }
+      keys.send(request(change)).close();
+      return true;
+    } catch (CommandFailure e) {
+      if (!e.is(ErrorCode.INVALID_REQUEST)) {
+        throw e;
+      }
+      if (action == Action.DESTROY_VERSION || action == Action.DESTROY_HELD) {
+        throw new CommandFailure(
+            "This store cannot limit the removal to what was counted. Upgrade it, or add --yes. It answered: "
+                + e.getMessage());
+      }
+      if (action != Action.DELETE_AND_HOLD || !canHold) {
+        throw e;
+      }
+      canHold = false;
+      messages.println(
+          "This store runs an earlier release, so a full disk can remove the deleted objects from undo.");
+      return sendAlone(change);
+    }
+  }
+
+  /** The single request that does the same as a line of a batch. */
+  private Call request(Change change) {
+    Call call =
+        switch (change.step().action()) {
+          case RESTORE -> Call.of("POST", "/kv:undo").with("key", change.key());
+          case DESTROY_VERSION -> Call.of("DELETE", KvProtocol.VERSIONS).with("key", change.key());
+          default -> Call.ofKey("DELETE", change.key());
+        };
+    for (Map.Entry<String, Object> member : change.members().entrySet()) {
+      String text = member.getValue().toString();
+      call =
+          switch (member.getKey()) {
+            case "undo", "delete" -> call;
+            case "if_match" -> call.withHeaders(Map.of("If-Match", text));
+            case "if_none_match" -> call.withHeaders(Map.of("If-None-Match", text));
+            case KvProtocol.HOLD -> canHold ? call.with(KvProtocol.HOLD, text) : call;
+            default -> call.with(member.getKey(), text);
+          };
+    }
+    return call;
+  }
+
+  private static boolean isUnchanged(CommandFailure failure) {
+    return failure.is(ErrorCode.NOT_FOUND) || failure.is(ErrorCode.PRECONDITION_FAILED);
+  }
+
+  /**
+   * Sends the waiting changes as one batch. Returns those that were not made, and may succeed
+   * alone.
+   */
+  private List<Change> sendTogether() throws IOException {
+    ByteArrayOutputStream body = new ByteArrayOutputStream();
+    for (Change change : waiting) {
+      body.writeBytes(change.line());
+      body.write('\n');
+    }
+    InputStream answer;
+    try {
+      answer = keys.batch(body.toByteArray());
+    } catch (CommandFailure e) {
+      if (NOT_OFFERED.stream().anyMatch(e::is)) {
+        return waiting;
+      }
+      throw e;
+    }
+    return refusedIn(read(answer));
+  }
+
+  /** Reads an answer for each change, and closes the response. */
+  private List<Answer> read(InputStream response) throws CommandFailure {
+    List<Answer> answers = new ArrayList<>();
+    try (BufferedReader lines =
+        new BufferedReader(new InputStreamReader(response, StandardCharsets.UTF_8))) {
+      for (Change change : waiting) {
+        String line = Strings.nullToEmpty(lines.readLine());
+        Answer answer = WireJson.read(line.getBytes(StandardCharsets.UTF_8), Answer.class);
+        if (!change.key().equals(answer.key())) {
+          throw ProgressLines.brokenOff();
+        }
+        answers.add(answer);
+      }
+    } catch (IOException e) {
+      throw ProgressLines.brokenOff();
+    }
+    return answers;
+  }
+
+  private List<Change> refusedIn(List<Answer> answers) throws CommandFailure {
+    List<Change> refused = new ArrayList<>();
+    List<CommandFailure> failures = new ArrayList<>();
+    for (int i = 0; i < answers.size(); i++) {
+      Answer answer = answers.get(i);
+      if (answer.status() / 100 == 2) {
+        count(waiting.get(i), true, false);
+      } else if (answer.status() == ErrorCode.NOT_FOUND.status()
+          || answer.status() == ErrorCode.PRECONDITION_FAILED.status()) {
+        count(waiting.get(i), false, answer.etag() != null);
+      } else if (answer.status() == ErrorCode.UNAVAILABLE.status()) {
+        refused.add(waiting.get(i));
+      } else {
+        failures.add(
+            ProgressLines.failure(
+                answer.status(),
+                ClientCommand.printable("kv:" + answer.key() + ": " + answer.detail())));
+      }
+    }
+    if (!failures.isEmpty()) {
+      // The refusal of one key must not hide that another may have changed.
+      throw Collections.max(
+          failures, Comparator.comparing(it -> it.exitCode() == CommandFailure.UNKNOWN));
+    }
+    return refused;
+  }
+}

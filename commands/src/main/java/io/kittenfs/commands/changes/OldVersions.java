@@ -1,0 +1,92 @@
+package io.kittenfs.commands.changes;
+
+import io.kittenfs.client.internal.Call;
+import io.kittenfs.commands.ClientCommand;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.selection.RemoteLists;
+import io.kittenfs.commands.selection.Selection;
+import io.kittenfs.keys.FolderPlans;
+import io.kittenfs.keys.FolderStep;
+import io.kittenfs.keys.FolderStep.Note;
+import io.kittenfs.wire.FolderTotals;
+import io.kittenfs.wire.KvProtocol;
+import java.io.IOException;
+import java.util.Iterator;
+import java.util.LongSummaryStatistics;
+
+/**
+ * Removes the versions of a key or a folder that are not present: {@code kittenfs rm
+ * --old-versions}.
+ */
+record OldVersions(ClientCommand command, RemoteKeys keys, Selection selection, boolean asks) {
+
+  /** Removes the old versions, and returns whether there were any. Fails if some stay. */
+  boolean remove(String place) throws IOException {
+    return (asks || selection.isDryRun()) ? byName(place) : atOnce(place);
+  }
+
+  private boolean atOnce(String place) throws IOException {
+    Call call =
+        Call.of("DELETE", KvProtocol.VERSIONS).with(place.endsWith("/") ? "prefix" : "key", place);
+    if (keys.ask(call.with("dry_run", true), FolderTotals.class).keys() == 0) {
+      return false;
+    }
+    FolderTotals done = keys.changeMany(call);
+    report(done.deleted());
+    if (done.locked() > 0) {
+      throw staying(place, done.locked());
+    }
+    return true;
+  }
+
+  private boolean byName(String place) throws IOException {
+    try (FolderWork work = new FolderWork(command, selection, place)) {
+      work.addAll(plan(place));
+      LongSummaryStatistics found = work.sizes(FolderStep::changes);
+      if (found.getCount() == 0) {
+        return false;
+      }
+      if (asks
+          && !command.isConfirmed(
+              "Destroy %,d old versions and delete markers with %,d bytes of kv:%s? Present objects stay, but deleted ones cannot come back."
+                  .formatted(found.getCount(), found.getSum(), ClientCommand.printable(place)))) {
+        throw new CommandFailure("Nothing was deleted.");
+      }
+      FolderWork.Result done = work.run(keys, asks);
+      if (asks) {
+        report(done.deleted());
+      }
+      if (done.staying() > 0) {
+        throw staying(place, done.staying());
+      }
+      return true;
+    }
+  }
+
+  private Iterator<FolderStep> plan(String place) {
+    return new FolderPlans(new RemoteLists(keys, place))
+        .removeOldVersions(command.context().clock().instant());
+  }
+
+  private void report(long deleted) {
+    command.messages().printf("Removed %,d old versions and delete markers.%n", deleted);
+  }
+
+  /**
+   * The failure for versions that stay. It mentions locks only if one of those versions is locked.
+   */
+  private CommandFailure staying(String place, long count) throws IOException {
+    long locked;
+    try (FolderWork left = new FolderWork(command, selection, place)) {
+      left.addAll(plan(place));
+      locked = left.sizes(step -> step.ifUnchanged() == Note.LOCKED).getCount();
+    }
+    String held =
+        "held. A version is held for the time of undo if a token with safe_write has deleted or replaced it";
+    return new CommandFailure(
+        "%,d old versions stay, because they are %s. If a token was stolen, `kittenfs purge-token TOKEN --since TIME` on the machine destroys all that it has stored since then."
+            .formatted(
+                count, locked >= count ? "locked" : locked > 0 ? "locked or " + held : held));
+  }
+}

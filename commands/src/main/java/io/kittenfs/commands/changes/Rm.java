@@ -1,0 +1,320 @@
+package io.kittenfs.commands.changes;
+
+import io.kittenfs.client.internal.Call;
+import io.kittenfs.commands.ClientCommand;
+import io.kittenfs.commands.CommandContext;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.FailureLog;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.Since;
+import io.kittenfs.commands.selection.KeyVersions;
+import io.kittenfs.commands.selection.PatternCheck;
+import io.kittenfs.commands.selection.RemoteLists;
+import io.kittenfs.commands.selection.Selection;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.keys.FolderPlans;
+import io.kittenfs.keys.FolderStep;
+import io.kittenfs.keys.FolderStep.Note;
+import io.kittenfs.wire.FolderTotals;
+import io.kittenfs.wire.KvProtocol;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
+import java.time.Instant;
+import java.util.Iterator;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Deletes keys, or all keys of folders. */
+@Command(
+    name = "rm",
+    description =
+        "Deletes objects. If one ends in a slash, deletes all objects below it after confirmation."
+            + " kittenfs undo brings them back for a day.")
+public final class Rm extends ClientCommand {
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "kv:KEY",
+      description = "Such as kv:photos/cat.jpg, or kv:photos/.")
+  private List<String> places;
+
+  @Option(
+      names = {"-y", "--yes"},
+      description = "Do not ask for confirmation.")
+  private boolean isSure;
+
+  @Option(
+      names = {"-f", "--force"},
+      description = "As --yes, and succeed if there is nothing to delete.")
+  private boolean isForced;
+
+  @Option(
+      names = {"-r", "-R", "--recursive"},
+      description = "Also delete all objects below a name that does not end in a slash.")
+  private boolean isRecursive;
+
+  @Option(
+      names = "--forever",
+      description = "Keep nothing for undo, and remove what is kept, old versions too.")
+  private boolean isForever;
+
+  @Option(
+      names = "--since",
+      paramLabel = "TIME",
+      description =
+          "Only versions below a folder that were stored in this time, such as 10m, or since one such"
+              + " as 2026-03-01T12:00:00Z.")
+  private Since since;
+
+  @Option(
+      names = "--held",
+      description =
+          "Delete no objects, but the versions below a folder that tokens with safe_write have deleted or"
+              + " replaced, or that undo --at or --by has deleted. This cannot be undone.")
+  private boolean isOnlyHeld;
+
+  @Option(
+      names = "--old-versions",
+      description =
+          "Delete no present object, but the old versions, also those of deleted objects. This cannot be undone.")
+  private boolean isOnlyOld;
+
+  @Mixin private Selection selection;
+
+  public Rm(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  protected int run(RemoteKeys keys) throws IOException {
+    List<String> wanted = places.stream().map(this::wanted).distinct().toList();
+    if ((since != null || isOnlyHeld) && !wanted.stream().allMatch(key -> key.endsWith("/"))) {
+      throw wrong("--since and --held are for folders, which end in a slash.");
+    }
+    if (isOnlyOld && (isForever || isOnlyHeld || since != null || selection.excludesAny())) {
+      throw wrong("Give --old-versions without --forever, --held, --since and --exclude.");
+    }
+    if (isOnlyHeld && selection.excludesAny()) {
+      throw wrong("--held works on whole folders, not with --exclude.");
+    }
+    new PatternCheck(this, keys, selection)
+        .requireBelow(wanted.stream().map(key -> "kv:" + key).toList());
+    if (wanted.size() == 1) {
+      remove(keys, wanted.get(0));
+      return ExitCode.OK;
+    }
+    FailureLog failures = new FailureLog(messages());
+    for (String key : wanted) {
+      try {
+        remove(keys, key);
+      } catch (CommandFailure e) {
+        failures.add("kv:" + key, e);
+      }
+    }
+    return failures.exitCode();
+  }
+
+  /** The key in an argument, unless the user seems to mean a local file. */
+  private String wanted(String place) {
+    String key = keyOrFolder(place);
+    if (!isRemote(place) && isLocalFile(place)) {
+      throw wrong(
+          "%1$s is a local file, and kittenfs rm deletes only objects. For the key, write kv:%1$s"
+              .formatted(printable(place)));
+    }
+    return key;
+  }
+
+  private boolean isLocalFile(String name) {
+    try {
+      return Files.exists(context().files().getPath(name), LinkOption.NOFOLLOW_LINKS);
+    } catch (InvalidPathException e) {
+      return false;
+    }
+  }
+
+  private void remove(RemoteKeys keys, String key) throws IOException {
+    boolean isFolder = key.endsWith("/");
+    boolean found = (isFolder || isRecursive) && removeFolder(keys, RemoteKeys.folder(key));
+    if (!isFolder) {
+      try {
+        found |= removeKey(keys, key);
+      } catch (CommandFailure e) {
+        // The token may have rights only for the folder, and none for the key of that name.
+        if (!found || !e.is(ErrorCode.FORBIDDEN)) {
+          throw e;
+        }
+      }
+    }
+    if (!found && !isForced) {
+      throw notFound(key);
+    }
+    if (!found && !isFolder && !isRecursive) {
+      requireNode(keys, key);
+    }
+  }
+
+  /**
+   * Checks with a listing that a node answers. A 404 is no proof that a key is gone: it may come
+   * from a proxy.
+   */
+  private static void requireNode(RemoteKeys keys, String key) throws IOException {
+    try {
+      Optional<RemoteKeys.Entry> unused = keys.find(key);
+    } catch (CommandFailure e) {
+      if (!e.is(ErrorCode.FORBIDDEN)) {
+        throw e;
+      }
+    }
+  }
+
+  /** Returns whether there was something to delete. */
+  private boolean removeKey(RemoteKeys keys, String key) throws IOException {
+    if (isOnlyOld) {
+      return removeOldVersions(keys, key);
+    }
+    if (selection.excludes(key, key)) {
+      return true;
+    }
+    if (!selection.isDryRun()) {
+      return delete(keys, key, isForever);
+    }
+    boolean exists =
+        keys.exists(key) || (isForever && new KeyVersions(keys).keptFor(key).isPresent());
+    if (exists) {
+      Selection.would(this, "delete", "kv:" + key);
+    }
+    return exists;
+  }
+
+  private static boolean delete(RemoteKeys keys, String key, boolean forever) throws IOException {
+    try {
+      keys.send(deletion(forever).with("key", key)).close();
+      return true;
+    } catch (CommandFailure e) {
+      if (e.is(ErrorCode.NOT_FOUND)) {
+        return false;
+      }
+      throw e;
+    }
+  }
+
+  private boolean removeFolder(RemoteKeys keys, String folder) throws IOException {
+    if (isOnlyOld) {
+      return removeOldVersions(keys, folder);
+    }
+    return (selection.needsNames() || asks()) ? byName(keys, folder) : atOnce(keys, folder);
+  }
+
+  private boolean removeOldVersions(RemoteKeys keys, String place) throws IOException {
+    return new OldVersions(this, keys, selection, asks()).remove(place);
+  }
+
+  private boolean asks() {
+    return !isSure && !isForced && !selection.isDryRun();
+  }
+
+  private boolean atOnce(RemoteKeys keys, String folder) throws IOException {
+    Call call = deletion(isForever).with("prefix", folder);
+    if (isOnlyHeld) {
+      call = call.with(KvProtocol.HELD, "true");
+    }
+    if (since != null) {
+      call = call.with("since", since.text());
+    }
+    FolderTotals found = keys.ask(call.with("dry_run", true), FolderTotals.class);
+    if (found.keys() == 0) {
+      return false;
+    }
+    requireNoLocks(folder, found.locked());
+    return keys.changeMany(call).deleted() > 0 || !isOnlyHeld;
+  }
+
+  private boolean byName(RemoteKeys keys, String folder) throws IOException {
+    Instant start = since == null ? Instant.EPOCH : since.time(context().clock());
+    try (FolderWork work = new FolderWork(this, selection, folder)) {
+      work.addAll(plan(keys, folder, start));
+      LongSummaryStatistics found = work.sizes(FolderStep::changes);
+      if (found.getCount() == 0) {
+        return false;
+      }
+      requireNoLocks(folder, work.count(Note.LOCKED));
+      if (asks()) {
+        confirm(keys, folder, found.getCount(), found.getSum());
+      }
+      FolderWork.Result done =
+          asks() && (isForever || isOnlyHeld)
+              ? work.runUnlessGrown(keys, plan(keys, folder, start))
+              : work.run(keys, asks());
+      if (done.overtaken() > 0) {
+        throw new CommandFailure(
+            "Not deleted: %,d objects that others changed after they were counted. Repeat this to delete them, too."
+                .formatted(done.overtaken()));
+      }
+      return true;
+    }
+  }
+
+  private Iterator<FolderStep> plan(RemoteKeys keys, String folder, Instant start) {
+    FolderPlans plans = new FolderPlans(new RemoteLists(keys, folder));
+    return isForever || isOnlyHeld
+        ? plans.destroy(isOnlyHeld, start, context().clock().instant())
+        : plans.delete(start);
+  }
+
+  private static void requireNoLocks(String folder, long locked) throws CommandFailure {
+    if (locked > 0) {
+      throw new CommandFailure(
+          "%,d objects below kv:%s have a version that is locked. Nothing was deleted; leave out --forever, or spare them with --exclude."
+              .formatted(locked, printable(folder)));
+    }
+  }
+
+  /** Asks for confirmation, with a warning if undo cannot bring the keys back. */
+  private void confirm(RemoteKeys keys, String folder, long count, long bytes) throws IOException {
+    boolean isFinal = isForever || isOnlyHeld || new KeyVersions(keys).isUndoOff().orElse(false);
+    String question =
+        "Delete %s%,d objects with %,d bytes below kv:%s?%s"
+            .formatted(
+                isOnlyHeld ? "the held versions of " : "",
+                count,
+                bytes,
+                folder,
+                isFinal ? " This cannot be undone." : "");
+    if (!isConfirmed(question)) {
+      throw new CommandFailure("Nothing was deleted.");
+    }
+  }
+
+  private CommandFailure notFound(String key) {
+    if (isOnlyOld) {
+      return new CommandFailure(
+          "kv:" + printable(key) + " has no old versions.", CommandFailure.NOT_FOUND);
+    }
+    if (!key.endsWith("/")) {
+      return isRecursive
+          ? CommandFailure.nothingUnder(key)
+          : new CommandFailure(
+              "There is no object under this key. To delete all objects below it: kv:" + key + "/",
+              CommandFailure.NOT_FOUND);
+    }
+    return new CommandFailure(
+        (isOnlyHeld ? "Nothing is held below kv:" : "There is nothing below kv:")
+            + key
+            + (since == null ? "" : " that was stored in that time")
+            + (selection.excludesAny() ? ", apart from what is excluded." : "."),
+        CommandFailure.NOT_FOUND);
+  }
+
+  private static Call deletion(boolean forever) {
+    Call call = Call.of("DELETE", "/kv");
+    return forever ? call.with(KvProtocol.FOREVER, true) : call;
+  }
+}

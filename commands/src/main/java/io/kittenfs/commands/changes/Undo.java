@@ -1,0 +1,257 @@
+package io.kittenfs.commands.changes;
+
+import io.kittenfs.client.internal.Call;
+import io.kittenfs.commands.ClientCommand;
+import io.kittenfs.commands.CommandContext;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.FailureLog;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.Since;
+import io.kittenfs.commands.selection.KeyVersions;
+import io.kittenfs.commands.selection.PastKeys;
+import io.kittenfs.commands.selection.PatternCheck;
+import io.kittenfs.commands.selection.RemoteLists;
+import io.kittenfs.commands.selection.Selection;
+import io.kittenfs.keys.FolderPlans;
+import io.kittenfs.keys.FolderStep.Note;
+import io.kittenfs.model.Gap;
+import io.kittenfs.wire.FolderTotals;
+import io.kittenfs.wire.FolderUndo;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Brings back a deleted or replaced value, or all deleted keys of a folder. */
+@Command(
+    name = "undo",
+    description =
+        "Brings back the version that an object had before it was last deleted or replaced. If the key"
+            + " ends in a slash, brings back all deleted objects below it.")
+public final class Undo extends ClientCommand {
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "kv:KEY",
+      description = "Such as kv:photos/cat.jpg, or kv:photos/.")
+  private String place;
+
+  @Option(
+      names = "--by",
+      paramLabel = "NAME",
+      description = "With --since: revert what this token or user did, in a folder or everywhere.")
+  private String author;
+
+  @Option(
+      names = "--since",
+      paramLabel = "TIME",
+      description =
+          "Only objects below a folder that were deleted in this time, such as 10m, or since one"
+              + " such as 2026-03-01T12:00:00Z.")
+  private Since since;
+
+  @Option(
+      names = "--replaced",
+      description =
+          "Also replaced versions below a folder, if they are older than the present ones. With"
+              + " --since, only versions from before that time.")
+  private boolean withReplaced;
+
+  @Option(
+      names = "--at",
+      paramLabel = "TIME",
+      description =
+          "Put an object or all of a folder back to how it was at this time, such as Tuesday, '2026-03-01 12:00' or '2d ago'. Objects that did not exist then are deleted.")
+  private Since at;
+
+  @Option(
+      names = "--version-id",
+      paramLabel = "ID",
+      description = "Bring back this version of an object; ls --versions shows the ids.")
+  private String version;
+
+  @Option(
+      names = {"-y", "--yes"},
+      description = "With --at or --by: do not ask before objects are deleted.")
+  private boolean isSure;
+
+  @Mixin private Selection selection;
+
+  /**
+   * What became of the keys of a folder.
+   *
+   * @param lost the keys that stay, because their value from before that time is no longer kept
+   * @param notOlder the keys that stay, because their kept value is not the older one
+   * @param olderHeld the keys that hold an older value than the one that came back
+   */
+  private record Totals(long restored, long notOlder, long lost, long olderHeld, List<Gap> gaps) {}
+
+  public Undo(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  protected int run(RemoteKeys keys) throws IOException {
+    if (author != null) {
+      return undoToken(keys);
+    }
+    if (place == null) {
+      throw wrong("Missing required parameter: 'kv:KEY'");
+    }
+    String key = keyOrFolder(place);
+    new PatternCheck(this, keys, selection).requireBelow(List.of("kv:" + key));
+    if (Stream.of(at != null, version != null, since != null || withReplaced)
+            .filter(given -> given)
+            .count()
+        > 1) {
+      throw wrong("Give only one of --at, --version-id, and --since or --replaced.");
+    }
+    if (version != null && key.endsWith("/")) {
+      throw wrong("--version-id is for one object. For a folder, use --at.");
+    }
+    if (at != null) {
+      return new UndoToTime(this, keys, selection, at).run(key, isSure);
+    }
+    if (key.endsWith("/")) {
+      restoreFolder(keys, key);
+    } else if (since != null) {
+      throw wrong("--since is for folders, which end in a slash.");
+    } else if (!selection.excludes(key, key)) {
+      restoreKey(keys, key);
+    }
+    return ExitCode.OK;
+  }
+
+  private int undoToken(RemoteKeys keys) throws IOException {
+    String folder = place == null ? "" : keyOrFolder(place);
+    if (since == null
+        || at != null
+        || version != null
+        || withReplaced
+        || author.isBlank()
+        || !RemoteKeys.folder(folder).equals(folder)) {
+      throw wrong("--by takes a name, --since, and at most a folder that ends in a slash.");
+    }
+    new PatternCheck(this, keys, selection).requireBelow(List.of("kv:" + folder));
+    return new UndoOfToken(this, keys, selection, author, since.time(context().clock()))
+        .run(folder, isSure);
+  }
+
+  private void restoreKey(RemoteKeys keys, String key) throws IOException {
+    if (selection.isDryRun()) {
+      if (!isKept(new KeyVersions(keys), key)) {
+        throw new CommandFailure(
+            "No version is kept for kv:" + key + ".", CommandFailure.NOT_FOUND);
+      }
+      Selection.would(this, "restore", "kv:" + key);
+      return;
+    }
+    try {
+      if (keys.undo(key, Optional.ofNullable(version))) {
+        reportOlderHeld("This object holds", key);
+      }
+    } catch (CommandFailure e) {
+      if (e.exitCode() != CommandFailure.UNKNOWN || version != null) {
+        throw e;
+      }
+      throw new CommandFailure(
+          e.getMessage()
+              + " If it was, a second undo reverts it. Look first: kittenfs stat kv:"
+              + key,
+          CommandFailure.UNKNOWN);
+    }
+  }
+
+  private void reportOlderHeld(String subject, String key) {
+    messages()
+        .printf(
+            "%s an older version, which a token with safe_write or an undo has deleted or replaced. `kittenfs ls -r --versions %s` lists it, and --at brings it back.%n",
+            subject, printable(quoted("kv:" + key)));
+  }
+
+  private boolean isKept(KeyVersions versions, String key) throws IOException {
+    if (version == null) {
+      return versions.keptFor(key).isPresent();
+    }
+    LongAdder found = new LongAdder();
+    versions
+        .historyOf(key)
+        .filter(entry -> entry.version().equals(version) && entry.value() != null)
+        .forEach(entry -> found.increment());
+    return found.sum() > 0;
+  }
+
+  private void restoreFolder(RemoteKeys keys, String folder) throws IOException {
+    Totals totals = selection.needsNames() ? byName(keys, folder) : atOnce(keys, folder);
+    if (totals.restored() > 0 && !selection.isDryRun()) {
+      messages()
+          .printf(
+              "Restored %,d %s.%n",
+              totals.restored(), totals.restored() == 1 ? "object" : "objects");
+    }
+    if (totals.notOlder() > 0) {
+      messages()
+          .printf(
+              "Left as they are: %,d whose kept version is newer than the present one, as after an"
+                  + " earlier undo. kittenfs undo kv:KEY exchanges the two.%n",
+              totals.notOlder());
+    }
+    if (totals.lost() > 0) {
+      messages()
+          .printf(
+              "Left as they are: %,d whose version from before that time is no longer kept.%n",
+              totals.lost());
+    }
+    if (totals.olderHeld() > 0) {
+      reportOlderHeld("%,d of the objects also hold".formatted(totals.olderHeld()), folder);
+    }
+    PastKeys.report(totals.gaps(), new FailureLog(messages()));
+    if (totals.restored() == 0) {
+      throw new CommandFailure(
+          withReplaced
+              ? "No such versions are kept below kv:" + folder + "."
+              : "No deleted objects are kept below kv:"
+                  + folder
+                  + ". For replaced versions, add --replaced.",
+          CommandFailure.NOT_FOUND);
+    }
+  }
+
+  private Call request(String folder) {
+    Call call = Call.of("POST", "/kv:undo").with("prefix", folder);
+    if (since != null) {
+      call = call.with("since", since.text());
+    }
+    if (withReplaced) {
+      call = call.with("replaced", "true");
+    }
+    return call;
+  }
+
+  private Totals atOnce(RemoteKeys keys, String folder) throws IOException {
+    FolderTotals totals = keys.changeMany(request(folder));
+    return new Totals(
+        totals.restored(), totals.notOlder(), totals.lost(), totals.olderHeld(), totals.gaps());
+  }
+
+  private Totals byName(RemoteKeys keys, String folder) throws IOException {
+    FolderUndo undo =
+        new FolderUndo(
+            Optional.ofNullable(since).map(it -> it.time(context().clock())), withReplaced);
+    RemoteLists lists = new RemoteLists(keys, folder);
+    try (FolderWork work = new FolderWork(this, selection, folder)) {
+      work.addAll(new FolderPlans(lists).undo(undo));
+      return new Totals(
+          work.run(keys, false).restored(),
+          work.count(Note.NOT_OLDER),
+          work.count(Note.LOST),
+          work.count(Note.OLDER_HELD),
+          lists.gaps(selection));
+    }
+  }
+}

@@ -1,0 +1,255 @@
+package io.kittenfs.commands.changes;
+
+import com.google.common.collect.Comparators;
+import com.google.common.collect.EnumMultiset;
+import com.google.common.collect.Multiset;
+import io.kittenfs.access.Person;
+import io.kittenfs.api.VersionEntry;
+import io.kittenfs.commands.ClientCommand;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.FailureLog;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.changes.TokenTrace.Verdict;
+import io.kittenfs.commands.selection.KeyVersions;
+import io.kittenfs.commands.selection.PastKeys;
+import io.kittenfs.commands.selection.Selection;
+import io.kittenfs.http.RequestNotes;
+import io.kittenfs.keys.FolderStep;
+import io.kittenfs.model.BucketName;
+import io.kittenfs.model.Gap;
+import io.kittenfs.model.InternalKeys;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.PartKey;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import picocli.CommandLine.ExitCode;
+
+/**
+ * Reverts the changes of one token, and keeps those of all others: {@code kittenfs undo --by}. For
+ * a single use.
+ */
+final class UndoOfToken {
+  private static final int MAX_NAMES = 10;
+
+  private final ClientCommand command;
+  private final RemoteKeys keys;
+  private final Selection selection;
+  private final String name;
+  private final Instant since;
+  private final Multiset<Verdict> verdicts = EnumMultiset.create(Verdict.class);
+  private final Set<Gap> gaps = new LinkedHashSet<>();
+  private final Set<String> others = new TreeSet<>();
+
+  /** The authors with the given name, each with its id. */
+  private final Set<String> namesakes = new TreeSet<>();
+
+  private final Map<String, List<Gap>> gapsOfBuckets = new HashMap<>();
+
+  /** When the oldest entry was stored that has no version id. */
+  private Instant oldestPlain = Instant.MAX;
+
+  private TokenTrace trace;
+
+  /**
+   * @param name the name or the id of the token
+   */
+  UndoOfToken(
+      ClientCommand command, RemoteKeys keys, Selection selection, String name, Instant since) {
+    this.command = command;
+    this.keys = keys;
+    this.selection = selection;
+    this.name = name;
+    this.since = since;
+  }
+
+  /**
+   * Reverts the changes below a folder, and returns the exit code.
+   *
+   * @param folder empty text for the whole store
+   */
+  int run(String folder, boolean isSure) throws IOException {
+    try (FolderWork steps = new FolderWork(command, selection, folder)) {
+      plan(folder, steps);
+      // A gap that begins in 1970 may only cover the time before the store existed.
+      List<Gap> blind =
+          gaps.stream()
+              .filter(
+                  gap ->
+                      gap.to().isAfter(since)
+                          && (gap.from().isAfter(Instant.EPOCH) || oldestPlain.isBefore(gap.to())))
+              .toList();
+      PastKeys.report(blind, new FailureLog(command.messages()));
+      if (verdicts.size() == verdicts.count(Verdict.UNTOUCHED)) {
+        throw new CommandFailure(
+            "The history shows no change by %s since then. %s"
+                .formatted(
+                    name,
+                    others.isEmpty()
+                        ? "Only an admin sees who made changes, and only in a store with tokens."
+                        : "It has changes by " + String.join(", ", others) + "."),
+            blind.isEmpty() ? CommandFailure.NOT_FOUND : ExitCode.SOFTWARE);
+      }
+      if (namesakes.size() > 1) {
+        reportNamesakes();
+      }
+      if (!isSure && !selection.isDryRun()) {
+        confirm();
+      }
+      long missed = apply(steps);
+      if (missed > 0) {
+        command
+            .messages()
+            .printf(
+                "Not reverted: %,d that changed meanwhile. Delete the token, and repeat this.%n",
+                missed);
+      }
+      new ChangedSettings(command, keys).report(folder, since);
+      return missed + blind.size() + verdicts.count(Verdict.LOST) > 0
+          ? ExitCode.SOFTWARE
+          : ExitCode.OK;
+    }
+  }
+
+  /**
+   * Reports that several tokens have the name. That is normal for a rotated token, which keeps its
+   * name. For a person it fails, because two people may have the same name at a provider.
+   */
+  private void reportNamesakes() throws IOException {
+    String several =
+        "Several tokens have this name: "
+            + ClientCommand.printable(String.join(", ", namesakes))
+            + ". ";
+    if (name.startsWith(Person.PREFIX)) {
+      throw new CommandFailure(several + "Give one of their ids. Nothing was changed.");
+    }
+    command.messages().println(several + "All of them count. For only one, give its id.");
+  }
+
+  private void plan(String folder, FolderWork steps) throws IOException {
+    new KeyVersions(keys)
+        .pages(folder, Map.of("details", "true"))
+        .forEach(
+            page -> {
+              if (page.details() == null) {
+                throw new CommandFailure(
+                    "--by needs this release on all machines. Nothing was changed.");
+              }
+              gaps.addAll(page.gapsBelow(folder));
+              for (int i = 0; i < page.versions().size(); i++) {
+                VersionEntry entry = page.versions().get(i);
+                if (trace == null || !trace.key.equals(entry.key())) {
+                  decide(folder, steps);
+                  trace = new TokenTrace(entry.key(), this::isToken, since);
+                }
+                if (entry.nullVersion() && !entry.key().startsWith(PartKey.PREFIX)) {
+                  oldestPlain = Comparators.min(oldestPlain, page.details().get(i).storedAt(entry));
+                }
+                trace.add(entry, page.details().get(i));
+              }
+            });
+    decide(folder, steps);
+  }
+
+  private boolean isToken(String author) {
+    boolean isIt = author.equals(name) || RequestNotes.Sender.isNamed(author, name);
+    if (isIt && namesakes.size() < MAX_NAMES) {
+      namesakes.add(RequestNotes.Sender.readable(author));
+    }
+    // An access key that a user has created has a name such as ann/laptop.
+    boolean isOwnKey = RequestNotes.Sender.nameIn(author).startsWith(name + "/");
+    if (!isIt && !isOwnKey && others.size() < MAX_NAMES) {
+      others.add(RequestNotes.Sender.nameIn(author));
+    }
+    return isIt || isOwnKey;
+  }
+
+  private void decide(String folder, FolderWork steps) throws IOException {
+    if (trace == null
+        || selection.excludes(trace.key, folder)
+        || trace.key.startsWith(PartKey.PREFIX)
+        || InternalKeys.isMirrorState(Key.of(trace.key))) {
+      return;
+    }
+    Verdict verdict =
+        trace.verdict() == Verdict.DELETE && isInGap() ? Verdict.LOST : trace.verdict();
+    verdicts.add(verdict);
+    switch (verdict) {
+      case RESTORE ->
+          steps.add(
+              FolderStep.restoring(
+                  trace.before.value(),
+                  trace.before.version(),
+                  Optional.ofNullable(trace.present)));
+      case DELETE -> steps.add(FolderStep.deletingNewer(trace.present));
+      case OVERTAKEN -> left("somebody else has changed it since");
+      case LOST -> left("what it had before is no longer kept");
+      default -> {}
+    }
+  }
+
+  private void left(String why) {
+    command.messages().printf("kv:%s stays: %s.%n", ClientCommand.printable(trace.key), why);
+  }
+
+  /**
+   * Whether the key may have had a value just before the token's changes. A bucket with versions
+   * has fewer gaps than the whole store.
+   */
+  private boolean isInGap() throws IOException {
+    Predicate<Gap> covers =
+        gap -> gap.concerns(trace.key) && gap.contains(trace.begun.minusMillis(1));
+    Optional<String> bucket = BucketName.of(Key.of(trace.key));
+    if (gaps.stream().noneMatch(covers) || bucket.isEmpty()) {
+      return gaps.stream().anyMatch(covers);
+    }
+    String folder = bucket.get() + "/";
+    if (!gapsOfBuckets.containsKey(folder)) {
+      gapsOfBuckets.put(
+          folder,
+          new KeyVersions(keys)
+              .firstPage(folder, Map.of("details", "true"))
+              .map(page -> page.gapsBelow(folder))
+              .orElse(List.copyOf(gaps)));
+    }
+    return gapsOfBuckets.get(folder).stream().anyMatch(covers);
+  }
+
+  /**
+   * Asks before objects are deleted. Without a terminal, it asks only if the deletions would be
+   * final.
+   */
+  private void confirm() throws IOException {
+    boolean isFinal = new KeyVersions(keys).isUndoOff().orElse(false);
+    if (verdicts.contains(Verdict.DELETE)
+        && (isFinal || command.context().isAtTerminal().getAsBoolean())
+        && !command.isConfirmed(
+            "Delete %,d objects that %s has created?%s"
+                .formatted(
+                    verdicts.count(Verdict.DELETE),
+                    name,
+                    isFinal ? " Undo is off, so without versions that is final." : ""))) {
+      throw new CommandFailure("Nothing was changed.");
+    }
+  }
+
+  /** Runs the steps, and returns how many keys had changed meanwhile. */
+  private long apply(FolderWork steps) throws IOException {
+    FolderWork.Result done = steps.run(keys, false);
+    if (!selection.isDryRun()) {
+      command
+          .messages()
+          .printf(
+              "Restored %,d objects, and deleted %,d that %s had created.%n",
+              done.restored(), done.deleted(), name);
+    }
+    return done.overtaken();
+  }
+}

@@ -1,0 +1,161 @@
+package io.kittenfs.commands.changes;
+
+import io.kittenfs.client.internal.Call;
+import io.kittenfs.commands.ClientCommand;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.FailureLog;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.Since;
+import io.kittenfs.commands.selection.KeyVersions;
+import io.kittenfs.commands.selection.PastKeys;
+import io.kittenfs.commands.selection.RemoteLists;
+import io.kittenfs.commands.selection.Selection;
+import io.kittenfs.keys.FolderPlans;
+import io.kittenfs.keys.FolderStep;
+import io.kittenfs.keys.FolderStep.Note;
+import io.kittenfs.model.Gap;
+import io.kittenfs.wire.FolderTotals;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Iterator;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Objects;
+import picocli.CommandLine.ExitCode;
+
+/** Puts a key or a folder back to how it was at a time: {@code kittenfs undo --at}. */
+record UndoToTime(ClientCommand command, RemoteKeys keys, Selection selection, Since at) {
+
+  /**
+   * What became of the keys.
+   *
+   * @param lost those that stay, because their state of that time is unknown
+   * @param overtaken those that stay, because others have changed them meanwhile
+   */
+  private record Totals(long restored, long deleted, long lost, long overtaken, List<Gap> gaps) {}
+
+  /** Puts the key or folder back, and returns the exit code. */
+  int run(String place, boolean isSure) throws IOException {
+    KeyVersions versions = new KeyVersions(keys);
+    // Compute the time now, since the user may take long to confirm.
+    Instant time = at.time(command.context().clock());
+    boolean mayAsk = !isSure && !selection.isDryRun();
+    boolean isFinal = mayAsk && versions.isUndoOff().orElse(false);
+    // Scripts are asked only if the deletions would be final.
+    boolean asks =
+        isFinal
+            || (mayAsk && place.endsWith("/") && command.context().isAtTerminal().getAsBoolean());
+    FailureLog unknown = new FailureLog(command.messages());
+    Totals totals;
+    try (FolderWork work = new FolderWork(command, selection, place)) {
+      RemoteLists lists = new RemoteLists(keys, place);
+      Iterator<FolderStep> plan = new FolderPlans(lists).putBack(time, lists::isInGap);
+      if (asks || selection.needsNames() || !place.endsWith("/")) {
+        work.addAll(plan);
+        if (asks) {
+          confirm(place, work, isFinal);
+        }
+        FolderWork.Result done = work.run(keys, asks);
+        totals =
+            new Totals(
+                done.restored(),
+                done.deleted(),
+                work.count(Note.LOST) + work.count(Note.UNKNOWN),
+                done.overtaken(),
+                lists.gaps(selection));
+      } else {
+        totals = atOnce(place);
+        if (totals.lost() > 0) {
+          work.addAll(plan);
+        }
+      }
+      nameLeft(work, totals.gaps(), unknown);
+    }
+    if (totals.equals(new Totals(0, 0, 0, 0, List.of()))
+        && (place.endsWith("/")
+            ? !versions.hasAny(place)
+            : versions.first(place, Map.of()).isEmpty())) {
+      throw CommandFailure.nothingUnder(place);
+    }
+    PastKeys.report(totals.gaps(), unknown);
+    report(totals);
+    if (place.endsWith("/")) {
+      new ChangedSettings(command, keys).report(place, time);
+    }
+    return totals.lost() + totals.overtaken() + totals.gaps().size() > 0
+        ? ExitCode.SOFTWARE
+        : ExitCode.OK;
+  }
+
+  private void confirm(String place, FolderWork work, boolean isFinal) throws IOException {
+    LongSummaryStatistics newer =
+        work.sizes(step -> step.action() == FolderStep.Action.DELETE_AND_HOLD);
+    String question =
+        "Delete %,d objects with %,d bytes below kv:%s that did not exist then?%s"
+            .formatted(
+                newer.getCount(),
+                newer.getSum(),
+                ClientCommand.printable(place),
+                isFinal
+                    ? " Undo is off, so in a bucket without versions this deletes newer objects for good."
+                    : "");
+    if ((isFinal || newer.getCount() > 0) && !command.isConfirmed(question)) {
+      throw new CommandFailure("Nothing was changed.");
+    }
+  }
+
+  private void report(Totals totals) {
+    if (!selection.isDryRun()) {
+      command
+          .messages()
+          .printf(
+              "Restored %,d objects, and deleted %,d that did not exist then.%n",
+              totals.restored(), totals.deleted());
+    }
+    if (totals.lost() > 0) {
+      command
+          .messages()
+          .printf(
+              "Left as they are: %,d whose state of that time is no longer kept.%n", totals.lost());
+    }
+    if (totals.overtaken() > 0) {
+      command
+          .messages()
+          .printf(
+              "Not restored: %,d that others changed meanwhile. Stop those writers, and repeat this.%n",
+              totals.overtaken());
+    }
+  }
+
+  private Totals atOnce(String folder) throws IOException {
+    FolderTotals totals =
+        keys.changeMany(Call.of("POST", "/kv:undo").with("prefix", folder).with("at", at.text()));
+    return new Totals(
+        totals.restored(),
+        Objects.requireNonNullElse(totals.deleted(), 0L),
+        totals.lost(),
+        totals.overtaken(),
+        totals.gaps());
+  }
+
+  /**
+   * Reports the keys that stay as they are. Before the history begins, all keys are unknown; the
+   * gap is then reported once instead.
+   */
+  private static void nameLeft(FolderWork work, List<Gap> gaps, FailureLog unknown)
+      throws IOException {
+    work.steps()
+        .forEach(
+            step -> {
+              if (step.note() == Note.LOST) {
+                unknown.add("kv:" + step.key(), PastKeys.LOST);
+              } else if (step.note() == Note.UNKNOWN
+                  && gaps.stream()
+                      .noneMatch(
+                          gap -> PastKeys.isBeforeHistory(gap) && gap.concerns(step.key()))) {
+                unknown.add("kv:" + step.key(), "it is unknown whether it existed then");
+              }
+            });
+  }
+}

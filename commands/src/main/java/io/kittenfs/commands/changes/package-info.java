@@ -1,0 +1,2 @@
+/** The commands {@code rm} and {@code undo}. */
+package io.kittenfs.commands.changes;

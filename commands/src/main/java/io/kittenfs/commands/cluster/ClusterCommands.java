@@ -1,0 +1,258 @@
+package io.kittenfs.commands.cluster;
+
+import io.kittenfs.client.internal.Call;
+import io.kittenfs.commands.ClientCommand;
+import io.kittenfs.commands.CommandContext;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.Display;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.model.MemberState;
+import io.kittenfs.wire.GroupRecovery;
+import io.kittenfs.wire.WireJson;
+import io.kittenfs.wire.WorkerStatus;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands for workers and copies. */
+@Command(
+    name = "cluster",
+    description = "Lists, drains and removes workers, and sets the number of copies.",
+    footer = "%nThe commands show their progress until they are done. Moves go on after Ctrl-C.",
+    mixinStandardHelpOptions = true,
+    synopsisSubcommandLabel = "COMMAND")
+public final class ClusterCommands {
+  private ClusterCommands() {}
+
+  /** The command with its subcommands. */
+  public static CommandLine all(CommandContext context) {
+    return new CommandLine(new ClusterCommands())
+        .addSubcommand(new Show(context))
+        .addSubcommand(new Drain(context))
+        .addSubcommand(new Remove(context))
+        .addSubcommand(new Copies(context))
+        .addSubcommand(new Rebalance(context))
+        .addSubcommand(new Recover(context))
+        .addSubcommand(new Takeover(context));
+  }
+
+  @Command(name = "ls", description = "Lists the workers.")
+  private static final class Show extends ClientCommand {
+
+    Show(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+      Status.printWorkers(out(), keys.workers());
+      return ExitCode.OK;
+    }
+  }
+
+  @Command(name = "drain", description = "Moves the data of a worker to the others.")
+  private static final class Drain extends ClientCommand {
+    @Parameters(paramLabel = "WORKER", description = "Its number in kittenfs cluster ls.")
+    private int index;
+
+    @Option(names = "--cancel", description = "Let it take its share again.")
+    private boolean isCancelled;
+
+    Drain(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+
+      if (isCancelled) {
+        keys.ask(Call.of("DELETE", "/workers/" + index + "/drain"));
+      } else {
+        ClusterWork work = new ClusterWork(keys, messages());
+        long local = work.worker(index).keys();
+        work.drain(index, false);
+        messages()
+            .println(
+                "Worker "
+                    + index
+                    + " is drained"
+                    + (local == 0 ? "." : ", except for " + local + " node-local keys."));
+      }
+      return ExitCode.OK;
+    }
+  }
+
+  @Command(name = "rm", description = "Drains a worker, and removes it for good.")
+  private static final class Remove extends ClientCommand {
+    @Parameters(paramLabel = "WORKER", description = "Its number in kittenfs cluster ls.")
+    private int index;
+
+    @Option(
+        names = "--discard",
+        description = "For a lost worker: give up the objects that have no other copy.")
+    private boolean discards;
+
+    @Option(
+        names = {"-y", "--yes"},
+        description = "Do not ask for confirmation.")
+    private boolean isSure;
+
+    Remove(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+
+      ClusterWork work = new ClusterWork(keys, messages());
+      WorkerStatus worker = work.worker(index);
+      if (!discards && worker.keys() > 0) {
+        throw new CommandFailure(
+            "Worker "
+                + index
+                + " has node-local keys. Adopt them in the console, or give them up with --discard. Nothing was changed.");
+      }
+      if (!discards && worker.state() == MemberState.DOWN) {
+        throw new CommandFailure(
+            "Worker "
+                + index
+                + " is down. Start it or, if it is lost, add --discard. Nothing was changed.");
+      }
+      if (discards
+          && !isSure
+          && !isConfirmed(
+              "Remove worker "
+                  + index
+                  + " at "
+                  + worker.url()
+                  + "? "
+                  + work.describeLoss(worker))) {
+        throw new CommandFailure("Nothing was changed.");
+      }
+      work.remove(index, discards);
+      messages().println("Worker " + index + " is removed.");
+      return ExitCode.OK;
+    }
+  }
+
+  @Command(name = "copies", description = "Sets the number of copies of each object.")
+  private static final class Copies extends ClientCommand {
+    @Parameters(paramLabel = "N", description = "1, or 3 with at least three workers.")
+    private int copies;
+
+    Copies(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+
+      if (copies != 1 && copies != 3) {
+        throw wrong("A cluster keeps 1 copy, or 3.");
+      }
+      new ClusterWork(keys, messages()).setCopies(copies);
+      messages().println("Each object has " + (copies == 1 ? "one copy." : "three copies."));
+      return ExitCode.OK;
+    }
+  }
+
+  @Command(
+      name = "rebalance",
+      description = "Spreads the data by the sizes of the disks, such as after one was enlarged.")
+  private static final class Rebalance extends ClientCommand {
+
+    Rebalance(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+      new ClusterWork(keys, messages()).rebalance();
+      messages().println("Each disk has its share.");
+      return ExitCode.OK;
+    }
+  }
+
+  @Command(
+      name = "recover",
+      description = "Shows what is left of a group that has lost most of its workers for good.")
+  private static final class Recover extends ClientCommand {
+    @Parameters(index = "0", paramLabel = "GROUP", description = "As kittenfs status names it.")
+    private int group;
+
+    @Parameters(index = "1", paramLabel = "WORKER", description = "The one that is left.")
+    private int index;
+
+    @Option(
+        names = "--accept-loss",
+        description = "Continue with this copy. Changes that only the others had are lost.")
+    private boolean acceptsLoss;
+
+    Recover(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+
+      GroupRecovery recovery =
+          keys.ask(
+              Call.of("POST", "/groups/" + group + "/recover")
+                  .with("worker", index)
+                  .with("accept_loss", acceptsLoss),
+              GroupRecovery.class);
+      out()
+          .println(new String(WireJson.indented(WireJson.write(recovery)), StandardCharsets.UTF_8));
+      out().flush();
+      messages().println(describe(recovery.copy()));
+      messages()
+          .println(
+              acceptsLoss
+                  ? "The group continues with this copy."
+                  : "Nothing was changed. To continue with this copy, add --accept-loss.");
+      return ExitCode.OK;
+    }
+
+    private String describe(GroupRecovery.Replica copy) {
+      if (copy == null) {
+        return "The copy on worker "
+            + index
+            + " is from a backup, or from before an earlier recovery. It lacks all later changes.";
+      }
+      return "The copy on worker %d has %d objects with %s, and lacks %d large objects. It last changed at %s, and is %s changes behind."
+          .formatted(
+              index,
+              copy.keys(),
+              Display.size(copy.bytes()),
+              copy.missingBlobs(),
+              copy.lastChange(),
+              copy.behind() != null ? "at least " + copy.behind() : "an unknown number of");
+    }
+  }
+
+  @Command(
+      name = "takeover",
+      description = "Makes the standby at KITTEN_URL act, if the master is lost for good.")
+  private static final class Takeover extends ClientCommand {
+    @Option(
+        names = "--accept-loss",
+        required = true,
+        description = "The last changes of tokens and workers may be lost.")
+    private boolean acceptsLoss;
+
+    Takeover(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+      keys.ask(Call.of("POST", "/takeover").with("accept_loss", acceptsLoss));
+      messages().println("This master acts now.");
+      return ExitCode.OK;
+    }
+  }
+}

@@ -1,0 +1,197 @@
+package io.kittenfs.commands.cluster;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.kittenfs.api.ClusterStatus;
+import io.kittenfs.client.internal.Call;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.model.Group;
+import io.kittenfs.model.SlotTable;
+import io.kittenfs.wire.GroupSummary;
+import io.kittenfs.wire.RebalanceStatus;
+import io.kittenfs.wire.WorkerStatus;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Starts work that moves data, and shows its progress until it is done. The work continues if this
+ * program ends.
+ */
+record ClusterWork(RemoteKeys cluster, PrintWriter messages) {
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  /** Enough for all workers to report that their last moves have ended. */
+  private static final int REMOVAL_ATTEMPTS = 15;
+
+  private interface Goal {
+    boolean isReached(RebalanceStatus rebalance) throws IOException;
+  }
+
+  /** What a rebalance does and waits for; empty text if nothing. */
+  static String describe(RebalanceStatus rebalance) {
+    List<String> sentences = new ArrayList<>();
+    if (isRunning(rebalance)) {
+      sentences.add(
+          "%d of %d slots have moved%s."
+              .formatted(
+                  rebalance.slotsDone(),
+                  rebalance.slotsTotal(),
+                  rebalance.etaSeconds() != null
+                      ? ", about " + rebalance.etaSeconds() + " s left"
+                      : ""));
+    }
+    for (RebalanceStatus.MemberChange change : rebalance.members()) {
+      sentences.add(
+          change.add() != null
+              ? "Worker %s is getting a copy of group %s%s."
+                  .formatted(
+                      change.add(),
+                      change.group(),
+                      change.missingBlobs() != null && change.missingBlobs() > 1
+                          ? ", and lacks " + change.missingBlobs() + " large objects"
+                          : "")
+              : "Worker %s is leaving group %s.".formatted(change.remove(), change.group()));
+    }
+    if (rebalance.waitingFor() != null) {
+      sentences.add(rebalance.waitingFor());
+    }
+    return String.join(" ", sentences);
+  }
+
+  private static boolean isRunning(RebalanceStatus rebalance) {
+    return rebalance.state() == RebalanceStatus.State.RUNNING;
+  }
+
+  private <T> T read(String path, Class<T> type) throws IOException {
+    return cluster.read(Call.of("GET", path), type);
+  }
+
+  private List<GroupSummary> groups() throws IOException {
+    return List.of(read("/groups", GroupSummary[].class));
+  }
+
+  /** The state of a worker. */
+  WorkerStatus worker(int index) throws IOException {
+    return cluster.ask("/workers/" + index, WorkerStatus.class);
+  }
+
+  /** How many keys only this worker has, as of its last report. */
+  String describeLoss(WorkerStatus worker) throws IOException {
+    boolean hasOnlyCopy =
+        groups().stream()
+            .filter(group -> group.members().size() == 1)
+            .anyMatch(group -> group.members().get(0).worker() == worker.index());
+    long keys = worker.keys() + (hasOnlyCopy ? worker.clusterKeys() : 0);
+    if (worker.lastSeen() == null) {
+      return "Its objects that have no other copy are lost; their number is unknown.";
+    }
+    return keys == 0 && !hasOnlyCopy
+        ? "By its last report, all its objects have other copies."
+        : "Its objects that have no other copy are lost: " + keys + " by its last report.";
+  }
+
+  private void await(Goal goal) throws IOException {
+    String shown = "";
+    for (RebalanceStatus rebalance = read("/rebalance", RebalanceStatus.class);
+        !goal.isReached(rebalance);
+        rebalance = read("/rebalance", RebalanceStatus.class)) {
+      if (rebalance.state() == RebalanceStatus.State.STOPPED) {
+        throw new CommandFailure(
+            "Somebody has stopped the moves. kittenfs cluster rebalance continues them.");
+      }
+      String now = describe(rebalance);
+      if (now.isEmpty()) {
+        now = Objects.requireNonNullElse(rebalance.missing(), "");
+      }
+      if (!now.isEmpty() && !now.equals(shown)) {
+        messages.println(now);
+      }
+      shown = now;
+      Uninterruptibles.sleepUninterruptibly(PAUSE);
+    }
+  }
+
+  /** Whether a worker has a copy of any group, or of a replicated one. */
+  private boolean isMember(int index, boolean ofReplicated) throws IOException {
+    return groups().stream()
+        .filter(group -> !ofReplicated || group.kind() == Group.Kind.REPLICATED)
+        .flatMap(group -> group.members().stream())
+        .anyMatch(member -> member.worker() == index);
+  }
+
+  /**
+   * Moves the slots and copies of a worker to the others, or only its copies of replicated groups.
+   */
+  void drain(int index, boolean isOnlyReplicated) throws IOException {
+    cluster.ask(Call.of("POST", "/workers/" + index + "/drain"));
+    await(
+        rebalance -> {
+          if (!isMember(index, isOnlyReplicated)
+              && rebalance.members().isEmpty()
+              && (isOnlyReplicated || !isRunning(rebalance))) {
+            return true;
+          }
+          if (!read("/workers/" + index, WorkerStatus.class).draining()) {
+            throw new CommandFailure(
+                "Somebody has cancelled the draining of worker " + index + ".");
+          }
+          return false;
+        });
+  }
+
+  /**
+   * Drains a worker and removes it. If its data is discarded, only its copies of replicated groups
+   * are moved.
+   */
+  void remove(int index, boolean discards) throws IOException {
+    if (isMember(index, discards)) {
+      drain(index, discards);
+    }
+    for (int attempt = 1; ; attempt++) {
+      try {
+        cluster.ask(Call.of("DELETE", "/workers/" + index).with("discard", discards));
+        return;
+      } catch (CommandFailure e) {
+        if (e.is(ErrorCode.NOT_FOUND)) {
+          // The master itself removes a worker whose place another has taken.
+          return;
+        }
+        if (!e.is(ErrorCode.CONFLICT) || attempt == REMOVAL_ATTEMPTS) {
+          throw e;
+        }
+      }
+      Uninterruptibles.sleepUninterruptibly(PAUSE);
+    }
+  }
+
+  /** Gives every slot this number of copies. */
+  void setCopies(int copies) throws IOException {
+    cluster.ask(Call.of("PUT", "/replicas").with("n", copies));
+    await(
+        rebalance -> {
+          if (!Objects.equals(read("/", ClusterStatus.class).replicas(), copies)) {
+            throw new CommandFailure("Somebody has set another number of copies.");
+          }
+          return !isRunning(rebalance)
+              && rebalance.missing() == null
+              && groups().stream()
+                      .filter(group -> group.members().size() == copies)
+                      .mapToInt(group -> group.slots())
+                      .sum()
+                  == SlotTable.SLOTS;
+        });
+  }
+
+  /** Spreads the slots by the sizes of the disks. */
+  void rebalance() throws IOException {
+    cluster.ask(Call.of("POST", "/rebalance"));
+    await(
+        rebalance ->
+            rebalance.state() == RebalanceStatus.State.IDLE && rebalance.members().isEmpty());
+  }
+}

@@ -1,0 +1,303 @@
+package io.kittenfs.commands.cluster;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.kittenfs.api.ClusterProblem;
+import io.kittenfs.api.ClusterStatus;
+import io.kittenfs.client.KittenClient;
+import io.kittenfs.client.internal.Call;
+import io.kittenfs.commands.ClientCommand;
+import io.kittenfs.commands.CommandContext;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.Display;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.StandardOutput;
+import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.ProblemType;
+import io.kittenfs.model.SpaceUse;
+import io.kittenfs.wire.RebalanceStatus;
+import io.kittenfs.wire.WireJson;
+import io.kittenfs.wire.WorkerStatus;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+
+/** Shows the state of a cluster. */
+@Command(
+    name = "status",
+    description = "Shows whether all objects can be read and written, and the state of the disks.")
+public final class Status extends ClientCommand {
+  private static final Duration PAUSE = Duration.ofSeconds(2);
+
+  @Option(names = "--json", description = "Print a JSON object for programs.")
+  private boolean isJson;
+
+  @Option(names = "--watch", description = "Show it again every two seconds, until Ctrl-C.")
+  private boolean isWatched;
+
+  @Option(
+      names = "--check",
+      description =
+          "For cron: print only problems, and exit with other than 0 if there is one. Planned work is no problem.")
+  private boolean isCheck;
+
+  @Option(
+      names = "--details",
+      description = "Also show slots, ports, and the last check of all data.")
+  private boolean hasDetails;
+
+  public Status(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  protected int run(RemoteKeys keys) throws IOException {
+    if (isCheck) {
+      return check(keys);
+    }
+    while (isWatched) {
+      Report now = read(keys);
+      if (!isJson) {
+        clearScreen();
+      }
+      print(keys, now);
+      StandardOutput.check();
+      Uninterruptibles.sleepUninterruptibly(PAUSE);
+    }
+    Report now = read(keys);
+    print(keys, now);
+    return isReady(now) ? ExitCode.OK : CommandFailure.UNAVAILABLE;
+  }
+
+  private int check(RemoteKeys keys) throws IOException {
+    if (isWatched) {
+      throw wrong("--check and --watch exclude each other.");
+    }
+    Report now = read(keys);
+    List<ClusterProblem> problems =
+        now.problems().stream().filter(problem -> !problem.planned()).toList();
+    if (isJson) {
+      out().println(WireJson.text(now));
+    } else {
+      problems.forEach(this::printProblem);
+    }
+    if (!isReady(now)) {
+      return CommandFailure.UNAVAILABLE;
+    }
+    return problems.isEmpty() ? ExitCode.OK : CommandFailure.FAILED;
+  }
+
+  private void printProblem(ClusterProblem problem) {
+    out().println(problem.text() + " " + problem.remedy());
+  }
+
+  /** What {@code --json} prints. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record Report(
+      List<ClusterProblem> problems,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ClusterProblem> warnings,
+      List<WorkerStatus> workers,
+      RebalanceStatus rebalance,
+      int replicas,
+      Map<String, String> masters,
+      Boolean takeover,
+      Long usableBytes,
+      Integer fillsFirst) {}
+
+  private static Report read(RemoteKeys keys) throws IOException {
+    ClusterStatus status = keys.use(KittenClient::status);
+    Map<Boolean, List<ClusterProblem>> isWarning =
+        Stream.of(
+                keys.ask(
+                    Call.of("GET", "/problems").with("warnings", true), ClusterProblem[].class))
+            .collect(Collectors.partitioningBy(it -> ProblemType.isWarning(it.type())));
+    return new Report(
+        isWarning.get(false),
+        isWarning.get(true),
+        keys.workers(),
+        keys.ask("/rebalance", RebalanceStatus.class),
+        Objects.requireNonNullElse(status.replicas(), 1),
+        status.masters(),
+        status.takeover(),
+        status.usableBytes(),
+        status.fillsFirst());
+  }
+
+  /** Whether all keys can be read and written. */
+  private static boolean isReady(Report now) {
+    return now.problems().stream()
+        .map(ClusterProblem::type)
+        .noneMatch(ProblemType.NOT_READY.wireName()::equals);
+  }
+
+  private void print(RemoteKeys keys, Report now) {
+    if (isJson) {
+      out().println(WireJson.text(now));
+      return;
+    }
+    out().println("Store at " + keys.liveUrl("/"));
+    if (isReady(now)) {
+      out().println("All objects can be read and written.");
+    }
+    printCopies(now);
+    now.problems().forEach(this::printProblem);
+    now.warnings().forEach(this::printProblem);
+    out().println();
+    if (hasDetails) {
+      printWorkers(out(), now.workers());
+    } else {
+      printDisks(now.workers());
+    }
+    if (now.replicas() > 1) {
+      out().println("Each object counts at one disk; data includes all copies.");
+    }
+    printSpace(now.workers());
+    if (hasDetails) {
+      printChecks(now.workers());
+    }
+    String progress = ClusterWork.describe(now.rebalance());
+    if (!progress.isEmpty()) {
+      out().printf("%n%s%n", progress);
+    }
+    out().flush();
+  }
+
+  private void printDisks(List<WorkerStatus> workers) {
+    out()
+        .printf(
+            "%-4s  %-8s  %12s  %9s  %-20s  %s%n",
+            "disk", "state", "objects", "data", "free", "machine");
+    for (WorkerStatus worker : workers) {
+      out()
+          .printf(
+              "%4d  %-8s  %,12d  %9s  %-20s  %s%n",
+              worker.index(),
+              worker.state().wireName(),
+              worker.clusterKeys(),
+              data(worker),
+              disk(worker),
+              NodeUrl.parse(worker.url()).host()
+                  + (worker.directory() == null ? "" : "  " + worker.directory()));
+    }
+  }
+
+  /** The size of a worker's data, including the copies that it does not lead. */
+  private static String data(WorkerStatus worker) {
+    return Display.size(worker.space() == null ? worker.clusterBytes() : worker.space().values());
+  }
+
+  static void printWorkers(PrintWriter out, List<WorkerStatus> workers) {
+    boolean hasSeveralDisks = hosts(workers) < workers.size();
+    out.printf(
+        "%-6s  %-8s  %5s  %12s  %9s  %-20s  %s%n",
+        "worker", "state", "slots", "keys", "data", "disk free", "address");
+    for (WorkerStatus worker : workers) {
+      out.printf(
+          "%6d  %-8s  %5d  %,12d  %9s  %-20s  %s%n",
+          worker.index(),
+          worker.state().wireName(),
+          worker.slots(),
+          worker.clusterKeys(),
+          data(worker),
+          disk(worker),
+          hasSeveralDisks && worker.directory() != null
+              ? worker.url() + "  " + worker.directory()
+              : worker.url());
+    }
+  }
+
+  private void printCopies(Report now) {
+    int copies = now.replicas();
+    out()
+        .println(
+            (now.workers().size() < copies
+                    ? "The store has too few disks to keep "
+                    : "The store keeps ")
+                + (copies == 1 ? "one copy" : copies + " copies")
+                + " of each object.");
+    if (copies == 1 && hosts(now.workers()) >= 3) {
+      out().println("So that any machine may fail, run `kittenfs cluster copies 3`.");
+    } else if (copies == 1 && now.workers().size() > 1 && hosts(now.workers()) == 1) {
+      out()
+          .println(
+              "A lost disk loses its share of every bucket. With three disks, `kittenfs cluster copies 3` prevents that.");
+    }
+    if (now.usableBytes() != null) {
+      out()
+          .println(
+              "There is room for about " + Display.size(now.usableBytes()) + " more." + limit(now));
+    }
+    if (now.masters() != null) {
+      out()
+          .println(
+              now.masters().entrySet().stream()
+                  .map(master -> master.getKey() + " (" + master.getValue() + ")")
+                  .collect(Collectors.joining(", ", "Masters: ", ".")));
+      if (!now.takeover()) {
+        out().println("A standby takes over only with three copies.");
+      }
+    }
+  }
+
+  private static String limit(Report now) {
+    return now.workers().stream()
+        .filter(
+            worker -> now.workers().size() > 1 && Objects.equals(worker.index(), now.fillsFirst()))
+        .map(worker -> " Disk " + worker.index() + " fills first.")
+        .collect(Collectors.joining());
+  }
+
+  private static long hosts(List<WorkerStatus> workers) {
+    return workers.stream().map(worker -> NodeUrl.parse(worker.url()).host()).distinct().count();
+  }
+
+  /** Prints how each disk is used. Workers that have not reported yet are left out. */
+  private void printSpace(List<WorkerStatus> workers) {
+    String separator = System.lineSeparator();
+    for (WorkerStatus worker : workers) {
+      SpaceUse space = worker.space();
+      if (space != null) {
+        out()
+            .printf(
+                "%sDisk %d: %s objects, %s kept for undo, %s logs, %s being freed, %s other%n",
+                separator,
+                worker.index(),
+                Display.size(space.values()),
+                Display.size(space.kept()),
+                Display.size(space.logs()),
+                Display.size(space.reclaiming()),
+                Display.size(space.other()));
+        separator = "";
+      }
+    }
+  }
+
+  private void printChecks(List<WorkerStatus> workers) {
+    out().println();
+    for (WorkerStatus worker : workers) {
+      out()
+          .printf(
+              "Disk %d: %s%n",
+              worker.index(),
+              worker.verifiedAt() == null
+                  ? "no complete check of all data is known"
+                  : "the last check of all data finished at "
+                      + worker.verifiedAt().truncatedTo(ChronoUnit.SECONDS));
+    }
+  }
+
+  private static String disk(WorkerStatus worker) {
+    return worker.diskTotal() == null
+        ? "unknown"
+        : Display.size(worker.diskFree()) + " of " + Display.size(worker.diskTotal());
+  }
+}

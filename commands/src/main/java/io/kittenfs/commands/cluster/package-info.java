@@ -1,0 +1,2 @@
+/** The commands {@code status} and {@code cluster}. */
+package io.kittenfs.commands.cluster;

@@ -1,0 +1,145 @@
+package io.kittenfs.commands.cp;
+
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.FailureLog;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.Sequence;
+import io.kittenfs.commands.SortedSpool;
+import io.kittenfs.commands.selection.KeyLookup;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+
+/** Finds the keys that {@code cp} downloads, and their files. Not thread-safe. */
+final class DownloadPlan implements Closeable {
+
+  private final RemoteKeys keys;
+  private final FailureLog failures;
+  private final String source;
+  private final Path target;
+  private final TargetFolder folder;
+
+  /** Sorted so that keys which may mean the same file follow each other. */
+  private final SortedSpool<Found> found =
+      new SortedSpool<>(Found.class, Comparator.comparing(Found::folded));
+
+  private final SortedSpool<RemoteKeys.Spooled> planned =
+      new SortedSpool<>(
+          RemoteKeys.Spooled.class, Comparator.comparing(RemoteKeys.Spooled::key, KeyLookup.ORDER));
+
+  /** How many keys were listed, including the excluded ones. */
+  private long listed;
+
+  /** Whether the source is a single value. A key can have one and also be the folder of others. */
+  private boolean isFile;
+
+  /**
+   * @param folded the name of its file, as {@link TargetFolder#folded}
+   */
+  private record Found(String folded, RemoteKeys.Spooled value) {}
+
+  /**
+   * @param source a key or a folder
+   */
+  DownloadPlan(RemoteKeys keys, FailureLog failures, String source, Path target) {
+    this.keys = keys;
+    this.failures = failures;
+    this.source = source;
+    this.target = target;
+    this.folder = new TargetFolder(target);
+  }
+
+  /**
+   * The downloads. Call this once.
+   *
+   * @param to the target as the user wrote it, because a final slash means a folder
+   * @param isExcluded tests a whole key
+   */
+  Sequence<Download> downloads(RemoteKeys.Walker values, String to, Predicate<String> isExcluded)
+      throws IOException {
+    values.walk(
+        source,
+        entry -> {
+          isFile = listed++ == 0 && entry.key().equals(source) && !Download.isFolder(entry);
+          if (!isExcluded.test(entry.key())) {
+            found.add(new Found(TargetFolder.folded(name(entry)), entry.spooled()));
+          }
+        });
+    if (listed == 0) {
+      throw CommandFailure.nothingUnder(source);
+    }
+    Leftovers leftovers = new Leftovers();
+    if (isFile
+        && !to.endsWith("/")
+        && !to.endsWith(target.getFileSystem().getSeparator())
+        && !Files.isDirectory(target)) {
+      return found.map(
+          it ->
+              new Download(
+                  keys, it.value().entry(), Optional.empty(), target, Optional.empty(), leftovers));
+    }
+    planFiles();
+    Optional<Path> root = isFile ? Optional.empty() : Optional.of(target);
+    return planned
+        .map(RemoteKeys.Spooled::entry)
+        .map(
+            it ->
+                new Download(
+                    keys, it, root, file(it).orElseThrow(), Optional.of(folder), leftovers));
+  }
+
+  /** Leaves out the keys that cannot have a file of their own. */
+  private void planFiles() throws IOException {
+    AtomicReference<String> folded = new AtomicReference<>();
+    Map<Path, String> keyOfFile = new HashMap<>();
+    found.forEach(
+        next -> {
+          if (!next.folded().equals(folded.getAndSet(next.folded()))) {
+            keyOfFile.clear();
+          }
+          String key = next.value().key();
+          Path file = file(next.value().entry()).orElse(null);
+          if (file == null) {
+            failures.add("kv:" + key, "cannot be a file below " + target);
+          } else if (keyOfFile.putIfAbsent(file, key) != null) {
+            failures.add(
+                "kv:" + key,
+                "will not overwrite " + file + ", which is copied from kv:" + keyOfFile.get(file));
+          } else {
+            planned.add(next.value());
+          }
+        });
+  }
+
+  /** The name of a key's file or folder below the target. */
+  private String name(RemoteKeys.Entry entry) {
+    String key = entry.key();
+    String name =
+        key.substring(
+            key.equals(source) ? source.lastIndexOf('/') + 1 : RemoteKeys.folder(source).length());
+    return Download.isFolder(entry) && !name.isEmpty()
+        ? name.substring(0, name.length() - 1)
+        : name;
+  }
+
+  /** The file of a key; empty if the key cannot be a path. */
+  private Optional<Path> file(RemoteKeys.Entry entry) {
+    return Download.isFolder(entry) && entry.key().equals(RemoteKeys.folder(source))
+        ? Optional.of(target)
+        : folder.place(name(entry));
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (planned) {
+      found.close();
+    }
+  }
+}

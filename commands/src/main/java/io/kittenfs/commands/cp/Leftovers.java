@@ -1,0 +1,26 @@
+package io.kittenfs.commands.cp;
+
+import com.google.common.cache.CacheBuilder;
+import io.kittenfs.commands.PartFile;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Set;
+
+/** Removes what killed downloads have left, once in each folder. Thread-safe. */
+final class Leftovers {
+  /**
+   * The folders that were cleared last. Downloads go from folder to folder, so older ones can be
+   * forgotten.
+   */
+  private final Set<Path> cleared =
+      Collections.newSetFromMap(
+          CacheBuilder.newBuilder().maximumSize(1_000).<Path, Boolean>build().asMap());
+
+  /** Clears the folder of a file. Call it before each write. */
+  synchronized void removeBeside(Path file) {
+    Path folder = file.toAbsolutePath().getParent();
+    if (folder != null && cleared.add(folder)) {
+      PartFile.removeAbandoned(folder);
+    }
+  }
+}

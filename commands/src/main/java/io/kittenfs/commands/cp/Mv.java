@@ -1,0 +1,47 @@
+package io.kittenfs.commands.cp;
+
+import io.kittenfs.commands.ClientCommand;
+import io.kittenfs.commands.CommandContext;
+import io.kittenfs.commands.FailureLog;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.selection.PatternCheck;
+import java.io.IOException;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Moves keys and folders within the cluster. */
+@Command(
+    name = "mv",
+    description = {
+      "Moves an object or folder within the store: kittenfs mv kv:dump.part kv:dump",
+      "Copies each object with its times, and then deletes it, unless it has changed meanwhile.",
+      "An object gets the time of the move if it replaces a newer one, or with the right safe_write."
+    })
+public final class Mv extends ClientCommand {
+  @Parameters(
+      arity = "2..*",
+      paramLabel = "kv:FROM... kv:TO",
+      hideParamSyntax = true,
+      description =
+          "A folder's objects go below TO. An object keeps its name if TO ends in a slash.")
+  private List<String> places;
+
+  @Mixin private CopyFlags flags;
+
+  public Mv(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  protected int run(RemoteKeys keys) throws IOException {
+    if (!places.stream().allMatch(ClientCommand::isRemote)) {
+      throw wrong("All arguments begin with kv:. For local files, use kittenfs cp.");
+    }
+    new PatternCheck(this, keys, flags.selection())
+        .requireBelow(places.subList(0, places.size() - 1));
+    return new RemoteCopies(this, keys, flags, true)
+        .run(places, keys::walk, new FailureLog(messages()));
+  }
+}

@@ -1,0 +1,122 @@
+package io.kittenfs.commands.cp;
+
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.kittenfs.client.Body;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.model.GivenTimes;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Stores a stream of any length without a temporary file. Nodes give up on a body that is silent
+ * for 30 seconds, so one block is held back, and sent a byte at a time while the producer pauses.
+ */
+final class PipeUpload implements Body {
+  private static final int BLOCK_BYTES = 256 << 10;
+  private static final Duration MAX_SILENCE = Duration.ofSeconds(5);
+
+  /**
+   * The wait for a signal after the input ends. Ctrl-C also ends the producer, and the end of its
+   * output may be noticed first.
+   */
+  private static final Duration SIGNAL_DELAY = Duration.ofMillis(500);
+
+  private final InputStream input;
+  private final Duration maxSilence;
+  private final CountDownLatch interrupted;
+  private final byte[] first;
+  private volatile boolean isSpent;
+
+  /** Waits for the first block, so that no request is open before the producer has written it. */
+  PipeUpload(InputStream input, Duration maxSilence, CountDownLatch interrupted) {
+    this.input = input;
+    this.maxSilence = maxSilence;
+    this.interrupted = interrupted;
+    this.first = nextBlock();
+  }
+
+  /** Stores all of a stream, or nothing. */
+  static void store(RemoteKeys keys, InputStream input, String key) throws IOException {
+    CountDownLatch interrupted = new CountDownLatch(1);
+    Runtime.getRuntime().addShutdownHook(new Thread(interrupted::countDown));
+
+    keys.put(key, new PipeUpload(input, MAX_SILENCE, interrupted), Map.of(), GivenTimes.NONE);
+  }
+
+  /** Reads a block. Only the last block is short. */
+  private byte[] nextBlock() {
+    try {
+      byte[] block = new byte[BLOCK_BYTES];
+      int length = input.readNBytes(block, 0, BLOCK_BYTES);
+      if (length == BLOCK_BYTES) {
+        return block;
+      }
+      if (Uninterruptibles.awaitUninterruptibly(interrupted, SIGNAL_DELAY)) {
+        throw new InterruptedIOException("interrupted");
+      }
+      return Arrays.copyOf(block, length);
+    } catch (IOException e) {
+      throw new UncheckedIOException(
+          new CommandFailure("Standard input: " + e.getMessage() + ". Nothing was stored."));
+    }
+  }
+
+  @Override
+  public long length() {
+    return first.length < BLOCK_BYTES ? first.length : -1;
+  }
+
+  @Override
+  public boolean canSend() {
+    return !isSpent;
+  }
+
+  @Override
+  public void writeTo(OutputStream sink) throws IOException {
+    ExecutorService reader =
+        Executors.newSingleThreadExecutor(new ThreadFactoryBuilder().setDaemon(true).build());
+    try {
+      byte[] held = first;
+      while (held.length == BLOCK_BYTES) {
+        isSpent = true;
+        held = send(ByteBuffer.wrap(held), reader.submit(this::nextBlock), sink);
+      }
+      sink.write(held);
+    } finally {
+      reader.shutdownNow();
+    }
+  }
+
+  /** Sends a block once the next one has arrived, and returns the next one. */
+  private byte[] send(ByteBuffer held, Future<byte[]> next, OutputStream sink) throws IOException {
+    while (true) {
+      try {
+        byte[] block = Uninterruptibles.getUninterruptibly(next, maxSilence);
+        sink.write(held.array(), held.position(), held.remaining());
+        return block;
+      } catch (TimeoutException e) {
+        if (held.hasRemaining()) {
+          sink.write(held.get());
+          sink.flush();
+        }
+      } catch (ExecutionException e) {
+        throw new UncheckedIOException(CommandFailure.of(e.getCause()));
+      }
+    }
+  }
+}

@@ -1,0 +1,184 @@
+package io.kittenfs.commands.cp;
+
+import com.google.common.collect.Comparators;
+import com.google.common.collect.Iterables;
+import io.kittenfs.commands.ClientCommand;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.FailureLog;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.Sequence;
+import io.kittenfs.commands.SortedSpool;
+import io.kittenfs.commands.selection.KeyLookup;
+import io.kittenfs.model.InternalKeys;
+import io.kittenfs.model.Key;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAdder;
+
+/** Plans and runs a {@code cp} or {@code mv} within the cluster. */
+record RemoteCopies(ClientCommand command, RemoteKeys keys, CopyFlags flags, boolean isMove) {
+  /** The shortest time of a lifecycle rule. */
+  private static final Duration RULE_MINIMUM = Duration.ofDays(1);
+
+  /** Copies or moves keys and folders to the last of these places, and returns the exit code. */
+  int run(List<String> places, RemoteKeys.Walker values, FailureLog failures) throws IOException {
+    List<String> sources =
+        places.subList(0, places.size() - 1).stream().map(command::keyOrFolder).toList();
+    TargetKeys target = TargetKeys.of(command, keys, Iterables.getLast(places), flags.isSure());
+    if (sources.size() > 1 && !target.isFolder()) {
+      throw command.wrong("For several objects, end TO with a slash: kv:" + target.to() + "/");
+    }
+    if (isMove && target.to().isEmpty() && !flags.isSure()) {
+      throw command.wrong(
+          "kv: is the top of the store; is a variable empty? If you mean it, add --yes.");
+    }
+    try (SortedSpool<Planned> plan =
+        new SortedSpool<>(Planned.class, Comparator.comparing(Planned::target, KeyLookup.ORDER))) {
+      Set<String> folders = plan(values, sources, target, plan, failures);
+      Sequence<RemoteCopy> copies =
+          plan.map(it -> new RemoteCopy(keys, it.source().entry(), it.target(), isMove));
+      requireDistinct(copies);
+      copies.forEach(copy -> requireOutside(copy, folders));
+      if (folders.isEmpty()) {
+        target.requireNoFolderOfThatName();
+      }
+      return flags.selection().isDryRun()
+          ? Transfers.dryRun(command, isMove ? "move" : "copy", copies, failures)
+          : run(target.confirmed(copies, RemoteCopy::target, failures), failures);
+    }
+  }
+
+  private int run(Sequence<RemoteCopy> copies, FailureLog failures) throws IOException {
+    int exitCode =
+        new Transfers(command.messages(), failures, isMove ? "moved" : "copied").run(copies);
+    if (isMove) {
+      warnOfOldValues(copies);
+    }
+    return exitCode;
+  }
+
+  private record Planned(RemoteKeys.Spooled source, String target) {}
+
+  /** Fills the plan, and returns the sources that are folders. */
+  private Set<String> plan(
+      RemoteKeys.Walker values,
+      List<String> sources,
+      TargetKeys target,
+      SortedSpool<Planned> plan,
+      FailureLog failures)
+      throws IOException {
+    Set<String> folders = new HashSet<>();
+    for (String from : sources) {
+      LongAdder found = new LongAdder();
+      values.walk(
+          from,
+          entry -> {
+            found.increment();
+            if (entry.key().startsWith(RemoteKeys.folder(from))) {
+              folders.add(RemoteKeys.folder(from));
+            }
+            if (!isLeftOut(entry.key(), from)) {
+              String to = target(entry.key(), from, target.to(), sources.size() > 1);
+              plan.add(new Planned(entry.spooled(), to));
+            }
+          });
+      if (found.sum() == 0) {
+        if (sources.size() == 1) {
+          throw CommandFailure.nothingUnder(from);
+        }
+        // An interrupted run may have moved this source, so go on with the others.
+        failures.add("kv:" + from, CommandFailure.nothingUnder(from));
+      }
+    }
+    return folders;
+  }
+
+  /**
+   * Whether a key is skipped. A copy also skips the state of a mirror, because the copy of a mirror
+   * is no mirror.
+   */
+  private boolean isLeftOut(String key, String from) {
+    return flags.selection().excludes(key, from)
+        || (!isMove && !key.equals(from) && InternalKeys.isMirrorState(Key.of(key)));
+  }
+
+  /** The key to which a key is copied. As for uploads, a single folder does not keep its name. */
+  private static String target(String key, String from, String to, boolean isOneOfSeveral) {
+    boolean isFile = !key.startsWith(RemoteKeys.folder(from));
+    if (isFile && !to.equals(RemoteKeys.folder(to))) {
+      return to;
+    }
+    int start =
+        isFile || isOneOfSeveral
+            ? from.lastIndexOf('/', from.length() - 2) + 1
+            : RemoteKeys.folder(from).length();
+    return RemoteKeys.folder(to) + key.substring(start);
+  }
+
+  /** The use of a key as a source, or as a target. */
+  private record Use(String key, boolean isTarget) {}
+
+  private static void requireDistinct(Sequence<RemoteCopy> copies) throws IOException {
+    try (SortedSpool<Use> uses = new SortedSpool<>(Use.class, Comparator.comparing(Use::key))) {
+      // The sources first, so that a target follows all other uses of its key.
+      copies.forEach(copy -> uses.add(new Use(copy.source().key(), false)));
+      copies.forEach(copy -> uses.add(new Use(copy.target(), true)));
+      AtomicReference<String> last = new AtomicReference<>();
+      uses.forEach(
+          use -> {
+            if (use.key().equals(last.getAndSet(use.key())) && use.isTarget()) {
+              throw new CommandFailure(
+                  "kv:"
+                      + use.key()
+                      + " would be overwritten, and is itself a source, or the target of two. Nothing was changed.");
+            }
+          });
+    }
+  }
+
+  /**
+   * Refuses a target inside a source folder, because a second run would copy the results of the
+   * first.
+   */
+  private void requireOutside(RemoteCopy copy, Set<String> folders) {
+    for (String folder : folders) {
+      if (copy.target().startsWith(folder) && !isLeftOut(copy.target(), folder)) {
+        throw command.wrong(
+            ClientCommand.printable(
+                "kv:%s cannot go into itself, as kv:%s would. Choose another target, or leave it out with --exclude."
+                    .formatted(folder, copy.target())));
+      }
+    }
+  }
+
+  /**
+   * Warns that a lifecycle rule may delete old values at their new place. Only an admin can read
+   * the rules, so it warns wherever one might apply.
+   */
+  private void warnOfOldValues(Sequence<RemoteCopy> moves) throws IOException {
+    Instant limit = command.context().clock().instant().minus(RULE_MINIMUM);
+    AtomicReference<Instant> oldest = new AtomicReference<>(limit);
+    moves
+        .filter(move -> !parent(move.source().key()).equals(parent(move.target())))
+        .map(move -> move.source().times().modified().orElse(limit))
+        .forEach(modified -> oldest.set(Comparators.min(oldest.get(), modified)));
+    if (oldest.get().isBefore(limit)) {
+      command
+          .messages()
+          .println(
+              "Moved objects keep their times, the oldest "
+                  + oldest.get()
+                  + ". A lifecycle rule of the target counts from then, and may delete them at once.");
+    }
+  }
+
+  private static String parent(String key) {
+    return key.substring(0, key.lastIndexOf('/') + 1);
+  }
+}

@@ -1,0 +1,139 @@
+package io.kittenfs.commands.cp;
+
+import io.kittenfs.client.Value;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.StoredFields;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.keys.ValueHeaders;
+import io.kittenfs.model.GivenTimes;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.Optional;
+
+/** The copy or move of one value within the cluster. The bytes do not pass through this program. */
+record RemoteCopy(RemoteKeys keys, RemoteKeys.Entry source, String target, boolean isMove)
+    implements Transfers.Transfer {
+  @Override
+  public String name() {
+    return "kv:" + source.key();
+  }
+
+  @Override
+  public long size() {
+    return source.size();
+  }
+
+  @Override
+  public boolean isNeeded() throws IOException {
+    return isMove || (hasTarget() && !isThere(present()));
+  }
+
+  @Override
+  public boolean run() throws IOException {
+    boolean isCopied = hasTarget() && copyUnlessThere();
+    if (isMove) {
+      try {
+        keys.delete(source);
+      } catch (CommandFailure e) {
+        throw e.after("copied to kv:" + target + ", but deleting it failed.");
+      }
+    }
+    return isCopied || isMove;
+  }
+
+  /** False for the marker of a folder that is copied to the top level, which needs none. */
+  private boolean hasTarget() {
+    return !target.isEmpty() || !Download.isFolder(source);
+  }
+
+  /**
+   * Copies unless the target has the value. Storing the same value again would push the earlier one
+   * out of undo.
+   */
+  private boolean copyUnlessThere() throws IOException {
+    Optional<Present> present = present();
+    if (isThere(present)) {
+      return false;
+    }
+    GivenTimes times = isMove ? source.times() : GivenTimes.NONE;
+    // The undo of a folder restores only older values, so the time of a key must not go back.
+    boolean wouldGoBack =
+        times.modified().isPresent() && present.isPresent() && !isOlder(present.get());
+    copy(wouldGoBack ? times.withoutModified() : times);
+    return true;
+  }
+
+  /** The target as a HEAD shows it. Its times have whole seconds. */
+  private record Present(
+      String digest, Map<String, String> fields, Instant modified, Optional<Instant> expires) {}
+
+  /** What the target has now; nothing for a token that may only write there. */
+  private Optional<Present> present() throws IOException {
+    try (Value head = keys.send("HEAD", target)) {
+      return Optional.of(
+          new Present(
+              head.header(ValueHeaders.DIGEST).orElse(""),
+              StoredFields.of(head),
+              head.modifiedAt(),
+              head.expiresAt()));
+    } catch (CommandFailure e) {
+      if (e.is(ErrorCode.NOT_FOUND) || e.is(ErrorCode.FORBIDDEN)) {
+        return Optional.empty();
+      }
+      // A failed HEAD has no body with a reason, so let a listing throw the failure.
+      Optional<RemoteKeys.Entry> unused = keys.find(target);
+      throw e;
+    }
+  }
+
+  private boolean isOlder(Present present) throws IOException {
+    Instant limit = source.times().modified().orElseThrow();
+    if (!present.modified().equals(inSeconds(limit))) {
+      return present.modified().isBefore(limit);
+    }
+    // Only a list has the milliseconds.
+    return keys.find(target).flatMap(it -> it.times().modified()).map(limit::isAfter).orElse(true);
+  }
+
+  private static Instant inSeconds(Instant time) {
+    return time.truncatedTo(ChronoUnit.SECONDS);
+  }
+
+  private boolean isThere(Optional<Present> present) throws IOException {
+    Optional<Instant> expires = isMove ? source.times().expires() : Optional.empty();
+    return present.isPresent()
+        && source.hasDigest(present.get().digest())
+        && present.get().expires().equals(expires.map(RemoteCopy::inSeconds))
+        && present.get().fields().equals(fieldsOfSource())
+        && (!isMove || isListed());
+  }
+
+  /** Confirms the copy by a list before its source is deleted; a proxy may cache a HEAD. */
+  private boolean isListed() throws IOException {
+    return keys.find(target)
+        .filter(it -> it.digest().equals(source.digest()))
+        .filter(it -> it.times().expires().equals(source.times().expires()))
+        .isPresent();
+  }
+
+  private Map<String, String> fieldsOfSource() throws IOException {
+    try (Value head = keys.send(source.call("HEAD"))) {
+      return StoredFields.of(head);
+    }
+  }
+
+  private void copy(GivenTimes times) throws IOException {
+    try {
+      keys.copy(source, target, times);
+    } catch (CommandFailure e) {
+      if (!e.is(ErrorCode.FORBIDDEN) || times.modified().isEmpty()) {
+        throw e;
+      }
+      // The right safe_write cannot date a value back.
+      keys.copy(source, target, times.withoutModified());
+    }
+  }
+}

@@ -1,0 +1,133 @@
+package io.kittenfs.commands.cp;
+
+import com.google.common.base.Strings;
+import io.kittenfs.commands.ClientCommand;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.FailureLog;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.Sequence;
+import io.kittenfs.commands.selection.KeyVersions;
+import io.kittenfs.error.ErrorCode;
+import java.io.IOException;
+import java.util.BitSet;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+
+/**
+ * The place in the cluster to which {@code cp} or {@code mv} writes. The checks that need a listing
+ * are skipped for a token that may not list.
+ *
+ * @param to the key or folder that the user has named
+ * @param isSure whether {@code --yes} was given
+ */
+record TargetKeys(ClientCommand command, RemoteKeys keys, String to, boolean isSure) {
+  /** Reads an argument; {@code kv:} alone is the top level. */
+  static TargetKeys of(ClientCommand command, RemoteKeys keys, String place, boolean isSure)
+      throws IOException {
+    String to = ClientCommand.key(place).isEmpty() ? "" : command.keyOrFolder(place);
+    if (to.startsWith("//") && !isSure) {
+      throw command.wrong("Write kv:KEY without //. For keys that do begin so, add --yes.");
+    }
+    if (!isSure) {
+      command.requireNoEmptyName(keys, to);
+    }
+    return new TargetKeys(command, keys, to, isSure);
+  }
+
+  /** Whether a single value keeps its name, and goes below this place. */
+  boolean isFolder() {
+    return to.equals(RemoteKeys.folder(to));
+  }
+
+  /** For a single value: refuses a folder whose slash was forgotten. */
+  void requireNoFolderOfThatName() throws IOException {
+    try {
+      if (!isFolder() && !isSure && !keys.isEmpty(to + "/") && keys.find(to).isEmpty()) {
+        throw command.wrong(
+            "kv:%1$s is a folder. Write kv:%1$s/ to put the object into it, or add --yes for a key beside it."
+                .formatted(ClientCommand.printable(to)));
+      }
+    } catch (CommandFailure e) {
+      if (!e.is(ErrorCode.FORBIDDEN)) {
+        throw e;
+      }
+    }
+  }
+
+  /**
+   * Asks before values are overwritten that undo could not bring back. Returns the transfers that
+   * may run; the others have failed.
+   *
+   * @param transfers in the order of the keys that they write
+   * @param target the key that a transfer writes
+   */
+  <T extends Transfers.Transfer> Sequence<T> confirmed(
+      Sequence<T> transfers, Function<T, String> target, FailureLog failures) throws IOException {
+    if (isSure) {
+      return transfers;
+    }
+    Losses losses = losses(transfers, target);
+    if (losses.positions.isEmpty()
+        || command.isConfirmed(
+            "Overwrite %,d objects that undo cannot bring back, such as kv:%s?"
+                .formatted(
+                    losses.positions.cardinality(), ClientCommand.printable(losses.first)))) {
+      return transfers;
+    }
+    at(transfers, losses.positions::get)
+        .forEach(
+            transfer ->
+                failures.add(
+                    "kv:" + target.apply(transfer),
+                    "not overwritten, because undo could not bring it back. Add --yes."));
+    return at(transfers, position -> !losses.positions.get(position));
+  }
+
+  /**
+   * The transfers that would overwrite values that undo cannot bring back: a bit for each, and the
+   * key of the first.
+   */
+  private static final class Losses {
+    private final BitSet positions = new BitSet();
+    private String first = "";
+  }
+
+  private <T extends Transfers.Transfer> Losses losses(
+      Sequence<T> transfers, Function<T, String> target) throws IOException {
+    Losses losses = new Losses();
+    AtomicReference<String> prefix = new AtomicReference<>();
+    // A key that the user has named itself is overwritten without a question.
+    Predicate<String> isBelow = key -> !key.equals(to);
+    transfers
+        .map(target)
+        .filter(isBelow)
+        .forEach(
+            key ->
+                prefix.set(prefix.get() == null ? key : Strings.commonPrefix(prefix.get(), key)));
+    if (prefix.get() == null) {
+      return losses;
+    }
+    KeyVersions.KeyPredicate isUnprotected = new KeyVersions(keys).isUnprotected(prefix.get());
+    AtomicInteger next = new AtomicInteger();
+    transfers.forEach(
+        transfer -> {
+          int position = next.getAndIncrement();
+          String key = target.apply(transfer);
+          if (isBelow.test(key) && isUnprotected.holdsFor(key) && transfer.isNeeded()) {
+            losses.first = losses.positions.isEmpty() ? key : losses.first;
+            losses.positions.set(position);
+          }
+        });
+    return losses;
+  }
+
+  private static <T> Sequence<T> at(Sequence<T> all, IntPredicate positions) {
+    return visitor -> {
+      AtomicInteger next = new AtomicInteger();
+      all.filter(any -> positions.test(next.getAndIncrement())).forEach(visitor);
+    };
+  }
+}

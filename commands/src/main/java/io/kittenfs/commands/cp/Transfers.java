@@ -1,0 +1,117 @@
+package io.kittenfs.commands.cp;
+
+import io.kittenfs.commands.BoundedPool;
+import io.kittenfs.commands.ClientCommand;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.FailureLog;
+import io.kittenfs.commands.Sequence;
+import io.kittenfs.commands.selection.Selection;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
+import me.tongfei.progressbar.DelegatingProgressBarConsumer;
+import me.tongfei.progressbar.ProgressBar;
+import me.tongfei.progressbar.ProgressBarBuilder;
+import picocli.CommandLine.Help.Ansi;
+
+/** Copies files in parallel and shows the progress. For a single use. */
+final class Transfers {
+  private static final int PARALLELISM = 8;
+
+  private final PrintWriter messages;
+  private final AtomicInteger copied = new AtomicInteger();
+  private final AtomicInteger there = new AtomicInteger();
+  private final AtomicInteger skipped = new AtomicInteger();
+
+  private final FailureLog failures;
+  private final String verb;
+
+  Transfers(PrintWriter messages, FailureLog failures, String verb) {
+    this.verb = verb;
+    this.failures = failures;
+    this.messages = messages;
+  }
+
+  /** The copy of one file. */
+  interface Transfer {
+    /** The name in error messages. */
+    String name();
+
+    /** The size in bytes. */
+    long size();
+
+    /** Whether {@link #run} would do something. Changes nothing. */
+    default boolean isNeeded() throws IOException {
+      return true;
+    }
+
+    /** Copies the file unless the target already has it. Returns whether it was copied. */
+    boolean run() throws IOException;
+  }
+
+  /** Runs all transfers, unless a failure concerns them all, and returns the exit code. */
+  int run(Sequence<? extends Transfer> transfers) throws IOException {
+    LongAdder bytes = new LongAdder();
+    transfers.forEach(transfer -> bytes.add(transfer.size()));
+    try (ProgressBar progress = progress(bytes.sum());
+        BoundedPool threads = new BoundedPool(PARALLELISM, 2 * PARALLELISM)) {
+      transfers.forEach(transfer -> threads.taking(1).execute(() -> run(transfer, progress)));
+    }
+    messages.printf(
+        "%,d %s, %,d there already, %,d failed%n",
+        copied.get(), verb, there.get(), failures.count());
+    if (skipped.get() > 0) {
+      messages.printf("Stopped: %,d more were not tried.%n", skipped.get());
+    }
+    return copied.get() > 0
+        ? CommandFailure.afterChanges(failures.exitCode())
+        : failures.exitCode();
+  }
+
+  /** Prints what {@link #run} would do, and returns the exit code. */
+  static int dryRun(
+      ClientCommand command,
+      String verb,
+      Sequence<? extends Transfer> transfers,
+      FailureLog failures)
+      throws IOException {
+    transfers.forEach(
+        transfer -> {
+          try {
+            if (transfer.isNeeded()) {
+              Selection.would(command, verb, transfer.name());
+            }
+          } catch (IOException e) {
+            failures.add(transfer.name(), e);
+          }
+        });
+    return failures.exitCode();
+  }
+
+  /**
+   * The progress bar, which is visible only on a terminal. Elsewhere, a fixed width avoids the
+   * search for a terminal.
+   */
+  private static ProgressBar progress(long bytes) {
+    ProgressBarBuilder progress =
+        new ProgressBarBuilder()
+            .setTaskName("copy")
+            .setInitialMax(bytes)
+            .setUnit(" MB", 1_000_000)
+            .showSpeed();
+    return Ansi.AUTO.enabled()
+        ? progress.build()
+        : progress.setConsumer(new DelegatingProgressBarConsumer(line -> {}, 80)).build();
+  }
+
+  private void run(Transfer transfer, ProgressBar progress) {
+    try {
+      (failures.isStopped() ? skipped : transfer.run() ? copied : there).incrementAndGet();
+    } catch (IOException | RuntimeException | Error e) {
+      failures.addFromTask(transfer.name(), e);
+    } finally {
+      progress.stepBy(transfer.size());
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package io.kittenfs.commands.cp;
+
+import com.google.common.hash.HashCode;
+import com.google.common.hash.Hashing;
+import com.google.common.io.MoreFiles;
+import io.kittenfs.client.Body;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.Spool;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.model.GivenTimes;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The upload of one file.
+ *
+ * @param there what the cluster had under the key before; null for nothing
+ */
+record Upload(RemoteKeys keys, Path file, String key, long size, RemoteKeys.Entry there)
+    implements Transfers.Transfer {
+
+  @Override
+  public String name() {
+    return file.toString();
+  }
+
+  /** A pipe always counts as needed, because it can be read only once. */
+  @Override
+  public boolean isNeeded() throws IOException {
+    return there == null
+        || !Files.isRegularFile(file)
+        || !isThere(MoreFiles.asByteSource(file).hash(Hashing.sha256()));
+  }
+
+  private boolean isThere(HashCode digest) {
+    return there != null
+        && there.times().expires().isEmpty()
+        && there.digest().equals(digest.toString());
+  }
+
+  @Override
+  public boolean run() throws IOException {
+    Path source = Spool.rereadable(file);
+    List<Object> before = stamp(source);
+    Body body = Body.of(source);
+    if (isThere(HashCode.fromBytes(body.sha256().orElseThrow()))) {
+      return false;
+    }
+    try {
+      keys.put(key, body, Map.of(), GivenTimes.NONE);
+    } catch (UncheckedIOException e) {
+      throw e.getCause() instanceof EOFException || e.getCause() instanceof FileSystemException
+          ? changed()
+          : e.getCause();
+    } catch (CommandFailure e) {
+      throw e.is(ErrorCode.INVALID_REQUEST) && !stamp(source).equals(before) ? changed() : e;
+    }
+    if (!stamp(source).equals(before)) {
+      throw changed();
+    }
+    return true;
+  }
+
+  /** The size and the time of a file, which change with its content. */
+  private static List<Object> stamp(Path source) throws IOException {
+    BasicFileAttributes now = Files.readAttributes(source, BasicFileAttributes.class);
+    return List.of(now.size(), now.lastModifiedTime());
+  }
+
+  private static CommandFailure changed() {
+    return new CommandFailure("changed while it was read; copy it again");
+  }
+}

@@ -1,0 +1,188 @@
+package io.kittenfs.commands.cp;
+
+import com.google.common.base.Strings;
+import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.LoadingCache;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.FailureLog;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.Sequence;
+import io.kittenfs.commands.SortedSpool;
+import io.kittenfs.commands.selection.KeyLookup;
+import io.kittenfs.commands.selection.KeyVersions;
+import io.kittenfs.commands.selection.Selection;
+import io.kittenfs.model.InternalKeys;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** Finds the files that {@code cp} uploads, and their keys. Not thread-safe. */
+final class UploadPlan implements Closeable {
+
+  private final RemoteKeys keys;
+  private final Selection selection;
+  private final FailureLog failures;
+  private final List<Source> sources = new ArrayList<>();
+  private final SortedSpool<File> found = byKey();
+  private final SortedSpool<File> planned = byKey();
+
+  /**
+   * The common prefix of the keys of all files that the user has named; null while there are none.
+   */
+  private String prefixOfFiles;
+
+  /**
+   * A file or folder that the user has named.
+   *
+   * @param top the prefix for the files of a folder; empty for a file
+   */
+  private record Source(Path path, Optional<String> top) {}
+
+  /**
+   * @param source its position among the sources
+   * @param there what the cluster has under the key; null for nothing
+   */
+  private record File(String key, int source, long size, RemoteKeys.Spooled there) {}
+
+  UploadPlan(RemoteKeys keys, Selection selection, FailureLog failures) {
+    this.selection = selection;
+    this.keys = keys;
+    this.failures = failures;
+  }
+
+  private static SortedSpool<File> byKey() {
+    return new SortedSpool<>(File.class, Comparator.comparing(File::key, KeyLookup.ORDER));
+  }
+
+  /** Adds a file or folder that the user has named. It may also be a link, a pipe or a device. */
+  void add(Path source, String target) throws IOException {
+    if (!Files.exists(source)) {
+      throw new CommandFailure(source + " does not exist.", CommandFailure.NOT_FOUND);
+    }
+    if (Files.isDirectory(source)) {
+      sources.add(new Source(source, Optional.of(RemoteKeys.folder(target))));
+      addFolder(source, RemoteKeys.folder(target), "");
+    } else if (!selection.excludes(source.getFileName().toString())) {
+      String key =
+          target.equals(RemoteKeys.folder(target)) ? target + source.getFileName() : target;
+      prefixOfFiles = prefixOfFiles == null ? key : Strings.commonPrefix(prefixOfFiles, key);
+      sources.add(new Source(source, Optional.empty()));
+      addFile(source, key);
+    }
+  }
+
+  /**
+   * Adds the files of a folder, but not those in which commands keep their own state.
+   *
+   * @param top the prefix for the folder that the user has named
+   * @param below the path from there to this folder, with a final slash unless it is empty
+   */
+  private void addFolder(Path folder, String top, String below) {
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
+      for (Path file : files) {
+        addEntry(file, top, below + file.getFileName());
+      }
+    } catch (IOException e) {
+      failures.add(folder.toString(), e);
+    } catch (DirectoryIteratorException e) {
+      failures.add(folder.toString(), e.getCause());
+    }
+  }
+
+  private void addEntry(Path file, String top, String name) {
+    boolean isFolder = Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS);
+    if (selection.excludes(isFolder ? name + "/" : name)) {
+      return;
+    }
+    if (!file.getFileSystem().getPath(file.toString()).equals(file)) {
+      failures.add(file.toString(), "the name is not valid UTF-8; skipped. Rename it.");
+    } else if (isFolder) {
+      addFolder(file, top, name + "/");
+    } else if (!Files.isRegularFile(file)) {
+      failures.add(file.toString(), "neither a file nor a folder; skipped");
+    } else if (!TargetFile.isUnfinished(file) && !file.endsWith(InternalKeys.MIRROR_STATE)) {
+      addFile(file, top + name);
+    }
+  }
+
+  private void addFile(Path file, String key) {
+    try {
+      found.add(new File(key, sources.size() - 1, Files.size(file), null));
+    } catch (IOException e) {
+      failures.add(file.toString(), e);
+    }
+  }
+
+  /**
+   * The uploads in the order of their keys, after comparing them with the cluster. A token that may
+   * only write uploads without comparing. Call this once.
+   */
+  Sequence<Upload> uploads() throws IOException {
+    // The keys of a folder follow each other, so only the last lookups are of use.
+    LoadingCache<String, KeyLookup> lookups =
+        CacheBuilder.newBuilder()
+            .concurrencyLevel(1)
+            .maximumSize(2)
+            .build(CacheLoader.from(new KeyVersions(keys)::lookUpPresent));
+    AtomicReference<File> last = new AtomicReference<>();
+    found.forEach(
+        file -> {
+          if (last.get() != null && last.get().key().equals(file.key())) {
+            refuseSecond(last.get(), file);
+            return;
+          }
+          last.set(file);
+          String prefix = sources.get(file.source()).top().orElse(prefixOfFiles);
+          Optional<RemoteKeys.Spooled> there =
+              lookups
+                  .getUnchecked(prefix)
+                  .findIfAllowed(file.key())
+                  .map(it -> RemoteKeys.entry(it).spooled());
+          planned.add(new File(file.key(), file.source(), file.size(), there.orElse(null)));
+        });
+    return planned.map(
+        file ->
+            new Upload(
+                keys,
+                path(file),
+                file.key(),
+                file.size(),
+                file.there() == null ? null : file.there().entry()));
+  }
+
+  private void refuseSecond(File first, File second) {
+    try {
+      if (!Files.isSameFile(path(first), path(second))) {
+        throw new CommandFailure(
+            "will not overwrite kv:" + first.key() + ", which is copied from " + path(first));
+      }
+    } catch (IOException e) {
+      failures.add(path(second).toString(), e);
+    }
+  }
+
+  private Path path(File file) {
+    Source source = sources.get(file.source());
+    return source
+        .top()
+        .map(top -> source.path().resolve(file.key().substring(top.length())))
+        .orElse(source.path());
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (planned) {
+      found.close();
+    }
+  }
+}

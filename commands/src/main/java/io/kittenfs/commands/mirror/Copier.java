@@ -1,0 +1,263 @@
+package io.kittenfs.commands.mirror;
+
+import com.google.common.collect.Maps;
+import io.kittenfs.commands.ClientCommand;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.error.ErrorCode;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAdder;
+
+/** Copies and deletes names in parallel, and keeps track of those that fail. Used by one thread. */
+final class Copier implements AutoCloseable {
+  static final int BATCH = 500;
+
+  private static final int PARALLELISM = 8;
+
+  /**
+   * Beyond so many failed names, those that the copy lacks are only counted: a listing of the
+   * source finds them again.
+   */
+  private static final int MAX_MISSING = 100;
+
+  private static final int MAX_FAILED = 1_000;
+
+  private final Feed feed;
+  private final MirrorTarget target;
+  private final Scope scope;
+  private final PrintWriter messages;
+  private final ExecutorService threads = Executors.newFixedThreadPool(PARALLELISM);
+  private final Set<String> failed = ConcurrentHashMap.newKeySet();
+  private final AtomicLong moreFailed = new AtomicLong();
+  private final LongAdder copied = new LongAdder();
+  private final LongAdder deleted = new LongAdder();
+
+  /** The names that have failed since {@link #makeAllDue}, and since the last deletion. */
+  private final Set<String> justFailed = ConcurrentHashMap.newKeySet();
+
+  /**
+   * Whether all failures that {@link #moreFailed} counts are as recent as those in {@link
+   * #justFailed}.
+   */
+  private boolean isCountFresh;
+
+  private volatile boolean hasUnknownOutcome;
+
+  Copier(Feed feed, MirrorTarget target, Scope scope, MirrorState state, PrintWriter messages) {
+    this.feed = feed;
+    this.target = target;
+    this.scope = scope;
+    this.messages = messages;
+    state.failed().stream().filter(name -> !scope.skips(name)).forEach(failed::add);
+    moreFailed.set(state.moreFailed());
+  }
+
+  /**
+   * Applies changes to the copy. Deletions come first: a file may have become a folder.
+   *
+   * @param changes empty for a deleted key
+   */
+  void apply(Map<String, Optional<RemoteKeys.Entry>> changes) throws IOException {
+    delete(Maps.filterValues(changes, Optional::isEmpty).keySet());
+    copy(Maps.transformValues(Maps.filterValues(changes, Optional::isPresent), Optional::get));
+  }
+
+  void delete(Collection<String> names) throws IOException {
+    long before = deleted.sum();
+    Set<String> older = new HashSet<>(justFailed);
+    forEach(names, name -> deleted.add(scope.deletes() && target.delete(name) ? 1 : 0));
+    if (deleted.sum() > before) {
+      justFailed.removeAll(older);
+    }
+    isCountFresh &= names.isEmpty() || moreFailed.get() == 0;
+  }
+
+  private void copy(Map<String, RemoteKeys.Entry> entries) throws IOException {
+    forEach(entries.keySet(), name -> copy(entries.get(name), name));
+  }
+
+  private void copy(RemoteKeys.Entry entry, String name) throws IOException {
+    try {
+      copied.add(target.copy(entry, name) ? 1 : 0);
+    } catch (CommandFailure e) {
+      // The feed reports a key again that was deleted or has expired meanwhile.
+      if (!(e.is(ErrorCode.NOT_FOUND) || e.is(ErrorCode.GONE))
+          || feed.keys().find(entry.key()).equals(Optional.of(entry))) {
+        throw e;
+      }
+    }
+  }
+
+  /** Makes the next {@link #retry} include all that has failed until now. */
+  void makeAllDue() {
+    justFailed.clear();
+    isCountFresh = moreFailed.get() == 0;
+  }
+
+  /**
+   * Tries again what has failed, unless it has just been tried.
+   *
+   * @param trustsSource whether a key that the source lacks was deleted, and not lost
+   */
+  void retry(boolean trustsSource) throws IOException {
+    Map<String, Optional<RemoteKeys.Entry>> changes = new HashMap<>();
+    for (String name : failed()) {
+      if (!justFailed.contains(name)) {
+        Optional<RemoteKeys.Entry> entry = feed.keys().find(feed.prefix() + name);
+        if (entry.isPresent() || trustsSource) {
+          changes.put(name, entry);
+        } else {
+          failed.remove(name);
+        }
+      }
+    }
+    apply(changes);
+    if (!isCountFresh) {
+      copyMissing();
+    }
+    if (moreFailed.get() > 0) {
+      messages.printf(
+          "%,d more objects cannot be copied. Rename them, or leave them out with --exclude.%n",
+          moreFailed.get());
+    }
+  }
+
+  private void copyMissing() throws IOException {
+    // The old count stays until all keys were seen.
+    long before = moreFailed.get();
+    Map<String, RemoteKeys.Entry> batch = new HashMap<>();
+    feed.keys()
+        .list(
+            feed.prefix(),
+            entry -> {
+              String name = entry.key().substring(feed.prefix().length());
+              if (!scope.skips(name) && !failed.contains(name) && mayBeMissing(name)) {
+                batch.put(name, entry);
+              }
+              if (batch.size() == BATCH) {
+                copy(batch);
+                batch.clear();
+              }
+            });
+    copy(batch);
+    moreFailed.addAndGet(-before);
+  }
+
+  /**
+   * Whether the copy may lack a name. A folder of that name does not show that a key with a slash
+   * was copied.
+   */
+  private boolean mayBeMissing(String name) throws IOException {
+    return name.endsWith("/") || !target.contains(name);
+  }
+
+  /**
+   * Runs an action for all names in parallel. A name that fails is recorded, and stops no other. A
+   * failure that all names would have is thrown.
+   */
+  private void forEach(Collection<String> names, MirrorTarget.Names action) throws IOException {
+    AtomicReference<CommandFailure> common = new AtomicReference<>();
+    CompletableFuture.allOf(
+            names.stream()
+                .map(
+                    name ->
+                        CompletableFuture.runAsync(() -> attempt(name, action, common), threads))
+                .toArray(CompletableFuture<?>[]::new))
+        .join();
+    if (common.get() != null) {
+      throw common.get();
+    }
+  }
+
+  private void attempt(
+      String name, MirrorTarget.Names action, AtomicReference<CommandFailure> common) {
+    try {
+      if (common.get() == null) {
+        action.accept(name);
+        failed.remove(name);
+        justFailed.remove(name);
+      }
+    } catch (IOException | RuntimeException e) {
+      try {
+        note(name, CommandFailure.of(e));
+      } catch (IOException ofAll) {
+        common.set(CommandFailure.of(ofAll));
+      }
+    }
+  }
+
+  private synchronized void note(String name, CommandFailure failure) throws IOException {
+    if (failure.isTransient() || failure.concernsAllKeys()) {
+      throw failure;
+    }
+    hasUnknownOutcome |= failure.exitCode() == CommandFailure.UNKNOWN;
+    if (!failed.contains(name)) {
+      if (failed.size() >= MAX_MISSING && mayBeMissing(name)) {
+        moreFailed.incrementAndGet();
+        return;
+      }
+      if (failed.size() >= MAX_FAILED) {
+        throw failure;
+      }
+    }
+    failed.add(name);
+    justFailed.add(name);
+    messages.println(
+        ClientCommand.printable("kv:" + feed.prefix() + name + ": " + failure.getMessage()));
+  }
+
+  /** Lists the names that only the copy has. */
+  void listExtras(MirrorTarget.Names extras) throws IOException {
+    target.list(
+        name -> {
+          if (!scope.skips(name) && !feed.keys().exists(feed.prefix() + name)) {
+            extras.accept(name);
+          }
+        });
+  }
+
+  List<String> failed() {
+    return List.copyOf(failed);
+  }
+
+  long moreFailed() {
+    return moreFailed.get();
+  }
+
+  long failures() {
+    return failed.size() + moreFailed.get();
+  }
+
+  /** The exit code of a run that has left something undone. */
+  int failureCode() {
+    return hasUnknownOutcome ? CommandFailure.UNKNOWN : CommandFailure.FAILED;
+  }
+
+  boolean hasChangedAny() {
+    return copied.sum() + deleted.sum() > 0;
+  }
+
+  /** What was done since the start. */
+  String report() {
+    return "%,d copied, %,d deleted, %,d failed".formatted(copied.sum(), deleted.sum(), failures());
+  }
+
+  @Override
+  public void close() {
+    threads.shutdown();
+  }
+}

@@ -1,0 +1,87 @@
+package io.kittenfs.commands.mirror;
+
+import io.kittenfs.commands.ClientCommand;
+import io.kittenfs.commands.RemoteKeys;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Prints the changes that a copy would get. */
+final class DryTarget implements MirrorTarget {
+  private final MirrorTarget real;
+  private final PrintWriter out;
+
+  /**
+   * The names whose deletion was printed. Both the feed and the listing of the copy may have the
+   * same name.
+   */
+  private final Set<String> deleted = ConcurrentHashMap.newKeySet();
+
+  private Optional<byte[]> written = Optional.empty();
+
+  DryTarget(MirrorTarget real, PrintWriter out) {
+    this.real = real;
+    this.out = out;
+  }
+
+  @Override
+  public String describe(String name) {
+    return real.describe(name);
+  }
+
+  @Override
+  public void open() {}
+
+  @Override
+  public boolean contains(String name) throws IOException {
+    return real.contains(name);
+  }
+
+  @Override
+  public boolean isCurrent(RemoteKeys.Entry entry, String name) throws IOException {
+    return real.isCurrent(entry, name);
+  }
+
+  @Override
+  public boolean copy(RemoteKeys.Entry entry, String name) throws IOException {
+    if (!isCurrent(entry, name)) {
+      out.println("would copy kv:" + ClientCommand.printable(entry.key()));
+    }
+    return false;
+  }
+
+  @Override
+  public boolean delete(String name) throws IOException {
+    if (contains(name) && deleted.add(name)) {
+      out.println("would delete " + ClientCommand.printable(describe(name)));
+    }
+    return false;
+  }
+
+  @Override
+  public void list(Names names) throws IOException {
+    real.list(
+        name -> {
+          if (!deleted.contains(name)) {
+            names.accept(name);
+          }
+        });
+  }
+
+  @Override
+  public Optional<byte[]> readState() throws IOException {
+    return written.isPresent() ? written : real.readState();
+  }
+
+  @Override
+  public void writeState(byte[] state) {
+    written = Optional.of(state);
+  }
+
+  @Override
+  public void close() throws IOException {
+    real.close();
+  }
+}

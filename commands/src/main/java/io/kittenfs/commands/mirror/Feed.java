@@ -1,0 +1,58 @@
+package io.kittenfs.commands.mirror;
+
+import io.kittenfs.api.Change;
+import io.kittenfs.api.ChangePage;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.model.PartKey;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The changes below a prefix, page by page. */
+record Feed(RemoteKeys keys, String prefix) {
+  static final String START = "start";
+
+  private static final Pattern UPLOAD =
+      Pattern.compile(Pattern.quote(PartKey.PREFIX) + "((done/)?[0-9a-f]{32}|events)(/.*)?");
+
+  /**
+   * Whether a key belongs to an S3 upload, whose object appears in the feed when the upload is
+   * complete.
+   */
+  static boolean isOfUpload(String key) {
+    return UPLOAD.matcher(key).matches();
+  }
+
+  /** See {@code GET /kv:changes}. */
+  record Page(
+      List<Change> changes, String cursor, String cluster, boolean more, Optional<String> delayed) {
+    /** Whether this page includes all changes that were acknowledged before it was requested. */
+    boolean isComplete() {
+      return !more && delayed.isEmpty();
+    }
+  }
+
+  /** The page after a cursor. Optionally waits up to twenty seconds for a change. */
+  Page next(String since, boolean waits) throws IOException {
+    ChangePage page;
+    try {
+      page = keys.use(client -> client.changes(prefix, since, Duration.ofSeconds(waits ? 20 : 0)));
+    } catch (CommandFailure e) {
+      throw e.is(ErrorCode.NOT_FOUND)
+          ? new CommandFailure(
+              "The store of KITTEN_URL has no feed of changes. If it runs an earlier release, upgrade it; kittenfs cp works without the feed.")
+          : e;
+    }
+    return new Page(
+        page.changes(),
+        page.cursor(),
+        Objects.requireNonNullElse(page.cluster(), ""),
+        page.more(),
+        Optional.ofNullable(page.delayed()));
+  }
+}

@@ -1,0 +1,196 @@
+package io.kittenfs.commands.mirror;
+
+import io.kittenfs.commands.ClientCommand;
+import io.kittenfs.commands.CommandContext;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.selection.PatternCheck;
+import io.kittenfs.commands.selection.Selection;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Keeps a copy of a folder somewhere else. */
+@Command(
+    name = "mirror",
+    description = {
+      "Keeps a local folder, or one of a second store, equal to a folder of this one.",
+      "It continues where it stopped, and does not notice changes that others make to the copy."
+    })
+public final class Mirror extends ClientCommand {
+  private static final Duration REPORT_INTERVAL = Duration.ofMinutes(1);
+
+  @Parameters(
+      index = "0",
+      paramLabel = "kv:FROM",
+      description = "Such as kv:photos/; kv: for all objects.")
+  private String from;
+
+  @Parameters(
+      index = "1",
+      paramLabel = "TO",
+      description =
+          "A local folder, or kv:FOLDER in the store of KITTEN_TO_URL, KITTEN_TO_TOKEN and KITTEN_TO_TLS_CA.")
+  private String to;
+
+  @Option(
+      names = {"-f", "--follow"},
+      description = "Go on until Ctrl-C, also through outages, and print the lag each minute.")
+  private boolean follows;
+
+  @Option(names = "--delete", description = "Delete from the copy what the source does not have.")
+  private boolean deletes;
+
+  @Option(
+      names = "--reset",
+      description =
+          "Compare all objects, and take the source as right even if it is new or has lost data.")
+  private boolean resets;
+
+  @Option(
+      names = {"-y", "--yes"},
+      description = "Do not ask before the first run into a place that has other content.")
+  private boolean isSure;
+
+  @Mixin private final Selection selection = new Selection();
+
+  public Mirror(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  protected int run(RemoteKeys keys) throws IOException {
+    if (!isRemote(from) || to.isEmpty()) {
+      throw wrong(
+          "Name a folder of the store and a place for its copy, as in: kittenfs mirror kv:photos/ photos");
+    }
+    if (follows && selection.isDryRun()) {
+      throw wrong("--dry-run and --follow exclude each other.");
+    }
+    new PatternCheck(this, keys, selection).requireBelow(List.of(from), List.of(from, to));
+    Feed feed = new Feed(keys, RemoteKeys.folder(key(from)));
+    Scope scope = new Scope(feed.prefix(), selection, deletes);
+    try (MirrorTarget target =
+        selection.isDryRun() ? new DryTarget(target(feed), out()) : target(feed)) {
+      SavedState saved = new SavedState(target);
+      MirrorState state = state(saved, feed.prefix());
+      if (!saved.exists()) {
+        allowFirstRun(feed, scope, target);
+      }
+      target.open();
+      try (Copier copier = new Copier(feed, target, scope, state, messages())) {
+        MirrorSteps steps =
+            new MirrorSteps(feed, saved, state, copier, scope, messages(), context().clock());
+        return follows ? follow(steps) : catchUp(steps, copier);
+      }
+    }
+  }
+
+  private void allowFirstRun(Feed feed, Scope scope, MirrorTarget target) throws IOException {
+    if (feed.keys().isEmpty(feed.prefix())) {
+      CommandFailure nothing = CommandFailure.nothingUnder(printable(feed.prefix()));
+      if (!follows) {
+        throw nothing;
+      }
+      messages().println(nothing.getMessage() + " Waiting for objects.");
+    }
+    if (isSure || selection.isDryRun()) {
+      return;
+    }
+    Optional<String> content = new OtherContent(feed, scope, target).describe();
+    if (content.isPresent()
+        && !isConfirmed(
+            "%s is no mirror yet, and has other content:%n%sThis run and later ones may overwrite all of it, or delete it with --delete. Go on?"
+                .formatted(printable(to), content.get()))) {
+      throw new CommandFailure("Nothing was changed. Choose an empty place, or add --yes.");
+    }
+  }
+
+  private MirrorTarget target(Feed source) throws IOException {
+    if (!isRemote(to)) {
+      return FolderTarget.at(localPath(to), source, messages());
+    }
+    String prefix = RemoteKeys.folder(key(to));
+    RemoteKeys second;
+    String id;
+    try {
+      second = targetCluster();
+      id = second.about().cluster();
+    } catch (CommandFailure e) {
+      throw e.ofTarget();
+    }
+    if (!isSure) {
+      requireNoEmptyName(second, prefix);
+    }
+    if ((prefix.startsWith(source.prefix()) || source.prefix().startsWith(prefix))
+        && Objects.equals(id, source.keys().about().cluster())) {
+      throw wrong("KITTEN_TO_URL names the same store, and one folder is inside the other.");
+    }
+    return new ClusterTarget(source.keys(), second, prefix);
+  }
+
+  private MirrorState state(SavedState saved, String prefix) throws IOException {
+    MirrorState state;
+    try {
+      state = resets || !saved.exists() ? MirrorState.first(prefix) : saved.parse();
+    } catch (IOException e) {
+      throw new CommandFailure(MirrorState.NAME + " in " + to + " is damaged. Add --reset.");
+    }
+    if (!state.prefix().equals(prefix)) {
+      throw new CommandFailure(
+          to
+              + " is the copy of kv:"
+              + printable(state.prefix())
+              + ". To change that, add --reset.");
+    }
+    return state;
+  }
+
+  private int catchUp(MirrorSteps steps, Copier copier) throws IOException {
+    try {
+      Feed.Page page = steps.step(false, true);
+      while (page.more()) {
+        page = steps.step(false, false);
+      }
+      if (page.delayed().isPresent()) {
+        throw new CommandFailure("The copy is not complete. " + page.delayed().get());
+      }
+      return steps.hasDoneAll() ? ExitCode.OK : copier.failureCode();
+    } catch (CommandFailure e) {
+      throw e.isTransient() && copier.hasChangedAny() ? e.after("The copy is not complete.") : e;
+    } finally {
+      messages().println(selection.isDryRun() ? "Dry run: nothing was changed." : steps.report());
+    }
+  }
+
+  private int follow(MirrorSteps steps) throws IOException {
+    Retries retries = new Retries(messages(), context().pause());
+    Instant reportedAt = Instant.EPOCH;
+    while (true) {
+      boolean isReportDue =
+          Duration.between(reportedAt, context().clock().instant()).abs().compareTo(REPORT_INTERVAL)
+              >= 0;
+      try {
+        Feed.Page page = steps.step(!isReportDue, isReportDue);
+        retries.succeeded();
+        if (isReportDue) {
+          messages().println(steps.report() + page.delayed().map(why -> " " + why).orElse(""));
+          reportedAt = context().clock().instant();
+        }
+      } catch (CommandFailure e) {
+        if (!e.isTransient()) {
+          throw e;
+        }
+        retries.failed(steps.report() + " " + e.getMessage());
+      }
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package io.kittenfs.commands.mirror;
+
+import com.google.common.base.Preconditions;
+import io.kittenfs.model.InternalKeys;
+import io.kittenfs.text.WireName;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * How far a mirror is. The state is kept in the copy, so that both are lost together.
+ *
+ * @param cluster the id of the source; empty text before the first page
+ * @param failed the names that could not be copied or deleted, and are tried again
+ * @param moreFailed how many further keys could not be copied; the copy lacks their names
+ * @param excluded the patterns whose keys may have changed before the cursor without being copied
+ * @param completeAt the copy has all that the source had then, but for what is excluded; null
+ *     before the first time
+ */
+record MirrorState(
+    String cluster,
+    String prefix,
+    String cursor,
+    Extras extras,
+    List<String> failed,
+    Long moreFailed,
+    List<String> excluded,
+    List<LastChanges.KeyState> lastChanges,
+    Instant completeAt) {
+  /** The name of the state's file or key in the copy. */
+  static final String NAME = InternalKeys.MIRROR_STATE;
+
+  /** Whether the copy has names that the source lacks, and that the feed will not report. */
+  enum Extras implements WireName {
+    NONE,
+    POSSIBLE,
+
+    /** The copy may have such names, and the source may have lost them rather than deleted them. */
+    MAYBE_LOST
+  }
+
+  /** Fills in the members that earlier releases did not write. */
+  MirrorState {
+    Preconditions.checkArgument(
+        cluster != null && prefix != null && cursor != null && extras != null && failed != null);
+    moreFailed = Objects.requireNonNullElse(moreFailed, 0L);
+    excluded = Objects.requireNonNullElse(excluded, List.of());
+    lastChanges = Objects.requireNonNullElse(lastChanges, List.of());
+  }
+
+  static MirrorState first(String prefix) {
+    return new MirrorState(
+        "", prefix, Feed.START, Extras.POSSIBLE, List.of(), 0L, List.of(), List.of(), null);
+  }
+}

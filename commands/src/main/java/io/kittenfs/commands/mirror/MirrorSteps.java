@@ -1,0 +1,254 @@
+package io.kittenfs.commands.mirror;
+
+import com.google.common.collect.Maps;
+import io.kittenfs.api.Change;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.mirror.MirrorState.Extras;
+import io.kittenfs.error.ErrorCode;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
+
+/**
+ * Brings a copy up to date, a page of changes at a time, and saves its state after each. Used by
+ * one thread.
+ */
+final class MirrorSteps {
+  private final Feed feed;
+  private final SavedState saved;
+  private final Copier copier;
+  private final Scope scope;
+  private final PrintWriter messages;
+  private final InstantSource clock;
+
+  // The members of MirrorState.
+  private String cluster;
+  private String cursor;
+  private Extras extras;
+  private List<String> excluded;
+  private LastChanges last;
+  private Instant completeAt;
+
+  private boolean isRetryDue;
+
+  /** How many names that only the copy has were kept, because the source may have lost them. */
+  private long spared;
+
+  MirrorSteps(
+      Feed feed,
+      SavedState saved,
+      MirrorState state,
+      Copier copier,
+      Scope scope,
+      PrintWriter messages,
+      InstantSource clock) {
+    this.feed = feed;
+    this.saved = saved;
+    this.copier = copier;
+    this.scope = scope;
+    this.messages = messages;
+    this.clock = clock;
+    cluster = state.cluster();
+    cursor = state.cursor();
+    extras = state.extras();
+    excluded = state.excluded();
+    last = new LastChanges(state.lastChanges());
+    completeAt = state.completeAt();
+  }
+
+  /** Applies the next page, and returns it. After a failure it can be called again. */
+  Feed.Page step(boolean waits, boolean retriesFailed) throws IOException {
+    if (retriesFailed) {
+      isRetryDue = true;
+      copier.makeAllDue();
+    }
+    Instant askedAt = clock.instant();
+    Feed.Page page = next(waits);
+    Map<String, Optional<RemoteKeys.Entry>> changes = new HashMap<>();
+    for (Change change : wanted(page)) {
+      changes.put(name(change), change.value().map(RemoteKeys::entry));
+    }
+    // A name that has failed may be one that could not be deleted.
+    if (!scope.deletes() && (changes.containsValue(Optional.empty()) || copier.failures() > 0)) {
+      expectExtras();
+    }
+    if (!changes.isEmpty() || !saved.exists()) {
+      announce(changes);
+    }
+    copier.apply(changes);
+    if (page.isComplete() && scope.deletes() && extras != Extras.NONE && spared == 0) {
+      prune(page.cursor());
+    }
+    if (page.isComplete() && isRetryDue) {
+      saved.verify();
+      copier.retry(extras != Extras.MAYBE_LOST);
+      isRetryDue = false;
+    }
+    save(page.cursor(), page.isComplete() && copier.failures() == 0 ? askedAt : completeAt);
+    return page;
+  }
+
+  /**
+   * Saves the state before any change. That checks that the copy is still the same, and records
+   * what the copy is about to get.
+   */
+  private void announce(Map<String, Optional<RemoteKeys.Entry>> changes) throws IOException {
+    try {
+      save(cursor, completeAt);
+    } catch (IOException e) {
+      if (!scope.deletes() || !saved.exists() || !changes.containsValue(Optional.empty())) {
+        throw e;
+      }
+      // A full disk has room for the state only after the deletions.
+      saved.verify();
+      copier.delete(Maps.filterValues(changes, Optional::isEmpty).keySet());
+      save(cursor, completeAt);
+    }
+  }
+
+  private String name(Change change) {
+    return change.key().substring(feed.prefix().length());
+  }
+
+  private List<Change> wanted(Feed.Page page) {
+    return page.changes().stream().filter(change -> !scope.skips(name(change))).toList();
+  }
+
+  private void save(String newCursor, Instant newCompleteAt) throws IOException {
+    saved.save(
+        new MirrorState(
+            cluster,
+            feed.prefix(),
+            newCursor,
+            extras,
+            copier.failed(),
+            copier.moreFailed(),
+            excluded,
+            last.all(),
+            newCompleteAt));
+    cursor = newCursor;
+    completeAt = newCompleteAt;
+  }
+
+  private void expectExtras() {
+    if (extras == Extras.NONE) {
+      extras = Extras.POSSIBLE;
+    }
+  }
+
+  /** The next page, or the first if all keys must be compared again. */
+  private Feed.Page next(boolean waits) throws IOException {
+    Feed.Page page;
+    try {
+      page = read(waits);
+    } catch (CommandFailure e) {
+      if (!e.is(ErrorCode.GONE)) {
+        throw e;
+      }
+      messages.println(
+          "The source does not know all changes since the last run, so all objects must be compared.");
+      extras = Extras.MAYBE_LOST;
+      spared = 0;
+      cursor = Feed.START;
+      page = read(false);
+    }
+    if (!scope.selection().patterns().containsAll(excluded)) {
+      messages.println("Less is excluded than before, so all objects must be compared.");
+      expectExtras();
+      cursor = Feed.START;
+      page = read(false);
+    }
+    excluded = scope.selection().patterns();
+    return page;
+  }
+
+  /** The page after the cursor, if the source is still the one that the copy was made of. */
+  private Feed.Page read(boolean waits) throws IOException {
+    Feed.Page page = feed.next(cursor, waits);
+    if (!cluster.isEmpty() && !cluster.equals(page.cluster())) {
+      throw new CommandFailure(
+          "This is the copy of another store, so it stays as it is. If the source was lost, fill the new one from the copy first. Then add --reset.");
+    }
+    cluster = page.cluster();
+    if (!cursor.equals(Feed.START)) {
+      last.requireNoOlder(page.changes());
+    }
+    // A feed that is read from the start reports no deletions.
+    LastChanges older = cursor.equals(Feed.START) ? LastChanges.NONE : last.without(page.changes());
+    try {
+      if (page.delayed().isEmpty()) {
+        older.requireIn(feed, page.cursor());
+        older = older.with(wanted(page));
+      }
+    } catch (CommandFailure e) {
+      // If a part of the source cannot be read, the rest is copied, and a later page checks.
+      if (page.isComplete() || !e.isTransient()) {
+        throw e;
+      }
+    }
+    last = older;
+    return page;
+  }
+
+  /** Deletes what only the copy has, unless the source is empty or may have lost it. */
+  private void prune(String position) throws IOException {
+    boolean isSafe = extras == Extras.POSSIBLE && !feed.keys().isEmpty(feed.prefix());
+    LongAdder found = new LongAdder();
+    List<String> batch = new ArrayList<>();
+    copier.listExtras(
+        name -> {
+          found.increment();
+          if (isSafe && batch.add(name) && batch.size() == Copier.BATCH) {
+            deleteExtras(batch, position);
+          }
+        });
+    deleteExtras(batch, position);
+    spared = isSafe ? 0 : found.sum();
+    extras = spared == 0 ? Extras.NONE : Extras.MAYBE_LOST;
+    if (spared > 0) {
+      messages.printf(
+          "%,d objects are only in the copy. They stay, because the source is empty or may have lost them. If it has all that it should, add --reset.%n",
+          spared);
+    }
+  }
+
+  private void deleteExtras(List<String> names, String position) throws IOException {
+    if (names.isEmpty()) {
+      return;
+    }
+    // Fail if the names were missing from another cluster, or from one that has lost data.
+    if (feed.next(position, false).delayed().isPresent()) {
+      throw CommandFailure.unavailable("A part of the source cannot be read.");
+    }
+    last.requireIn(feed, position);
+    saved.verify();
+    copier.delete(names);
+    names.clear();
+  }
+
+  /** Whether no failed name is left, and no deletion was withheld. */
+  boolean hasDoneAll() {
+    return copier.failures() == 0 && spared == 0;
+  }
+
+  /** What was done since the start, and how far the copy is behind. */
+  String report() {
+    return "%s; %s."
+        .formatted(
+            copier.report(),
+            completeAt == null
+                ? "the first copy is not complete"
+                : "lag at most "
+                    + (Duration.between(completeAt, clock.instant()).toSeconds() + 1)
+                    + " s");
+  }
+}

@@ -1,0 +1,22 @@
+package io.kittenfs.commands.mirror;
+
+import io.kittenfs.commands.selection.Selection;
+
+/**
+ * What a mirror may touch.
+ *
+ * @param prefix of the source
+ */
+record Scope(String prefix, Selection selection, boolean deletes) {
+  /** Whether a name is the state of a mirror, or belongs to an S3 upload. */
+  boolean isInternal(String name) {
+    return name.equals(MirrorState.NAME)
+        || name.equals(MirrorState.NAME + ".next")
+        || Feed.isOfUpload(prefix + name);
+  }
+
+  /** Whether a name is neither copied nor deleted. */
+  boolean skips(String name) {
+    return isInternal(name) || selection.excludes(name);
+  }
+}

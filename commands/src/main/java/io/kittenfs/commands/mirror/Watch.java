@@ -1,0 +1,151 @@
+package io.kittenfs.commands.mirror;
+
+import io.kittenfs.api.Change;
+import io.kittenfs.commands.ClientCommand;
+import io.kittenfs.commands.CommandContext;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.NodeDirectories;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.StandardOutput;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.files.SyncedFile;
+import io.kittenfs.files.TextFile;
+import io.kittenfs.model.PartKey;
+import io.kittenfs.model.WebhookTarget;
+import io.kittenfs.transport.HttpWebhook;
+import io.kittenfs.transport.Webhook;
+import io.kittenfs.wire.WireJson;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import okhttp3.HttpUrl;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Prints changes, or posts them. */
+@Command(
+    name = "watch",
+    description = {
+      "Prints the objects with a prefix as they are stored, deleted or expire, until Ctrl-C.",
+      "Each change comes at least once; quick changes of one object may come as one."
+    })
+public final class Watch extends ClientCommand {
+  @Parameters(paramLabel = "kv:PREFIX", description = "Such as kv:photos/.")
+  private String place;
+
+  @Option(names = "--all", description = "Without a saved cursor, begin with all present objects.")
+  private boolean wantsAll;
+
+  @Option(names = "--json", description = "Print a line of JSON for each change.")
+  private boolean isJson;
+
+  @Option(
+      names = "--cursor",
+      paramLabel = "FILE",
+      description = "Save the position in this file, and continue there.")
+  private Path file;
+
+  @Option(
+      names = "--post",
+      paramLabel = "URL",
+      description =
+          "Post each change as JSON, again and again until the answer is a 2xx; 413 and 422 skip it. Needs --cursor.")
+  private String webhook;
+
+  public Watch(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  protected int run(RemoteKeys keys) throws IOException {
+    if (webhook != null && (file == null || HttpUrl.parse(webhook) == null)) {
+      throw wrong(
+          "--post needs a URL with http:// or https://, and --cursor FILE, so that a restart loses no change.");
+    }
+    if (file != null) {
+      NodeDirectories.requireOutside(file);
+    }
+    Retries retries = new Retries(messages(), context().pause());
+    Optional<Webhook> receiver =
+        Optional.ofNullable(webhook)
+            .map(
+                url -> new HttpWebhook(new WebhookTarget(HttpUrl.get(url), ""), context().clock()));
+    Feed feed = new Feed(keys, key(place));
+    String since =
+        file != null && Files.exists(file)
+            ? TextFile.read(file).strip()
+            : wantsAll ? Feed.START : "now";
+    for (boolean hasBegun = false; ; hasBegun = true) {
+      Feed.Page page = next(feed, since, hasBegun, retries);
+      if (!hasBegun) {
+        messages().println("Watching kv:" + printable(feed.prefix()));
+      }
+      page.delayed().ifPresent(messages()::println);
+      for (Change change : page.changes()) {
+        if (Feed.isOfUpload(change.key()) && !feed.prefix().startsWith(PartKey.PREFIX)) {
+          continue;
+        }
+        receiver.ifPresent(it -> deliver(it, change, retries));
+        out().println(isJson ? WireJson.text(change) : describe(change));
+      }
+      out().flush();
+      StandardOutput.check();
+      if (file != null && !page.cursor().equals(since)) {
+        SyncedFile.replace(file, (page.cursor() + "\n").getBytes(StandardCharsets.US_ASCII));
+      }
+      since = page.cursor();
+    }
+  }
+
+  private Feed.Page next(Feed feed, String since, boolean hasBegun, Retries retries)
+      throws IOException {
+    while (true) {
+      try {
+        Feed.Page page = feed.next(since, hasBegun);
+        retries.succeeded();
+        return page;
+      } catch (CommandFailure e) {
+        if (e.is(ErrorCode.GONE) || (file != null && e.is(ErrorCode.INVALID_REQUEST))) {
+          throw new CommandFailure(
+              e.getMessage()
+                  + " To start over, "
+                  + (file == null ? "" : "delete " + file + " and ")
+                  + "add --all.");
+        }
+        if (!hasBegun || !e.isTransient()) {
+          throw e;
+        }
+        retries.failed(e.getMessage());
+      }
+    }
+  }
+
+  private static String describe(Change change) {
+    String what = change.expired() ? "expired" : change.value().isEmpty() ? "deleted" : "stored ";
+    return what + "  kv:" + printable(change.key());
+  }
+
+  /** Returns once the receiver has taken a change, or refused it for good. */
+  private void deliver(Webhook receiver, Change change, Retries retries) {
+    while (true) {
+      Optional<Webhook.Rejection> rejection = receiver.post(WireJson.text(change));
+      Optional<String> message =
+          rejection.map(
+              it ->
+                  HttpUrl.get(webhook).redact()
+                      + " did not take kv:"
+                      + change.key()
+                      + ": "
+                      + it.why());
+      if (rejection.isEmpty() || rejection.get().isFinal()) {
+        message.ifPresent(text -> messages().println(printable(text)));
+        retries.succeeded();
+        return;
+      }
+      retries.failed(message.orElseThrow(), rejection.get().retryAfter());
+    }
+  }
+}

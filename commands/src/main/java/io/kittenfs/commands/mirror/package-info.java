@@ -1,0 +1,2 @@
+/** The commands that follow the feed of changes. */
+package io.kittenfs.commands.mirror;

@@ -1,0 +1,100 @@
+package io.kittenfs.commands.objects;
+
+import io.kittenfs.commands.ClientCommand;
+import io.kittenfs.commands.CommandContext;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.Display;
+import io.kittenfs.commands.HumanSizes;
+import io.kittenfs.commands.RemoteKeys;
+import java.io.IOException;
+import java.util.LongSummaryStatistics;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Sums up the sizes of folders. */
+@Command(
+    name = "du",
+    description =
+        "Shows the size and the number of objects of each folder in a folder, and of all together.")
+public final class Du extends ClientCommand {
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "kv:FOLDER",
+      defaultValue = "kv:",
+      description = "Such as kv:photos/.")
+  private String place;
+
+  @Option(
+      names = {"-s", "--summarize"},
+      description = "Show only the total.")
+  private boolean isOnlyTotal;
+
+  @Option(
+      names = {"-b", "--bytes"},
+      description = "Show exact numbers, for programs.")
+  private boolean isExact;
+
+  /** Accepted and ignored: sizes are human-readable by default. */
+  @Mixin private HumanSizes unusedSizes;
+
+  /**
+   * The folder that the listing has reached; empty text for none. The keys of a folder are listed
+   * together.
+   */
+  private String current = "";
+
+  private LongSummaryStatistics ofCurrent = new LongSummaryStatistics();
+
+  public Du(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  protected int run(RemoteKeys keys) throws IOException {
+    String top = prefix(place);
+    LongSummaryStatistics total = new LongSummaryStatistics();
+    keys.walk(
+        top,
+        entry -> {
+          enter(
+              entry
+                  .key()
+                  .substring(0, entry.key().indexOf('/', RemoteKeys.folder(top).length()) + 1));
+          ofCurrent.accept(entry.size());
+          total.accept(entry.size());
+        });
+    enter("");
+    if (total.getCount() == 0 && !top.isEmpty()) {
+      if (top.equals("/")) {
+        throw namesNothing(place);
+      }
+      throw CommandFailure.nothingUnder(top);
+    }
+    print(total, top);
+    return ExitCode.OK;
+  }
+
+  private void enter(String folder) {
+    if (!folder.equals(current)) {
+      if (!current.isEmpty() && !isOnlyTotal) {
+        print(ofCurrent, current);
+      }
+      current = folder;
+      ofCurrent = new LongSummaryStatistics();
+    }
+  }
+
+  private void print(LongSummaryStatistics sizes, String folder) {
+    if (isExact) {
+      out().println(sizes.getSum() + "\t" + sizes.getCount() + "\tkv:" + printable(folder));
+    } else {
+      out()
+          .printf(
+              "%8s %,12d  kv:%s%n",
+              Display.size(sizes.getSum()), sizes.getCount(), printable(folder));
+    }
+  }
+}

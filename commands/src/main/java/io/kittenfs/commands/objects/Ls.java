@@ -1,0 +1,273 @@
+package io.kittenfs.commands.objects;
+
+import io.kittenfs.api.ListingEntry;
+import io.kittenfs.api.VersionEntry;
+import io.kittenfs.api.internal.KeyPage;
+import io.kittenfs.commands.ClientCommand;
+import io.kittenfs.commands.CommandContext;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.Display;
+import io.kittenfs.commands.FailureLog;
+import io.kittenfs.commands.HumanSizes;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.Since;
+import io.kittenfs.commands.selection.KeyVersions;
+import io.kittenfs.commands.selection.PastKeys;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.http.RequestNotes;
+import io.kittenfs.model.GivenTimes;
+import io.kittenfs.model.PartKey;
+import io.kittenfs.wire.ListedKey;
+import io.kittenfs.wire.WireJson;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Lists keys. */
+@Command(name = "ls", description = "Lists the objects of one level with their sizes.")
+public final class Ls extends ClientCommand {
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "kv:PREFIX",
+      defaultValue = "kv:",
+      description = "Prefix of the keys, such as kv:photos/.")
+  private String place;
+
+  @Option(
+      names = {"-r", "-R", "--recursive"},
+      description = "List all levels.")
+  private boolean isRecursive;
+
+  @Option(
+      names = {"-l", "--long"},
+      description = "Also show when each object was stored, and when it expires.")
+  private boolean isLong;
+
+  @Option(
+      names = "--deleted",
+      description =
+          "List the deleted objects that undo can bring back; with -l, when they were deleted.")
+  private boolean isOfDeleted;
+
+  @Option(
+      names = "--versions",
+      description =
+          "List the history of each object, the newest first: old versions, deletions, and what undo keeps. An admin also sees the tokens.")
+  private boolean isOfVersions;
+
+  @Option(
+      names = "--at",
+      paramLabel = "TIME",
+      description =
+          "List the objects as they were at this time, such as Tuesday, '2026-03-01 12:00' or '2d ago'.")
+  private Since at;
+
+  @Option(names = "--json", description = "Print a line of JSON for each object or folder.")
+  private boolean isJson;
+
+  @Mixin private HumanSizes sizes;
+
+  public Ls(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  protected int run(RemoteKeys keys) throws IOException {
+    Map<String, String> parameters = new HashMap<>();
+    if (!isRecursive) {
+      parameters.put("delimiter", "/");
+    }
+    if (isOfDeleted) {
+      parameters.put("deleted", "true");
+    }
+    String wanted = prefix(place);
+    if (wanted.isEmpty() && !isRecursive && !isOfDeleted && !isOfVersions && at == null) {
+      try {
+        return list(keys, wanted, parameters);
+      } catch (CommandFailure e) {
+        listOwnFolders(keys, e);
+        return ExitCode.OK;
+      }
+    }
+    if (Stream.of(isOfDeleted, isOfVersions, at != null).filter(given -> given).count() > 1) {
+      throw wrong("Give only one of --deleted, --versions and --at.");
+    }
+    if (isOfVersions || at != null) {
+      Optional.ofNullable(at)
+          .ifPresent(time -> parameters.put("at", time.time(context().clock()).toString()));
+      FailureLog failures = new FailureLog(messages());
+      listHistory(new KeyVersions(keys), wanted, parameters, failures);
+      return failures.exitCode();
+    }
+    return list(keys, wanted, parameters);
+  }
+
+  /** A part of the answer to {@code GET /whoami}. */
+  record Self(List<String> rights, List<String> prefixes) {}
+
+  /**
+   * Prints the folders of a token that may read only those, in place of the top level. For any
+   * other token, throws the refusal.
+   */
+  private void listOwnFolders(RemoteKeys keys, CommandFailure refusal) throws IOException {
+    Self self;
+    try {
+      self = refusal.is(ErrorCode.FORBIDDEN) ? keys.ask("/whoami", Self.class) : null;
+    } catch (CommandFailure e) {
+      refusal.addSuppressed(e);
+      throw refusal;
+    }
+    if (self == null || self.prefixes().isEmpty() || !self.rights().contains("read")) {
+      throw refusal;
+    }
+    self.prefixes().forEach(this::printFolder);
+  }
+
+  private int list(RemoteKeys keys, String prefix, Map<String, String> parameters)
+      throws IOException {
+    String wanted = prefix;
+    Optional<String> after = Optional.empty();
+    do {
+      KeyPage page = keys.page(wanted, after, parameters);
+      if (isFolder(page, wanted)) {
+        wanted += "/";
+        page = keys.page(wanted, after, parameters);
+      }
+      if (wanted.equals("/")
+          && after.isEmpty()
+          && page.keys().isEmpty()
+          && page.prefixes().isEmpty()) {
+        throw namesNothing(place);
+      }
+      page.prefixes().forEach(this::printFolder);
+      page.keys().forEach(this::printKey);
+      after = Optional.ofNullable(page.next());
+    } while (after.isPresent());
+    return ExitCode.OK;
+  }
+
+  private void listHistory(
+      KeyVersions versions, String wanted, Map<String, String> parameters, FailureLog failures)
+      throws IOException {
+    versions
+        .pages(wanted, parameters)
+        .forEach(
+            page -> {
+              if (page.versions().isEmpty()
+                  && page.prefixes().equals(List.of(wanted + "/"))
+                  && !wanted.endsWith("/")) {
+                listHistory(versions, wanted + "/", parameters, failures);
+                return;
+              }
+              page.prefixes().forEach(this::printFolder);
+              page.versions().forEach(entry -> printVersion(entry, failures));
+              if (at != null && page.next() == null) {
+                PastKeys.report(page.gapsBelow(wanted), failures);
+              }
+            });
+  }
+
+  private void printVersion(VersionEntry entry, FailureLog failures) {
+    if (entry.kind() == VersionEntry.Kind.LOST) {
+      failures.add("kv:" + entry.key(), PastKeys.LOST);
+    } else if (isJson) {
+      out().println(WireJson.text(entry));
+    } else if (at != null) {
+      printKey(entry.value());
+    } else {
+      out()
+          .printf(
+              "%15s  %s  %s  %-7s  %s%s%n",
+              entry.value() == null ? "" : sizes.of(entry.value().size()),
+              Display.seconds(entry.storedAt()),
+              entry.version(),
+              state(entry),
+              printable(entry.key()),
+              lock(entry) + tokens(entry));
+    }
+  }
+
+  private static String state(VersionEntry entry) {
+    return switch (entry.kind()) {
+      case MARKER -> "deleted";
+      case UNDO -> entry.held() ? "held" : "kept";
+      default -> entry.latest() ? "present" : "old";
+    };
+  }
+
+  private static String lock(VersionEntry entry) {
+    return entry.lock() == null
+        ? ""
+        : "  locked " + ListedKey.lockOf(entry).describe(entry.latest());
+  }
+
+  private static String tokens(VersionEntry entry) {
+    // Only undo entries show who ended them. For a version, the next entry of the history shows
+    // that.
+    boolean showsEnd = entry.endedBy() != null && entry.kind() == VersionEntry.Kind.UNDO;
+    return (entry.storedBy() == null
+            ? ""
+            : "  by " + printable(RequestNotes.Sender.readable(entry.storedBy())))
+        + (showsEnd
+            ? "  deleted or replaced by " + printable(RequestNotes.Sender.readable(entry.endedBy()))
+            : "");
+  }
+
+  /** Whether the prefix names a folder without its slash, and the page has only that folder. */
+  private static boolean isFolder(KeyPage page, String wanted) {
+    return page.keys().isEmpty()
+        && page.prefixes().size() == 1
+        && page.prefixes().get(0).equals(wanted + "/");
+  }
+
+  /** Unfinished uploads are left out of a list of all keys, unless it is in JSON. */
+  private boolean isHidden(String key) {
+    return !isJson && key(place).isEmpty() && key.startsWith(PartKey.PREFIX);
+  }
+
+  private void printFolder(String prefix) {
+    if (isJson) {
+      out().println(WireJson.text(Map.of("prefix", prefix)));
+    } else {
+      print("", GivenTimes.NONE, prefix);
+    }
+  }
+
+  private void printKey(ListingEntry listed) {
+    if (isJson) {
+      out().println(WireJson.text(listed));
+      return;
+    }
+    RemoteKeys.Entry entry = RemoteKeys.entry(listed);
+    GivenTimes times =
+        listed.deletedAt() != null
+            ? new GivenTimes(Optional.of(listed.deletedAt()), entry.times().expires())
+            : entry.times();
+    print(sizes.of(entry.size()), times, entry.key());
+  }
+
+  private void print(String size, GivenTimes times, String key) {
+    if (isHidden(key)) {
+      return;
+    }
+    if (isLong) {
+      out()
+          .printf(
+              "%15s  %20s  %s%s%n",
+              size,
+              times.modified().map(Display::seconds).orElse(""),
+              printable(key),
+              times.expires().map(end -> "  (expires " + Display.seconds(end) + ")").orElse(""));
+    } else {
+      out().printf("%15s  %s%n", size, printable(key));
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package io.kittenfs.commands.objects;
+
+import com.google.common.collect.Multimap;
+import com.google.common.collect.MultimapBuilder;
+import io.kittenfs.client.internal.Call;
+import io.kittenfs.commands.ClientCommand;
+import io.kittenfs.commands.CommandContext;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.http.request.KeyPath;
+import io.kittenfs.model.PublicPrefixes;
+import java.io.IOException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Opens a folder to everybody, closes it, or lists those that are open. */
+@Command(
+    name = "public",
+    description =
+        "Lets anyone read the objects below a folder, without a token and from any web site. Replaces"
+            + " what was set for folders below it. Without a folder, lists the public ones.")
+public final class Public extends ClientCommand {
+  private static final String PATH = "/kv:public";
+
+  @Parameters(arity = "0..1", paramLabel = "kv:FOLDER/", description = "Such as kv:photos/.")
+  private String place;
+
+  @Option(names = "--list", description = "Let anyone list its objects, too.")
+  private boolean isListed;
+
+  @Option(names = "--off", description = "Make it private again.")
+  private boolean isOff;
+
+  public Public(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  protected int run(RemoteKeys keys) throws IOException {
+    if (place == null ? isListed || isOff : isListed && isOff) {
+      throw wrong("Name a folder, with at most one of --list and --off.");
+    }
+    if (place == null) {
+      open(keys)
+          .asMap()
+          .forEach(
+              (prefix, rights) ->
+                  out().printf("%-9s  kv:%s%n", String.join(",", rights), printable(prefix)));
+      return ExitCode.OK;
+    }
+    String folder = keyOrFolder(place);
+    Call call = Call.of(isOff ? "DELETE" : "PUT", PATH).with("prefix", folder);
+    if (isOff) {
+      boolean wasOpen = open(keys).keySet().stream().anyMatch(prefix -> prefix.startsWith(folder));
+      keys.ask(call);
+      if (!wasOpen) {
+        throw new CommandFailure(
+            "Nothing below kv:" + folder + " is public.", CommandFailure.NOT_FOUND);
+      }
+    } else {
+      warnIfNoBucket(keys, folder, "");
+      keys.ask(call.with("list", isListed));
+      messages()
+          .println("Anyone can read the objects below " + keys.liveUrl(KeyPath.target(folder)));
+    }
+    return ExitCode.OK;
+  }
+
+  /** What anyone may do, by prefix. */
+  private static Multimap<String, String> open(RemoteKeys keys) throws IOException {
+    PublicPrefixes open = keys.ask(PATH, PublicPrefixes.class);
+    Multimap<String, String> rights = MultimapBuilder.treeKeys().arrayListValues().build();
+    open.read().forEach(prefix -> rights.put(prefix, "read"));
+    open.list().forEach(prefix -> rights.put(prefix, "list"));
+    open.put().forEach(prefix -> rights.put(prefix, "put"));
+    open.delete().forEach(prefix -> rights.put(prefix, "delete"));
+    return rights;
+  }
+}

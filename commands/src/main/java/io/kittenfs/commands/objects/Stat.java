@@ -1,0 +1,97 @@
+package io.kittenfs.commands.objects;
+
+import io.kittenfs.api.ListingEntry;
+import io.kittenfs.client.Value;
+import io.kittenfs.commands.ClientCommand;
+import io.kittenfs.commands.CommandContext;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.Display;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.selection.KeyVersions;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.model.Metadata;
+import io.kittenfs.model.ObjectLock;
+import io.kittenfs.model.RepresentationFields;
+import java.io.IOException;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Parameters;
+
+/** Shows the properties of a key. */
+@Command(
+    name = "stat",
+    description =
+        "Shows the size, times, digest and fields of an object, and what undo keeps for it.")
+public final class Stat extends ClientCommand {
+  @Parameters(paramLabel = "kv:KEY", description = "Such as kv:photos/cat.jpg.")
+  private String place;
+
+  public Stat(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  protected int run(RemoteKeys keys) throws IOException {
+    String key = keyOrFolder(place);
+    Optional<String> kept = kept(keys, key).map(Stat::describe);
+    try (Value head = keys.send("HEAD", key)) {
+      print(key, head);
+    } catch (CommandFailure e) {
+      if (e.is(ErrorCode.NOT_FOUND) && kept.isPresent()) {
+        throw new CommandFailure(
+            e.getMessage() + " Undo keeps " + kept.get() + ".", CommandFailure.NOT_FOUND);
+      }
+      throw e;
+    }
+    kept.ifPresent(text -> print("Undo", text));
+    return ExitCode.OK;
+  }
+
+  private void print(String key, Value value) throws CommandFailure {
+    String digest =
+        value
+            .header("Repr-Digest")
+            .orElseThrow(
+                () -> new CommandFailure("The answer is not that of a store. Check KITTEN_URL."));
+    print("Key", key);
+    print("Size", Long.toString(value.size()));
+    print("Modified", Display.seconds(value.modifiedAt()));
+    value.expiresAt().ifPresent(end -> print("Expires", Display.seconds(end)));
+    print("ETag", value.etag());
+    print("SHA-256", Metadata.parseReprDigest(digest).toString());
+    for (String name : RepresentationFields.NAMES) {
+      value
+          .header(name)
+          .filter(any -> !name.equals(RepresentationFields.LOCK))
+          .ifPresent(text -> print(name, text));
+    }
+    value
+        .header(RepresentationFields.LOCK)
+        .map(text -> ObjectLock.parse(text).describe(true))
+        .filter(text -> !text.isEmpty())
+        .ifPresent(text -> print("Locked", text));
+  }
+
+  private void print(String name, String value) {
+    out().printf("%-20s %s%n", name + ":", printable(value));
+  }
+
+  /** The value that undo keeps for a key; empty also if the token may not list. */
+  private static Optional<ListingEntry> kept(RemoteKeys keys, String key) throws IOException {
+    try {
+      return new KeyVersions(keys).keptFor(key);
+    } catch (CommandFailure e) {
+      if (e.is(ErrorCode.FORBIDDEN) || e.is(ErrorCode.UNAUTHENTICATED)) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
+  private static String describe(ListingEntry kept) {
+    return "%d bytes from %s, deleted or replaced at %s"
+        .formatted(
+            kept.size(), Display.seconds(kept.modifiedAt()), Display.seconds(kept.deletedAt()));
+  }
+}

@@ -1,0 +1,2 @@
+/** The commands that show or share objects. */
+package io.kittenfs.commands.objects;

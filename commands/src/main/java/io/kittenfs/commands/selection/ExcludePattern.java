@@ -1,0 +1,172 @@
+package io.kittenfs.commands.selection;
+
+import com.google.common.base.CharMatcher;
+import com.google.common.base.Splitter;
+import io.kittenfs.commands.ClientCommand;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+import java.util.stream.Collectors;
+import picocli.CommandLine.TypeConversionException;
+
+/**
+ * A pattern of {@code --exclude}. It is read as git reads a line of .gitignore, and also takes the
+ * braces of shells and rclone. The syntax of other programs is refused, because it would match
+ * nothing, and the command would then copy or delete what it should spare.
+ *
+ * @param text as it was typed
+ */
+public record ExcludePattern(String text, Pattern regex) {
+  private static final Pattern PART =
+      Pattern.compile(
+          "(?s)\\*\\*+/?|\\*|\\?|\\\\.|\\[[!^]?+.[^]/]*]|\\{[^{}]*,[^{}]*}|.[^*?\\\\\\[{]*");
+
+  private static final String BRACKETS = "(?s)\\[[!^]?+.[^]/]*]";
+  private static final String BRACES = "(?s)\\{[^{}]*,[^{}]*}";
+
+  /** Regular expressions for the syntax of other programs, each with the advice for the user. */
+  private static final List<Map.Entry<String, String>> FOREIGN =
+      List.of(
+          Map.entry(
+              "^(?i:kv:)|^~/|(^|/)\\.\\.(/|$)|./\\.(/|$)",
+              "Write the path below the folder that the command names"),
+          Map.entry(
+              "^!|^[+-] ",
+              "There are no rules that include names. Write only what to leave out, with a backslash before a name that begins so"),
+          Map.entry(
+              "^\\^|\\{\\{|\\[\\[:|[@+*?!]\\(.*\\||\\{\\w+\\.\\.\\w+}|\\{[^{}]*\\{[^{}]*,",
+              "Only *, **, ?, [a-z] and {a,b} have a meaning, not regular expressions"),
+          Map.entry(
+              "(^|[^\\\\])(\\\\\\\\)*\\\\([^*?\\[\\]{}\\\\ !^~+'\",;|-]|$)",
+              "Write folders with slashes, and no regular expression. A backslash only quotes the next symbol"),
+          Map.entry("^[^{]*[^\\\\][,;| ]\\*\\.", "Repeat --exclude for each pattern"),
+          Map.entry(
+              "^(['\"]).*\\1$|^\\s|[^\\\\]\\s$",
+              "Remove the quotes, spaces or line end around it"));
+
+  /**
+   * Reads a pattern.
+   *
+   * @throws TypeConversionException if it cannot mean what it says
+   */
+  public static ExcludePattern parse(String text) {
+    String glob = pathOf(text);
+    if (glob.isEmpty() || glob.equals(".")) {
+      throw new TypeConversionException("the pattern is empty");
+    }
+    for (Map.Entry<String, String> foreign : FOREIGN) {
+      if (Pattern.compile(foreign.getKey(), Pattern.DOTALL).matcher(text).find()) {
+        throw refused(text, foreign.getValue());
+      }
+    }
+    String start = isAnchored(text) ? "^" : "(?:^|/)";
+    String end = text.endsWith("/") ? "/" : "(?:/|\\z)";
+    try {
+      return new ExcludePattern(text, Pattern.compile(start + regexOf(glob) + end, Pattern.DOTALL));
+    } catch (PatternSyntaxException e) {
+      throw refused(text, "Write a range from its first letter to its last, as in [a-z]");
+    }
+  }
+
+  private static TypeConversionException refused(String text, String remedy) {
+    return new TypeConversionException(
+        ClientCommand.printable(text) + " would not match what it seems to. " + remedy + ".");
+  }
+
+  private static String pathOf(String text) {
+    return CharMatcher.is('/').trimFrom(text.replaceFirst("^\\./", "/"));
+  }
+
+  private static boolean isAnchored(String text) {
+    return CharMatcher.is('/')
+        .trimTrailingFrom(text)
+        .replaceAll("\\{[^{}]*,[^{}]*}", "")
+        .contains("/");
+  }
+
+  private static String regexOf(String glob) {
+    return PART.matcher(glob)
+        .results()
+        .map(MatchResult::group)
+        .map(ExcludePattern::regexOfPart)
+        .collect(Collectors.joining());
+  }
+
+  /** Brackets and braces also match themselves: names such as "photo[1].jpg" are common. */
+  private static String regexOfPart(String part) {
+    String itself = Pattern.quote(part);
+    if (part.startsWith("**")) {
+      return part.endsWith("/") ? "(?:.*/)?" : ".*";
+    }
+    if (part.matches(BRACKETS)) {
+      return "(?:" + itself + "|(?!/)" + regexOfBrackets(part) + ")";
+    }
+    if (part.matches(BRACES)) {
+      return Splitter.on(',')
+          .splitToStream(part.substring(1, part.length() - 1))
+          .map(ExcludePattern::regexOf)
+          .collect(Collectors.joining("|", "(?:" + itself + "|", ")"));
+    }
+    return switch (part.charAt(0)) {
+      case '*' -> "[^/]*";
+      case '?' -> "[^/]";
+      case '\\' -> Pattern.quote(part.substring(1));
+      default -> itself;
+    };
+  }
+
+  private static String regexOfBrackets(String part) {
+    boolean isNegated = part.matches("(?s)\\[[!^].*");
+    return part.substring(isNegated ? 2 : 1, part.length() - 1)
+        .codePoints()
+        .mapToObj(letter -> letter == '-' ? "-" : "\\x{%x}".formatted(letter))
+        .collect(Collectors.joining("", isNegated ? "[^" : "[", "]"));
+  }
+
+  /**
+   * Whether a key or file is left out.
+   *
+   * @param name relative to the folder that the user has named, with slashes
+   */
+  public boolean matches(String name) {
+    return regex.matcher(name).find();
+  }
+
+  /** Its brackets and braces that stand for a choice. */
+  List<String> choices() {
+    return PART.matcher(text)
+        .results()
+        .map(MatchResult::group)
+        .filter(ExcludePattern::isChoice)
+        .toList();
+  }
+
+  private static boolean isChoice(String part) {
+    return part.matches(BRACKETS) || part.matches(BRACES);
+  }
+
+  /** Rewrites each of its {@link #choices}. */
+  String rewritten(UnaryOperator<String> change) {
+    return PART.matcher(text)
+        .replaceAll(
+            part ->
+                Matcher.quoteReplacement(
+                    isChoice(part.group()) ? change.apply(part.group()) : part.group()));
+  }
+
+  /**
+   * Whether this pattern begins at the top of the folder, instead of matching names at any depth.
+   */
+  public boolean isPath() {
+    return isAnchored(text);
+  }
+
+  /** The names between the slashes of this pattern; none unless it is a path. */
+  List<String> segments() {
+    return isPath() ? Splitter.on('/').splitToList(pathOf(text)) : List.of();
+  }
+}

@@ -1,0 +1,180 @@
+package io.kittenfs.commands.selection;
+
+import io.kittenfs.api.ListingEntry;
+import io.kittenfs.api.VersionEntry;
+import io.kittenfs.client.internal.Call;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.Sequence;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.wire.HistoryPage;
+import io.kittenfs.wire.KvProtocol;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** The present values of keys, and their histories. Each list is in the order of its keys. */
+public record KeyVersions(RemoteKeys keys) {
+
+  private static final String DELETED = "deleted";
+
+  /** A predicate on keys, which must be tested in ascending order. */
+  @FunctionalInterface
+  public interface KeyPredicate {
+    boolean holdsFor(String key) throws IOException;
+  }
+
+  /**
+   * The pages of a list of histories.
+   *
+   * @param parameters further query parameters
+   */
+  public Sequence<HistoryPage> pages(String prefix, Map<String, String> parameters) {
+    return pages(firstCall(prefix, parameters));
+  }
+
+  public static Call firstCall(String prefix, Map<String, String> parameters) {
+    return Call.of("GET", KvProtocol.VERSIONS)
+        .with("prefix", prefix)
+        .with("limit", RemoteKeys.PAGE)
+        .withAll(parameters);
+  }
+
+  private Sequence<HistoryPage> pages(Call first) {
+    return visitor -> {
+      Optional<Map<String, String>> place = Optional.of(Map.of());
+      while (place.isPresent()) {
+        HistoryPage page = read(first.withAll(place.get()));
+        visitor.visit(page);
+        place = page.following();
+      }
+    };
+  }
+
+  /** The entries of the histories of all keys with a prefix. */
+  public Sequence<VersionEntry> history(String prefix, Map<String, String> parameters) {
+    return entries(pages(prefix, parameters));
+  }
+
+  /** The entries of the history of one key. */
+  public Sequence<VersionEntry> historyOf(String key) {
+    return entries(pages(firstCallOf(key)));
+  }
+
+  static Call firstCallOf(String key) {
+    return Call.of("GET", KvProtocol.VERSIONS).with("key", key).with("limit", RemoteKeys.PAGE);
+  }
+
+  private static Sequence<VersionEntry> entries(Sequence<HistoryPage> pages) {
+    return visitor ->
+        pages.forEach(
+            page -> {
+              for (VersionEntry entry : page.versions()) {
+                visitor.visit(entry);
+              }
+            });
+  }
+
+  /** Fails for a cluster that cannot list histories, before any work is done for it. */
+  public void requireHistories(String prefix) throws IOException {
+    HistoryPage unused =
+        read(
+            Call.of("GET", KvProtocol.VERSIONS)
+                .with("prefix", prefix)
+                .with("former", true)
+                .with("limit", 1));
+  }
+
+  HistoryPage read(Call call) throws IOException {
+    try {
+      return keys.read(call, HistoryPage.class);
+    } catch (CommandFailure e) {
+      throw e.is(ErrorCode.NOT_FOUND)
+          ? new CommandFailure(
+              "The store of KITTEN_URL has no list of versions. If it runs a release before 1.1.0, upgrade it, or use the kittenfs of that release.")
+          : e;
+    }
+  }
+
+  /** Whether any key with a prefix has a value or a history. */
+  public boolean hasAny(String prefix) throws IOException {
+    return !read(Call.of("GET", KvProtocol.VERSIONS).with("prefix", prefix).with("limit", 1))
+        .versions()
+        .isEmpty();
+  }
+
+  /**
+   * The first entry of one key in a list of histories. Empty also if the token may list only the
+   * folder of that name.
+   */
+  public Optional<VersionEntry> first(String key, Map<String, String> parameters)
+      throws IOException {
+    return firstPage(key, parameters).flatMap(page -> entryOf(key, page));
+  }
+
+  static Optional<VersionEntry> entryOf(String key, HistoryPage page) {
+    return page.versions().stream().filter(entry -> entry.key().equals(key)).findAny();
+  }
+
+  /** A page that begins with a key, if that is listed. Empty if the token may not list it. */
+  public Optional<HistoryPage> firstPage(String key, Map<String, String> parameters)
+      throws IOException {
+    try {
+      Call call =
+          Call.of("GET", KvProtocol.VERSIONS)
+              .with("prefix", key)
+              .with("limit", 1)
+              .withAll(parameters);
+      return Optional.of(read(call));
+    } catch (CommandFailure e) {
+      if (e.is(ErrorCode.FORBIDDEN)) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
+  public static boolean isHeld(ListingEntry kept) {
+    return kept.held() != null && kept.held();
+  }
+
+  /** Looks up present values in key order. */
+  public KeyLookup lookUpPresent(String prefix) {
+    return new KeyLookup(keys, prefix, Map.of());
+  }
+
+  /**
+   * Tests whether a key has a value that undo would not keep. If it is unknown whether undo is on,
+   * it counts as off. For a token that may not list, the test is false.
+   */
+  public KeyPredicate isUnprotected(String prefix) throws IOException {
+    KeyLookup present = lookUpPresent(prefix);
+    return isUndoOff().orElse(true)
+        ? key ->
+            present
+                .findIfAllowed(key)
+                .filter(value -> value.version() == null || value.nullVersion() != null)
+                .isPresent()
+        : key -> false;
+  }
+
+  /** The value that undo would bring back for one key. */
+  public Optional<ListingEntry> keptFor(String key) throws IOException {
+    return keys.page(key, Optional.empty(), Map.of(DELETED, "all", "limit", "1")).keys().stream()
+        .filter(first -> first.key().equals(key))
+        .findAny();
+  }
+
+  /**
+   * Whether the cluster reports that undo keeps nothing. A node does not report that to every
+   * token. Empty if the node fails to answer now.
+   */
+  public Optional<Boolean> isUndoOff() throws IOException {
+    try {
+      return Optional.of(Objects.equals(keys.about().keepDeletedSeconds(), 0L));
+    } catch (CommandFailure e) {
+      return e.isTransient() || e.is(ErrorCode.INTERNAL) ? Optional.empty() : Optional.of(false);
+    }
+  }
+}

@@ -1,0 +1,182 @@
+package io.kittenfs.commands.selection;
+
+import com.google.common.base.Joiner;
+import com.google.common.base.Splitter;
+import com.google.common.collect.Streams;
+import io.kittenfs.commands.ClientCommand;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.Sequence;
+import io.kittenfs.error.ErrorCode;
+import java.io.IOException;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.ParameterException;
+
+/**
+ * Refuses patterns of {@code --exclude} that were written from outside the folder, as for tar or
+ * rsync. They are matched against the names below it, so they would spare nothing.
+ */
+public record PatternCheck(ClientCommand command, RemoteKeys keys, Selection selection) {
+  /**
+   * Checks the patterns against the sources of a command.
+   *
+   * @param sources kv:KEY, or a local path
+   */
+  public void requireBelow(List<String> sources) throws IOException {
+    requireBelow(sources, sources);
+  }
+
+  /**
+   * Checks the patterns of a command whose patterns also protect what is in its target.
+   *
+   * @param places the sources and that target
+   */
+  public void requireBelow(List<String> sources, List<String> places) throws IOException {
+    new AmbiguousPatterns(command, selection)
+        .refuseFor(
+            visitor -> {
+              for (String source : sources) {
+                visitNames(source, visitor);
+              }
+            });
+    for (ExcludePattern pattern : selection.excluded()) {
+      for (String place : places) {
+        Optional<String> below = partBelow(pattern, place);
+        // A folder may contain another of its own name.
+        if (below.isPresent() && !anyHasFolder(sources, pattern.segments().get(0))) {
+          throw refusal(pattern, place, below.get());
+        }
+        if (sources.size() > 1 && matchesItself(pattern, place)) {
+          throw command.wrong(
+              ClientCommand.printable(
+                  "--exclude %s applies only below %s, not to that folder itself. Nothing was changed. Do not name the folder."
+                      .formatted(pattern.text(), place)));
+        }
+      }
+    }
+  }
+
+  /** Visits the names below a place, including the keys that only the history has. */
+  private void visitNames(String place, Sequence.Visitor<? super String> visitor)
+      throws IOException {
+    if (ClientCommand.isRemote(place)) {
+      String folder = RemoteKeys.folder(ClientCommand.key(place));
+      new KeyVersions(keys)
+          .history(folder, Map.of())
+          .map(entry -> entry.key().substring(folder.length()))
+          .forEach(visitor);
+      return;
+    }
+    Path named = command.localPath(place);
+    if (!Files.isDirectory(named)) {
+      return;
+    }
+    Path top = named.toRealPath();
+    Files.walkFileTree(
+        top,
+        new SimpleFileVisitor<>() {
+          @Override
+          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
+              throws IOException {
+            visitor.visit(Joiner.on('/').join(top.relativize(file)));
+            return FileVisitResult.CONTINUE;
+          }
+
+          /** Skips the file: the command itself reports the failure later. */
+          @Override
+          public FileVisitResult visitFileFailed(Path file, IOException e) {
+            return FileVisitResult.CONTINUE;
+          }
+        });
+  }
+
+  private ParameterException refusal(ExcludePattern pattern, String place, String below) {
+    return command.wrong(
+        ClientCommand.printable(
+            "--exclude %s would spare nothing, because patterns begin below %s. Nothing was changed. Write --exclude /%s"
+                .formatted(pattern.text(), place, below)));
+  }
+
+  /** The rest of a pattern that begins with the name or the path of a place. */
+  private Optional<String> partBelow(ExcludePattern pattern, String place) {
+    List<String> segments = pattern.segments();
+    List<String> names = namesOf(place);
+    for (int count = segments.size() - 1; count > 0; count--) {
+      List<String> start = segments.subList(0, count);
+      boolean isItsPath =
+          (count <= names.size() && start.equals(names.subList(names.size() - count, names.size())))
+              || isSameFolder(
+                  place, (pattern.text().startsWith("/") ? "/" : "") + String.join("/", start));
+      if (isItsPath) {
+        return Optional.of(String.join("/", segments.subList(count, segments.size())));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private List<String> namesOf(String place) {
+    return ClientCommand.isRemote(place)
+        ? Splitter.on('/').omitEmptyStrings().splitToList(ClientCommand.key(place))
+        : Streams.stream(command.localPath(place).toAbsolutePath().normalize())
+            .map(Path::toString)
+            .toList();
+  }
+
+  /**
+   * Whether a path is the folder of a local place. Unlike a comparison of names, this handles links
+   * and drive letters.
+   */
+  private boolean isSameFolder(String place, String path) {
+    try {
+      return !ClientCommand.isRemote(place)
+          && Files.isSameFile(command.localPath(place), command.context().files().getPath(path));
+    } catch (IOException | InvalidPathException e) {
+      return false;
+    }
+  }
+
+  private boolean matchesItself(ExcludePattern pattern, String place) throws IOException {
+    List<String> names = namesOf(place);
+    return !names.isEmpty()
+        && pattern.matches(names.get(names.size() - 1) + "/")
+        && hasFolder(place, "");
+  }
+
+  private boolean anyHasFolder(List<String> places, String name) throws IOException {
+    for (String place : places) {
+      if (hasFolder(place, name)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Whether a place has a folder of this name, also if only undo has its keys. */
+  private boolean hasFolder(String place, String name) throws IOException {
+    try {
+      if (!ClientCommand.isRemote(place)) {
+        return Files.isDirectory(command.localPath(place).resolve(name));
+      }
+      String folder = RemoteKeys.folder(ClientCommand.key(place)) + RemoteKeys.folder(name);
+      return !keys.isEmpty(folder)
+          || !keys.page(folder, Optional.empty(), Map.of("limit", "1", "deleted", "true"))
+              .keys()
+              .isEmpty();
+    } catch (InvalidPathException e) {
+      return false;
+    } catch (CommandFailure e) {
+      if (e.is(ErrorCode.FORBIDDEN)) {
+        return false;
+      }
+      throw e;
+    }
+  }
+}

@@ -1,0 +1,78 @@
+package io.kittenfs.commands.selection;
+
+import io.kittenfs.commands.ClientCommand;
+import io.kittenfs.commands.RemoteKeys;
+import java.util.List;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+
+/** The flags of all commands that touch many keys. A picocli mixin. */
+public final class Selection {
+  @Option(names = "--dry-run", description = "Print what would be done, and change nothing.")
+  private boolean isDryRun;
+
+  @Option(
+      names = "--exclude",
+      paramLabel = "PATTERN",
+      converter = Glob.class,
+      description =
+          "Leave out files and folders with such a name, as in '*.tmp'. A pattern with a slash"
+              + " inside begins below the folder that you name; ** also matches slashes, and [a-z] and"
+              + " {a,b} work as in shells. Repeat it for several.")
+  private List<ExcludePattern> excluded = List.of();
+
+  public boolean isDryRun() {
+    return isDryRun;
+  }
+
+  /** Whether keys must be listed, because a request for a whole folder only counts them. */
+  public boolean needsNames() {
+    return isDryRun || excludesAny();
+  }
+
+  /** Whether {@code --exclude} was given. */
+  public boolean excludesAny() {
+    return !excluded.isEmpty();
+  }
+
+  /**
+   * Whether a key or file is left out.
+   *
+   * @param name relative to the folder that the user has named, with slashes
+   */
+  public boolean excludes(String name) {
+    return excluded.stream().anyMatch(pattern -> pattern.matches(name));
+  }
+
+  /**
+   * Whether a whole key is left out. A key that the user has named itself is matched by its last
+   * part.
+   */
+  public boolean excludes(String key, String named) {
+    String folder = RemoteKeys.folder(named);
+    return excludes(
+        key.substring(key.startsWith(folder) ? folder.length() : key.lastIndexOf('/') + 1));
+  }
+
+  /** Prints the line of a dry run, such as "would copy cat.jpg". */
+  public static void would(ClientCommand command, String verb, String name) {
+    command.out().println("would " + verb + " " + ClientCommand.printable(name));
+  }
+
+  /** The patterns, as text that is equal for equal lists. */
+  public List<String> patterns() {
+    return excluded.stream().map(pattern -> pattern.regex().pattern()).sorted().distinct().toList();
+  }
+
+  /** The patterns of {@code --exclude}. */
+  public List<ExcludePattern> excluded() {
+    return excluded;
+  }
+
+  static final class Glob implements ITypeConverter<ExcludePattern> {
+    @Override
+    public ExcludePattern convert(String text) {
+      return ExcludePattern.parse(text);
+    }
+  }
+}

@@ -1,0 +1,59 @@
+package io.kittenfs.commands.selection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+
+/** Patterns of {@code --exclude} match as in .gitignore. */
+class ExcludePatternsTest {
+  private static Selection excluding(String pattern) {
+    return CommandLine.populateCommand(new Selection(), "--exclude=" + pattern);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "*.tmp, a/b.tmp, true",
+    "*.tmp, a.tmp/b, true",
+    "*.tmp, a.tmpl, false",
+    "cache, a/cache/b, true",
+    "cache, a/my-cache, false",
+    "cache/, cache, false",
+    "cache/, a/cache/, true",
+    "/cache, a/cache, false",
+    "./cache, cache/a, true",
+    "a/*.log, a/b.log, true",
+    "a/*.log, a/b/c.log, false",
+    "a/*.log, b/a/c.log, false",
+    "a/**/c, a/c, true",
+    "a/**/c, a/b/b/c, true",
+    "a?(, ab(, true",
+    "a?b, a/b, false",
+    "*.[jJ]pg, a/b.Jpg, true",
+    "*.[!j]pg, b.jpg, false",
+    "[a-c], b, true",
+    "a[!x]b, a/b, false",
+    "photo[1].jpg, photo[1].jpg, true",
+    "a[, a[, true",
+    "'*.{jpg,png}', a/b.png, true",
+    "'*.{jpg,png}', b.gif, false",
+    "\\*, *, true",
+    "\\*, a, false",
+    "a\\\\b, a\\b, true",
+    "$RECYCLE.BIN, $RECYCLE.BIN/a, true",
+    "#recycle, #recycle/a, true",
+    "~$*, ~$report.doc, true",
+    "My Photos, My Photos/a, true"
+  })
+  void matches(String pattern, String name, boolean isExcluded) {
+    assertThat(excluding(pattern).excludes(name)).isEqualTo(isExcluded);
+  }
+
+  @Test
+  void anEmptyPatternIsRefused() {
+    assertThatThrownBy(() -> excluding("")).hasMessageContaining("empty");
+  }
+}
