@@ -7,7 +7,7 @@ import io.kittenfs.app.home.Home;
 import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.http.Reply;
-import io.kittenfs.model.GivenTimes;
+import io.kittenfs.model.history.GivenTimes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -8,7 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.kittenfs.app.OneMachine;
 import io.kittenfs.client.Body;
 import io.kittenfs.fixture.LeasedPorts;
-import io.kittenfs.model.GivenTimes;
+import io.kittenfs.model.history.GivenTimes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -9,7 +9,7 @@ import io.kittenfs.e2e.dev.DevNode;
 import io.kittenfs.e2e.dev.WorkerSetup;
 import io.kittenfs.fixture.LeasedPorts;
 import io.kittenfs.fixture.TestAuthority;
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.tls.TlsFiles;
 import java.io.Closeable;
 import java.io.IOException;

@@ -41,7 +41,8 @@ class LayersTest {
               """
               api
               client
-              error tasks text access files model tls wire access.policy wire.backup
+              error tasks text access files model.cluster model model.history model.event
+                model.bucket tls wire wire.feed wire.cluster access.policy wire.backup
               leveldb log
               http metrics http.request transport access.http http.server
               keys cluster feed

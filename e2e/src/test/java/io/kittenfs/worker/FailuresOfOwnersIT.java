@@ -17,7 +17,7 @@ import io.kittenfs.http.server.LoopbackSettings;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.BucketDirectory;
 import io.kittenfs.kv.KvRoutes;
-import io.kittenfs.model.NodeIdentity;
+import io.kittenfs.model.cluster.NodeIdentity;
 import io.kittenfs.s3.S3Routes;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.TestStores;

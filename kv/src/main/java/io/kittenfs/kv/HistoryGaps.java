@@ -1,9 +1,9 @@
 package io.kittenfs.kv;
 
 import io.kittenfs.keys.ClusterKeys;
-import io.kittenfs.model.Gap;
-import io.kittenfs.model.PrefixRules;
 import io.kittenfs.model.Span;
+import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.history.Gap;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.kittenfs.kv;
 
 import io.kittenfs.http.Exchange;
-import io.kittenfs.model.Group;
-import io.kittenfs.model.Member;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.Member;
 import io.kittenfs.wire.KvProtocol;
 import java.util.OptionalInt;
 

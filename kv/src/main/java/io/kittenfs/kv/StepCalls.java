@@ -5,10 +5,10 @@ import io.kittenfs.keys.FolderStep;
 import io.kittenfs.keys.KeyCall;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
-import io.kittenfs.model.PrefixRules;
-import io.kittenfs.model.Removal;
 import io.kittenfs.model.VersionId;
-import io.kittenfs.model.Versioning;
+import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.bucket.Versioning;
+import io.kittenfs.model.history.Removal;
 import java.util.Optional;
 
 /**

@@ -6,9 +6,9 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.http.RequestNotes;
 import io.kittenfs.http.request.Conditions;
 import io.kittenfs.keys.ChangeOptions;
-import io.kittenfs.model.EventType;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Precondition;
+import io.kittenfs.model.event.EventType;
 import io.kittenfs.wire.KvProtocol;
 import java.util.Optional;
 

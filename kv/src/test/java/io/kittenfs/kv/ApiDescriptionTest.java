@@ -8,7 +8,7 @@ import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
 import io.kittenfs.http.server.HttpService;
 import io.kittenfs.http.server.LoopbackSettings;
-import io.kittenfs.model.NodeIdentity;
+import io.kittenfs.model.cluster.NodeIdentity;
 import java.io.IOException;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Bulkhead;
-import io.kittenfs.model.ThreadBudget;
+import io.kittenfs.model.cluster.ThreadBudget;
 import io.kittenfs.tasks.SystemScheduler;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;

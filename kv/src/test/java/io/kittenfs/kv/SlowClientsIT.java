@@ -3,7 +3,7 @@ package io.kittenfs.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.fixture.GenerousWaits;
-import io.kittenfs.model.ThreadBudget;
+import io.kittenfs.model.cluster.ThreadBudget;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -5,7 +5,7 @@ import io.kittenfs.http.server.HttpService;
 import io.kittenfs.http.server.LoopbackSettings;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.ReadSource;
-import io.kittenfs.model.NodeIdentity;
+import io.kittenfs.model.cluster.NodeIdentity;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.TestStores;
 import io.kittenfs.store.keys.BodyRules;

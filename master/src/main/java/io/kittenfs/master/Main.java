@@ -13,7 +13,7 @@ import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.master.rebalance.RebalanceRules;
 import io.kittenfs.master.routes.RebalanceRoutes;
 import io.kittenfs.master.standby.JoinSettings;
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.NodeUrl;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.cluster.RemoteRules;
 import io.kittenfs.http.Reply;
-import io.kittenfs.model.LockRule;
-import io.kittenfs.model.SettingsChange;
+import io.kittenfs.model.bucket.LockRule;
+import io.kittenfs.model.bucket.SettingsChange;
 import io.kittenfs.wire.WireJson;
 import java.nio.file.Path;
 import java.util.List;

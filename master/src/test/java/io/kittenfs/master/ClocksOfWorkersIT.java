@@ -3,8 +3,8 @@ package io.kittenfs.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kittenfs.wire.GroupOrder;
-import io.kittenfs.wire.HeartbeatReply;
+import io.kittenfs.wire.cluster.GroupOrder;
+import io.kittenfs.wire.cluster.HeartbeatReply;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.fixture.Samples;
 import io.kittenfs.master.membership.Liveness;
-import io.kittenfs.wire.DiskSpace;
+import io.kittenfs.wire.cluster.DiskSpace;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

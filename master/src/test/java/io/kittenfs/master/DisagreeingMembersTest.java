@@ -2,9 +2,9 @@ package io.kittenfs.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.model.Configuration;
-import io.kittenfs.model.Group;
-import io.kittenfs.model.PeerId;
+import io.kittenfs.model.cluster.Configuration;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.PeerId;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.kittenfs.master;
 
-import io.kittenfs.model.Configuration;
-import io.kittenfs.model.SlotRange;
-import io.kittenfs.wire.GroupOrder;
-import io.kittenfs.wire.GroupReport;
-import io.kittenfs.wire.SlotReport;
+import io.kittenfs.model.cluster.Configuration;
+import io.kittenfs.model.cluster.SlotRange;
+import io.kittenfs.wire.cluster.GroupOrder;
+import io.kittenfs.wire.cluster.GroupReport;
+import io.kittenfs.wire.cluster.SlotReport;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;

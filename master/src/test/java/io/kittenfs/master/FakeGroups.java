@@ -2,8 +2,8 @@ package io.kittenfs.master;
 
 import static org.awaitility.Awaitility.await;
 
-import io.kittenfs.model.Group;
-import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.SlotTable;
 import java.time.Duration;
 import java.util.List;
 

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.fixture.LogOutput;
-import io.kittenfs.model.Group;
+import io.kittenfs.model.cluster.Group;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kittenfs.model.SlotRange;
-import io.kittenfs.wire.ClusterMap;
+import io.kittenfs.model.cluster.SlotRange;
+import io.kittenfs.wire.cluster.ClusterMap;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -11,7 +11,7 @@ import io.kittenfs.log.Fsync;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.master.standby.JoinSettings;
-import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.cluster.SlotTable;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

@@ -11,7 +11,7 @@ import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.master.rebalance.RebalanceRules;
 import io.kittenfs.master.standby.JoinSettings;
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.NodeUrl;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kittenfs.model.SlotRange;
+import io.kittenfs.model.cluster.SlotRange;
 import io.kittenfs.transport.NodeRefusedException;
 import io.kittenfs.wire.RejectionReason;
 import java.nio.file.Path;

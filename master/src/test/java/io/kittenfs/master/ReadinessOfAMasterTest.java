@@ -3,7 +3,7 @@ package io.kittenfs.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.fixture.Samples;
-import io.kittenfs.wire.DiskSpace;
+import io.kittenfs.wire.cluster.DiskSpace;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

@@ -3,8 +3,8 @@ package io.kittenfs.master;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kittenfs.wire.HeartbeatReply;
 import io.kittenfs.wire.Releases;
+import io.kittenfs.wire.cluster.HeartbeatReply;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;

@@ -10,7 +10,7 @@ import io.kittenfs.log.Fsync;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.master.standby.JoinSettings;
-import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.cluster.SlotTable;
 import io.kittenfs.tls.TlsFiles;
 import java.io.IOException;
 import java.nio.file.Path;

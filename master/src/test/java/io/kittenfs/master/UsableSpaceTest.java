@@ -2,8 +2,8 @@ package io.kittenfs.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.wire.DiskLoad;
-import io.kittenfs.wire.DiskSpace;
+import io.kittenfs.wire.cluster.DiskLoad;
+import io.kittenfs.wire.cluster.DiskSpace;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.TreeMap;

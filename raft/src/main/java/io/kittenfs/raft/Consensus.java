@@ -1,8 +1,8 @@
 package io.kittenfs.raft;
 
 import io.kittenfs.log.LogPosition;
-import io.kittenfs.model.Configuration;
-import io.kittenfs.model.PeerId;
+import io.kittenfs.model.cluster.Configuration;
+import io.kittenfs.model.cluster.PeerId;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.kittenfs.raft;
 
-import io.kittenfs.model.Group;
-import io.kittenfs.model.PeerId;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.PeerId;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.kittenfs.raft;
 
-import io.kittenfs.model.SlotRange;
+import io.kittenfs.model.cluster.SlotRange;
 import io.kittenfs.store.command.AssignCommand;
 import io.kittenfs.store.command.DissolveCommand;
 import io.kittenfs.store.command.RevokeCommand;

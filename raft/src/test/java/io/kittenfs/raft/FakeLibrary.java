@@ -1,8 +1,8 @@
 package io.kittenfs.raft;
 
 import com.google.common.collect.Maps;
-import io.kittenfs.model.Group;
-import io.kittenfs.model.PeerId;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.PeerId;
 import io.kittenfs.raft.ratis.PeerAddresses;
 import io.kittenfs.raft.ratis.RatisSettings;
 import io.kittenfs.tasks.Scheduler;

@@ -1,6 +1,6 @@
 package io.kittenfs.raft;
 
-import io.kittenfs.model.PeerId;
+import io.kittenfs.model.cluster.PeerId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

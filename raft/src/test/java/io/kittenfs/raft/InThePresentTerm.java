@@ -1,7 +1,7 @@
 package io.kittenfs.raft;
 
 import io.kittenfs.log.LogPosition;
-import io.kittenfs.model.PeerId;
+import io.kittenfs.model.cluster.PeerId;
 import java.io.IOException;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package io.kittenfs.raft;
 
 import com.google.common.util.concurrent.MoreExecutors;
 import io.kittenfs.log.LogPosition;
-import io.kittenfs.model.PeerId;
+import io.kittenfs.model.cluster.PeerId;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;

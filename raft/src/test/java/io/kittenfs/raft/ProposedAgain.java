@@ -1,6 +1,6 @@
 package io.kittenfs.raft;
 
-import io.kittenfs.model.PeerId;
+import io.kittenfs.model.cluster.PeerId;
 import java.io.IOException;
 import java.util.List;
 

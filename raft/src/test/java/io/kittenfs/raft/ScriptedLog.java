@@ -5,7 +5,7 @@ import io.kittenfs.leveldb.MemoryEngine;
 import io.kittenfs.log.CommandCodec;
 import io.kittenfs.log.CounterMachine;
 import io.kittenfs.log.LogPosition;
-import io.kittenfs.model.PeerId;
+import io.kittenfs.model.cluster.PeerId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,9 +2,9 @@ package io.kittenfs.raft;
 
 import com.google.common.base.Throwables;
 import io.kittenfs.log.LogPosition;
-import io.kittenfs.model.Configuration;
-import io.kittenfs.model.Group;
-import io.kittenfs.model.PeerId;
+import io.kittenfs.model.cluster.Configuration;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.PeerId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

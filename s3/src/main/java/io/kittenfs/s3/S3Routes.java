@@ -17,7 +17,7 @@ import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.keys.BucketDirectory;
 import io.kittenfs.keys.RuleChanges;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.PastBucket;
+import io.kittenfs.model.history.PastBucket;
 import io.kittenfs.s3.events.BucketListener;
 import io.kittenfs.s3.operations.ObjectNames;
 import io.kittenfs.s3.operations.ObjectRoutes;

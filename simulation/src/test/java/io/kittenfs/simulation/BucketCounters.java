@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.model.BucketName;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.Usage;
+import io.kittenfs.model.bucket.Usage;
 import io.kittenfs.simulation.checks.Reply;
 import io.kittenfs.store.maintenance.ImportSilence;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.kittenfs.model.EventRule;
+import io.kittenfs.model.event.EventRule;
 import io.kittenfs.simulation.checks.S3Requests;
 import java.time.Instant;
 import java.util.List;

@@ -9,7 +9,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.cluster.RemoteRules;
 import io.kittenfs.model.Digests;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.PastBucket;
+import io.kittenfs.model.history.PastBucket;
 import io.kittenfs.s3.Operation;
 import io.kittenfs.simulation.checks.Reply;
 import io.kittenfs.simulation.checks.S3Requests;

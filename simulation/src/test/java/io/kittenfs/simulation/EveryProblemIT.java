@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Streams;
 import io.kittenfs.access.http.GuardedRoutes;
-import io.kittenfs.model.ProblemType;
+import io.kittenfs.model.cluster.ProblemType;
 import io.kittenfs.simulation.checks.Reply;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;

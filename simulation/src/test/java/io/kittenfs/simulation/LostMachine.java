@@ -2,7 +2,7 @@ package io.kittenfs.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.NodeUrl;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

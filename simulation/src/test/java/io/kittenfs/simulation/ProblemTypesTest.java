@@ -3,7 +3,7 @@ package io.kittenfs.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
-import io.kittenfs.model.ProblemType;
+import io.kittenfs.model.cluster.ProblemType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

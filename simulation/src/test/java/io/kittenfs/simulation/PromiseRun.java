@@ -1,7 +1,7 @@
 package io.kittenfs.simulation;
 
 import io.kittenfs.master.rebalance.RebalanceRules;
-import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.cluster.SlotTable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.fixture.BitRot;
 import io.kittenfs.master.rebalance.RebalanceRules;
 import io.kittenfs.model.InternalKeys;
-import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.cluster.SlotTable;
 import io.kittenfs.simulation.checks.Reply;
 import io.kittenfs.simulation.checks.S3Users;
 import io.kittenfs.simulation.clients.RandomRequests;

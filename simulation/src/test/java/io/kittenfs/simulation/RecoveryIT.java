@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.access.http.GuardedRoutes;
-import io.kittenfs.model.PastBucket;
+import io.kittenfs.model.history.PastBucket;
 import io.kittenfs.simulation.checks.Reply;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.fixture.Effort;
 import io.kittenfs.master.rebalance.RebalanceRules;
-import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.cluster.SlotTable;
 import io.kittenfs.simulation.checks.Reply;
 import io.kittenfs.simulation.clients.Elections;
 import java.io.Closeable;

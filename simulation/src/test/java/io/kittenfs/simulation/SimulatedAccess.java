@@ -1,6 +1,6 @@
 package io.kittenfs.simulation;
 
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.simulation.checks.Reply;
 import io.kittenfs.simulation.checks.TestedCluster;
 import io.kittenfs.tasks.Scheduler;

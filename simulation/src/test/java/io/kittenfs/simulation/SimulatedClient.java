@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.machine.Machine;
-import io.kittenfs.model.NodeAddress;
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.NodeAddress;
+import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.simulation.checks.Reply;
 import io.kittenfs.simulation.clients.KeyProtocol;
 import io.kittenfs.simulation.clients.KeySender;

@@ -7,7 +7,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.app.Main;
 import io.kittenfs.commands.CommandContext;
 import io.kittenfs.commands.StoredFields;
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.simulation.checks.Reply;
 import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.kittenfs.simulation;
 import com.google.common.base.Strings;
 import io.kittenfs.http.server.ExchangeInMemory;
 import io.kittenfs.http.server.Routes;
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.Signal;
 import io.kittenfs.transport.StreamedBody;

@@ -2,7 +2,7 @@ package io.kittenfs.store;
 
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.Usage;
+import io.kittenfs.model.bucket.Usage;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

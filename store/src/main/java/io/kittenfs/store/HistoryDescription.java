@@ -3,12 +3,12 @@ package io.kittenfs.store;
 import com.google.common.base.Strings;
 import com.google.common.collect.Maps;
 import io.kittenfs.api.VersionEntry;
-import io.kittenfs.model.GivenOrigin;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Origin;
 import io.kittenfs.model.Span;
 import io.kittenfs.model.VersionId;
-import io.kittenfs.model.Versioning;
+import io.kittenfs.model.bucket.Versioning;
+import io.kittenfs.model.history.GivenOrigin;
 import io.kittenfs.store.record.ExpiryTime;
 import io.kittenfs.store.record.HistoryEntry;
 import io.kittenfs.store.record.KeyHistory;
@@ -82,8 +82,8 @@ record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioni
 
   /**
    * The value that the key had just before a version; empty if no entry shows one, which proves its
-   * absence only outside the {@linkplain io.kittenfs.model.Gap gaps}. The result is marked as the
-   * latest entry if restoring it would change nothing, so that a restore can be repeated.
+   * absence only outside the {@linkplain io.kittenfs.model.history.Gap gaps}. The result is marked
+   * as the latest entry if restoring it would change nothing, so that a restore can be repeated.
    */
   Optional<VersionEntry> at(long end) {
     long moment = end / Metadata.PER_MILLI - 1;

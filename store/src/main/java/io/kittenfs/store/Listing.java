@@ -2,7 +2,7 @@ package io.kittenfs.store;
 
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
-import io.kittenfs.model.SlotRange;
+import io.kittenfs.model.cluster.SlotRange;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

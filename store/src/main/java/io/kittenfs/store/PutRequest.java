@@ -2,13 +2,13 @@ package io.kittenfs.store;
 
 import com.google.common.hash.Hashing;
 import io.kittenfs.keys.ChangeOptions;
-import io.kittenfs.model.EventType;
-import io.kittenfs.model.GivenTimes;
-import io.kittenfs.model.GivenVersion;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.event.EventType;
+import io.kittenfs.model.history.GivenTimes;
+import io.kittenfs.model.history.GivenVersion;
 import io.kittenfs.store.record.StagedValue;
 import java.time.Duration;
 import java.util.Optional;

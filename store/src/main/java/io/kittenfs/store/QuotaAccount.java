@@ -1,7 +1,7 @@
 package io.kittenfs.store;
 
-import io.kittenfs.model.Quota;
-import io.kittenfs.model.Usage;
+import io.kittenfs.model.bucket.Quota;
+import io.kittenfs.model.bucket.Usage;
 import io.kittenfs.tasks.Mutex;
 import io.kittenfs.tasks.Scheduler;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.kittenfs.store;
 import io.kittenfs.log.CommandLog;
 import io.kittenfs.store.command.SaveRegistryCommand;
 import io.kittenfs.store.record.StoreView;
-import io.kittenfs.wire.SavedRegistry;
+import io.kittenfs.wire.cluster.SavedRegistry;
 
 /**
  * The registry of the masters in a store. It belongs to no slot, so clients never see it and it

@@ -8,7 +8,7 @@ import io.kittenfs.log.Command;
 import io.kittenfs.log.CommandLog;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
-import io.kittenfs.model.SlotArrival;
+import io.kittenfs.model.cluster.SlotArrival;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.store.transfer.StoreSnapshot;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
-import io.kittenfs.model.SlotArrival;
+import io.kittenfs.model.cluster.SlotArrival;
 import io.kittenfs.store.runtime.StoreOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -3,7 +3,7 @@ package io.kittenfs.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.log.CommandLog;
-import io.kittenfs.model.SlotArrival;
+import io.kittenfs.model.cluster.SlotArrival;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.store.transfer.Slots;
 import java.nio.file.Path;

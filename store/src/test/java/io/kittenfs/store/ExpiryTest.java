@@ -15,7 +15,7 @@ import io.kittenfs.leveldb.TestDatabases;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
-import io.kittenfs.model.SlotArrival;
+import io.kittenfs.model.cluster.SlotArrival;
 import io.kittenfs.store.blob.ValueWriter;
 import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.store.record.Stored;

@@ -9,7 +9,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.log.Command;
 import io.kittenfs.log.CommandLog;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.SlotArrival;
+import io.kittenfs.model.cluster.SlotArrival;
 import io.kittenfs.store.command.MoveOutCommand;
 import io.kittenfs.store.record.SlotRole;
 import io.kittenfs.store.runtime.StoreOptions;

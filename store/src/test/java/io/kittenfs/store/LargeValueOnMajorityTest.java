@@ -10,7 +10,7 @@ import io.kittenfs.error.SlotFrozenException;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
-import io.kittenfs.model.SlotArrival;
+import io.kittenfs.model.cluster.SlotArrival;
 import io.kittenfs.store.blob.ValueWriter;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.store.transfer.StoreExport;

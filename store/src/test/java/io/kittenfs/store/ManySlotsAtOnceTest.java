@@ -7,7 +7,7 @@ import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.leveldb.TestEngine;
 import io.kittenfs.log.Command;
 import io.kittenfs.log.CommandLog;
-import io.kittenfs.model.SlotRange;
+import io.kittenfs.model.cluster.SlotRange;
 import io.kittenfs.store.command.AssignCommand;
 import io.kittenfs.store.runtime.StoreOptions;
 import java.io.IOException;

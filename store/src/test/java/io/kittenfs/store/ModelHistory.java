@@ -1,8 +1,8 @@
 package io.kittenfs.store;
 
-import io.kittenfs.model.Usage;
 import io.kittenfs.model.VersionId;
-import io.kittenfs.model.Versioning;
+import io.kittenfs.model.bucket.Usage;
+import io.kittenfs.model.bucket.Versioning;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;

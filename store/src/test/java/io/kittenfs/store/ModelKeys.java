@@ -10,7 +10,7 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
-import io.kittenfs.model.SlotRange;
+import io.kittenfs.model.cluster.SlotRange;
 import io.kittenfs.store.blob.ValueWriter;
 import io.kittenfs.store.record.StagedValue;
 import io.kittenfs.store.record.Stored;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.SlotArrival;
-import io.kittenfs.model.SlotDigest;
+import io.kittenfs.model.cluster.SlotArrival;
+import io.kittenfs.model.cluster.SlotDigest;
 import io.kittenfs.store.database.SlotStatus;
 import io.kittenfs.store.transfer.IncomingMoves;
 import io.kittenfs.store.transfer.OutgoingMoves;

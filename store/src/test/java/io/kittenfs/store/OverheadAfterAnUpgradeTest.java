@@ -7,7 +7,7 @@ import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
-import io.kittenfs.model.Usage;
+import io.kittenfs.model.bucket.Usage;
 import io.kittenfs.store.blob.ValueWriter;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.wire.Releases;

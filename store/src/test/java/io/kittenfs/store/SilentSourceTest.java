@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.leveldb.TestEngine;
-import io.kittenfs.model.SlotArrival;
+import io.kittenfs.model.cluster.SlotArrival;
 import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.store.maintenance.ImportSilence;
 import io.kittenfs.store.record.SlotRole;

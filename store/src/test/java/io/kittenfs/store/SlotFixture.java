@@ -2,7 +2,7 @@ package io.kittenfs.store;
 
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.SlotArrival;
+import io.kittenfs.model.cluster.SlotArrival;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.store.transfer.SlotImport;
 import io.kittenfs.store.transfer.StoreExport;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kittenfs.error.NotOwnerException;
 import io.kittenfs.error.SlotFrozenException;
 import io.kittenfs.leveldb.EngineChoice;
-import io.kittenfs.model.SlotArrival;
+import io.kittenfs.model.cluster.SlotArrival;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.wire.SavedRegistry;
+import io.kittenfs.wire.cluster.SavedRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;

@@ -11,7 +11,7 @@ import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.leveldb.TestEngine;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
-import io.kittenfs.model.Usage;
+import io.kittenfs.model.bucket.Usage;
 import io.kittenfs.store.blob.OpenValue;
 import io.kittenfs.store.record.BucketRows;
 import io.kittenfs.store.record.RowKeys;

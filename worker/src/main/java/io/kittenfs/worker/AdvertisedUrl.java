@@ -2,7 +2,7 @@ package io.kittenfs.worker;
 
 import com.google.common.net.InetAddresses;
 import io.kittenfs.machine.HostAddress;
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.NodeUrl;
 import java.io.IOException;
 import java.net.InetAddress;
 

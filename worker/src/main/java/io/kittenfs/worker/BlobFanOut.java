@@ -2,8 +2,8 @@ package io.kittenfs.worker;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.ValueSource;
+import io.kittenfs.model.cluster.NodeAddress;
 import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.store.blob.OutgoingBlob;
 import io.kittenfs.tasks.Scheduler;

@@ -1,7 +1,7 @@
 package io.kittenfs.worker;
 
-import io.kittenfs.model.NodeAddress;
 import io.kittenfs.model.ValueSource;
+import io.kittenfs.model.cluster.NodeAddress;
 import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.blob.OutgoingBlob;
 import io.kittenfs.transport.CancellableCalls;

@@ -5,7 +5,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.kv.NamedIds;
-import io.kittenfs.model.NodeAddress;
+import io.kittenfs.model.cluster.NodeAddress;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.keys.StoreAccess;
 import io.kittenfs.store.transfer.StoreExport;

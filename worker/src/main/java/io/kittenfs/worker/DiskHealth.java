@@ -5,7 +5,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.files.FileSystems;
 import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.files.TrialWrite;
-import io.kittenfs.wire.DiskFault.Cause;
+import io.kittenfs.wire.cluster.DiskFault.Cause;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;

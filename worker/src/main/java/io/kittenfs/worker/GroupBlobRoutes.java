@@ -23,7 +23,7 @@ import io.kittenfs.store.keys.StoreAccess;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.transfer.StoreSnapshot;
 import io.kittenfs.transport.Endpoints;
-import io.kittenfs.wire.CommandCount;
+import io.kittenfs.wire.cluster.CommandCount;
 import io.kittenfs.worker.groups.ReplicaReports;
 import java.io.FilterInputStream;
 import java.io.IOException;

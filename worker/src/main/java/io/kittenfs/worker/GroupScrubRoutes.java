@@ -5,7 +5,7 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.kv.NamedIds;
 import io.kittenfs.transport.Endpoints;
-import io.kittenfs.wire.ReplicaContents;
+import io.kittenfs.wire.cluster.ReplicaContents;
 import io.kittenfs.worker.groups.ReplicaReports;
 import io.kittenfs.worker.groups.Replicas;
 import io.kittenfs.worker.groups.lifecycle.ReplicaManager;

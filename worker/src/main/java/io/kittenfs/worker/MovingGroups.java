@@ -1,13 +1,13 @@
 package io.kittenfs.worker;
 
 import io.kittenfs.cluster.MapCache;
-import io.kittenfs.model.Group;
-import io.kittenfs.model.Member;
-import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.Member;
+import io.kittenfs.model.cluster.SlotTable;
 import io.kittenfs.store.keys.StoreAccess;
 import io.kittenfs.transport.CancellableCalls;
 import io.kittenfs.transport.NodeHttp;
-import io.kittenfs.wire.ClusterView;
+import io.kittenfs.wire.cluster.ClusterView;
 import io.kittenfs.worker.groups.Replica;
 import io.kittenfs.worker.groups.Replicas;
 import io.kittenfs.worker.moves.Destination;

@@ -4,12 +4,12 @@ import static io.kittenfs.error.KittenException.invalid;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.Member;
-import io.kittenfs.model.NodeAddress;
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.Member;
+import io.kittenfs.model.cluster.NodeAddress;
+import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.transport.NodeClient;
-import io.kittenfs.wire.ClusterView;
-import io.kittenfs.wire.WorkerStatus;
+import io.kittenfs.wire.cluster.ClusterView;
+import io.kittenfs.wire.cluster.WorkerStatus;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.kittenfs.worker;
 
-import io.kittenfs.model.Group;
-import io.kittenfs.model.Member;
-import io.kittenfs.model.NodeAddress;
-import io.kittenfs.model.PeerId;
-import io.kittenfs.wire.ClusterView;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.Member;
+import io.kittenfs.model.cluster.NodeAddress;
+import io.kittenfs.model.cluster.PeerId;
+import io.kittenfs.wire.cluster.ClusterView;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,6 +1,6 @@
 package io.kittenfs.worker;
 
-import io.kittenfs.model.ThreadBudget;
+import io.kittenfs.model.cluster.ThreadBudget;
 import java.util.concurrent.Semaphore;
 
 /**

@@ -1,6 +1,6 @@
 package io.kittenfs.worker;
 
-import io.kittenfs.model.SlotRange;
+import io.kittenfs.model.cluster.SlotRange;
 import java.util.BitSet;
 import java.util.List;
 import org.slf4j.Logger;

@@ -1,13 +1,13 @@
 package io.kittenfs.worker;
 
 import io.kittenfs.cli.NodeVersion;
-import io.kittenfs.model.ClockSkew;
-import io.kittenfs.model.MemberState;
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.MemberState;
+import io.kittenfs.model.cluster.NodeUrl;
+import io.kittenfs.model.history.ClockSkew;
 import io.kittenfs.text.WireName;
 import io.kittenfs.wire.EntriesPage;
 import io.kittenfs.wire.UsageStats;
-import io.kittenfs.wire.WorkerEntries;
+import io.kittenfs.wire.cluster.WorkerEntries;
 import io.kittenfs.worker.groups.Replica;
 import io.kittenfs.worker.groups.lifecycle.ReplicaManager;
 import io.kittenfs.worker.groups.storage.OpenableStore;

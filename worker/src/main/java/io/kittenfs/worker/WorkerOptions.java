@@ -6,7 +6,7 @@ import io.kittenfs.cli.NodeOptions;
 import io.kittenfs.cli.NodeProtection;
 import io.kittenfs.cli.TimeSpan;
 import io.kittenfs.files.Directories;
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.store.keys.BodyRules;
 import io.kittenfs.store.keys.ImportDirectory;
 import java.io.IOException;

@@ -20,7 +20,7 @@ import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.text.WireName;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.transport.NodeClient;
-import io.kittenfs.wire.ClusterView;
+import io.kittenfs.wire.cluster.ClusterView;
 import io.kittenfs.worker.groups.Replicas;
 import io.kittenfs.worker.groups.storage.LogMetrics;
 import io.kittenfs.worker.groups.storage.OpenableStore;

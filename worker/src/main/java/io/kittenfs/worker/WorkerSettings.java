@@ -3,7 +3,7 @@ package io.kittenfs.worker;
 import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.log.Fsync;
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.store.keys.BodyRules;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,12 +2,12 @@ package io.kittenfs.worker;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.kittenfs.model.SpaceUse;
+import io.kittenfs.model.cluster.SpaceUse;
 import io.kittenfs.store.StoreStats;
 import io.kittenfs.store.database.SlotStatus;
 import io.kittenfs.store.record.SlotRole;
-import io.kittenfs.wire.CacheStats;
-import io.kittenfs.wire.GroupStatus;
+import io.kittenfs.wire.cluster.CacheStats;
+import io.kittenfs.wire.cluster.GroupStatus;
 import java.time.Instant;
 import java.util.List;
 

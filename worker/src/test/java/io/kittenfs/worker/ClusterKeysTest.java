@@ -6,7 +6,7 @@ import io.kittenfs.cluster.LostAnswers;
 import io.kittenfs.fixture.WaitingTest;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
-import io.kittenfs.model.SlotArrival;
+import io.kittenfs.model.cluster.SlotArrival;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

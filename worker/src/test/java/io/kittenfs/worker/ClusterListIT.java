@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.cluster.SlotTable;
 import io.kittenfs.store.TestStores;
 import java.nio.file.Path;
 import java.util.ArrayList;

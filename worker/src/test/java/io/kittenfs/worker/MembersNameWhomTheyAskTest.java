@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Maps;
 import io.kittenfs.log.LogPosition;
-import io.kittenfs.model.NodeAddress;
+import io.kittenfs.model.cluster.NodeAddress;
 import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.transport.NamedRecipients;

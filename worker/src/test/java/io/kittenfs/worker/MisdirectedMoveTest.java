@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.NodeAddress;
-import io.kittenfs.model.NodeUrl;
-import io.kittenfs.model.SlotArrival;
+import io.kittenfs.model.cluster.NodeAddress;
+import io.kittenfs.model.cluster.NodeUrl;
+import io.kittenfs.model.cluster.SlotArrival;
 import io.kittenfs.transport.CancellableCalls;
 import io.kittenfs.transport.NodeClient;
 import io.kittenfs.transport.TestClients;

@@ -3,7 +3,7 @@ package io.kittenfs.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.fixture.LogOutput;
-import io.kittenfs.model.SlotRange;
+import io.kittenfs.model.cluster.SlotRange;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -7,7 +7,7 @@ import io.kittenfs.http.Reply;
 import io.kittenfs.http.server.LoopbackSettings;
 import io.kittenfs.leveldb.TestEngine;
 import io.kittenfs.log.Fsync;
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.keys.BodyRules;
 import io.kittenfs.store.record.SlotRole;

@@ -3,8 +3,8 @@ package io.kittenfs.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.model.Key;
-import io.kittenfs.model.SlotArrival;
-import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.cluster.SlotArrival;
+import io.kittenfs.model.cluster.SlotTable;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.transfer.SlotImport;
 import io.kittenfs.store.transfer.StoreExport;

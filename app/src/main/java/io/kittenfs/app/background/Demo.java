@@ -12,7 +12,7 @@ import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.http.server.PageFiles;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.master.routes.Console;
-import io.kittenfs.model.NodeIdentity;
+import io.kittenfs.model.cluster.NodeIdentity;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;

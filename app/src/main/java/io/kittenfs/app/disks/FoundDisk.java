@@ -2,7 +2,7 @@ package io.kittenfs.app.disks;
 
 import io.kittenfs.app.home.Home;
 import io.kittenfs.files.FileSystems;
-import io.kittenfs.model.Member;
+import io.kittenfs.model.cluster.Member;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,7 +7,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.files.Directories;
 import io.kittenfs.files.FileSystems;
 import io.kittenfs.tasks.Scheduler;
-import io.kittenfs.wire.DiskFault;
+import io.kittenfs.wire.cluster.DiskFault;
 import io.kittenfs.worker.DiskHealth;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package io.kittenfs.app.home;
 
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.NodeUrl;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.security.GeneralSecurityException;

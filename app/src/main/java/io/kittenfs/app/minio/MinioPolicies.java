@@ -8,7 +8,7 @@ import io.kittenfs.access.Grants;
 import io.kittenfs.access.policy.PolicyStatement;
 import io.kittenfs.access.policy.UserPolicy;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.bucket.PrefixRules;
 import io.kittenfs.text.Stars;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

@@ -5,7 +5,7 @@ import io.kittenfs.app.home.ThisProgram;
 import io.kittenfs.cli.EnvironmentDefaults;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.files.TextFile;
-import io.kittenfs.wire.ClusterView;
+import io.kittenfs.wire.cluster.ClusterView;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

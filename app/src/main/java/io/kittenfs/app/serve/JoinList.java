@@ -3,7 +3,7 @@ package io.kittenfs.app.serve;
 import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
 import com.google.common.net.InetAddresses;
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.NodeUrl;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;

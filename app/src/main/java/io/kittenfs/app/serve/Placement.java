@@ -4,7 +4,7 @@ import com.google.common.base.CharMatcher;
 import com.google.common.net.InetAddresses;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.machine.HostAddress;
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.NodeUrl;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -6,7 +6,7 @@ import com.google.common.io.Closer;
 import io.kittenfs.app.disks.DiskSet;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.wire.DiskFault;
+import io.kittenfs.wire.cluster.DiskFault;
 import io.kittenfs.worker.DataDirectory;
 import io.kittenfs.worker.ServerDisk;
 import io.kittenfs.worker.WorkerMachine;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kittenfs.fixture.Choices;
 import io.kittenfs.fixture.Seeds;
-import io.kittenfs.wire.ClusterView;
+import io.kittenfs.wire.cluster.ClusterView;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.nio.file.Path;
 import java.util.ArrayList;

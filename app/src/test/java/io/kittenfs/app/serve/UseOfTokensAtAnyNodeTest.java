@@ -8,7 +8,7 @@ import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.api.Token;
 import io.kittenfs.client.KittenClient;
 import io.kittenfs.http.RawClient;
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.NodeUrl;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

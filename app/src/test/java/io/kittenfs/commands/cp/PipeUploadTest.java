@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.kittenfs.app.OneMachine;
 import io.kittenfs.app.home.Home;
 import io.kittenfs.commands.RemoteKeys;
-import io.kittenfs.model.GivenTimes;
+import io.kittenfs.model.history.GivenTimes;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

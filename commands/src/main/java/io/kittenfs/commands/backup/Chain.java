@@ -4,7 +4,7 @@ import com.google.common.collect.Iterables;
 import com.google.common.io.Closer;
 import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.CommandFailure;
-import io.kittenfs.model.GivenVersion;
+import io.kittenfs.model.history.GivenVersion;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -13,7 +13,7 @@ import io.kittenfs.commands.backup.RestoreTarget.Outcome;
 import io.kittenfs.commands.selection.AmbiguousPatterns;
 import io.kittenfs.commands.selection.ExcludePattern;
 import io.kittenfs.commands.selection.Selection;
-import io.kittenfs.model.GivenVersion;
+import io.kittenfs.model.history.GivenVersion;
 import io.kittenfs.wire.backup.SavedSettings;
 import java.io.IOException;
 import java.nio.file.Path;

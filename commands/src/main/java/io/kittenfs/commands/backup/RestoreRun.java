@@ -6,7 +6,7 @@ import io.kittenfs.commands.BoundedPool;
 import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.FailureLog;
 import io.kittenfs.commands.backup.RestoreTarget.Outcome;
-import io.kittenfs.model.GivenVersion;
+import io.kittenfs.model.history.GivenVersion;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;

@@ -3,7 +3,7 @@ package io.kittenfs.commands.buckets;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.selection.KeyVersions;
-import io.kittenfs.model.BucketSettings;
+import io.kittenfs.model.bucket.BucketSettings;
 import io.kittenfs.wire.BucketInfo;
 import io.kittenfs.wire.HistoryPage;
 import io.kittenfs.wire.ListedKey;

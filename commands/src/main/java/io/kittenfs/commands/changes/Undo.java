@@ -14,7 +14,7 @@ import io.kittenfs.commands.selection.RemoteLists;
 import io.kittenfs.commands.selection.Selection;
 import io.kittenfs.keys.FolderPlans;
 import io.kittenfs.keys.FolderStep.Note;
-import io.kittenfs.model.Gap;
+import io.kittenfs.model.history.Gap;
 import io.kittenfs.wire.FolderTotals;
 import io.kittenfs.wire.FolderUndo;
 import java.io.IOException;

@@ -13,7 +13,7 @@ import io.kittenfs.commands.selection.Selection;
 import io.kittenfs.keys.FolderPlans;
 import io.kittenfs.keys.FolderStep;
 import io.kittenfs.keys.FolderStep.Note;
-import io.kittenfs.model.Gap;
+import io.kittenfs.model.history.Gap;
 import io.kittenfs.wire.FolderTotals;
 import java.io.IOException;
 import java.time.Instant;

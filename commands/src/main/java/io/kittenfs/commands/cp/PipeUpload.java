@@ -5,7 +5,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.client.Body;
 import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.RemoteKeys;
-import io.kittenfs.model.GivenTimes;
+import io.kittenfs.model.history.GivenTimes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;

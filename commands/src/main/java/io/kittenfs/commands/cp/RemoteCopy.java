@@ -6,7 +6,7 @@ import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.StoredFields;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.keys.ValueHeaders;
-import io.kittenfs.model.GivenTimes;
+import io.kittenfs.model.history.GivenTimes;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -8,7 +8,7 @@ import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.Spool;
 import io.kittenfs.error.ErrorCode;
-import io.kittenfs.model.GivenTimes;
+import io.kittenfs.model.history.GivenTimes;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;

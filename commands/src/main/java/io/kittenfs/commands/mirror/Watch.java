@@ -11,7 +11,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.files.SyncedFile;
 import io.kittenfs.files.TextFile;
 import io.kittenfs.model.PartKey;
-import io.kittenfs.model.WebhookTarget;
+import io.kittenfs.model.event.WebhookTarget;
 import io.kittenfs.transport.HttpWebhook;
 import io.kittenfs.transport.Webhook;
 import io.kittenfs.wire.WireJson;

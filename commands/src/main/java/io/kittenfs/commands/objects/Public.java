@@ -8,7 +8,7 @@ import io.kittenfs.commands.CommandContext;
 import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.http.request.KeyPath;
-import io.kittenfs.model.PublicPrefixes;
+import io.kittenfs.model.bucket.PublicPrefixes;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;

@@ -5,6 +5,7 @@ import static io.kittenfs.error.KittenException.invalid;
 import com.google.common.base.Utf8;
 import com.google.common.primitives.UnsignedBytes;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.model.cluster.SlotTable;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 

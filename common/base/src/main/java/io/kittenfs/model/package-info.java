@@ -1,5 +1,2 @@
-/**
- * The terms that all nodes share, as immutable values: keys, slots, groups, members, addresses. No
- * I/O.
- */
+/** Keys, objects and their digests, as immutable values that all nodes share. No I/O. */
 package io.kittenfs.model;

@@ -1,8 +1,8 @@
 package io.kittenfs.wire;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.kittenfs.model.BucketSettings;
-import io.kittenfs.model.Usage;
+import io.kittenfs.model.bucket.BucketSettings;
+import io.kittenfs.model.bucket.Usage;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.kittenfs.wire;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import io.kittenfs.model.Gap;
+import io.kittenfs.model.history.Gap;
 import java.util.List;
 
 /**

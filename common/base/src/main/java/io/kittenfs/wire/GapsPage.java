@@ -1,7 +1,7 @@
 package io.kittenfs.wire;
 
-import io.kittenfs.model.SlotRange;
-import io.kittenfs.model.StoreGaps;
+import io.kittenfs.model.bucket.StoreGaps;
+import io.kittenfs.model.cluster.SlotRange;
 import java.util.List;
 
 /**

@@ -124,12 +124,12 @@ public final class KvProtocol {
   /** Header field between nodes: names the token that a write comes from. */
   public static final String AUTHOR = "Kitten-Author";
 
-  /** Header field between nodes: the name of an {@link io.kittenfs.model.EventType}. */
+  /** Header field between nodes: the name of an {@link io.kittenfs.model.event.EventType}. */
   public static final String EVENT = "Kitten-Event";
 
   /**
-   * Header field between nodes with a {@link io.kittenfs.model.Removal}, if it is an ordinary
-   * deletion for a key without versions. The parameter of the same name has any other.
+   * Header field between nodes with a {@link io.kittenfs.model.history.Removal}, if it is an
+   * ordinary deletion for a key without versions. The parameter of the same name has any other.
    */
   public static final String REMOVAL = "Kitten-Removal";
 

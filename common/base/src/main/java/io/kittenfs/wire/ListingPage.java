@@ -1,6 +1,6 @@
 package io.kittenfs.wire;
 
-import io.kittenfs.model.SlotRange;
+import io.kittenfs.model.cluster.SlotRange;
 import java.util.List;
 
 /**

@@ -3,7 +3,7 @@ package io.kittenfs.wire;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.Refusal;
-import io.kittenfs.model.Member;
+import io.kittenfs.model.cluster.Member;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.SlotRange;
-import io.kittenfs.model.Usage;
+import io.kittenfs.model.bucket.Usage;
+import io.kittenfs.model.cluster.SlotRange;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -21,7 +21,8 @@ import java.util.TreeMap;
  * @param reserved for writes that are under way, in the bucket with the name that was asked from
  * @param receiving the bytes of the bodies that are arriving for that bucket
  * @param slots the slots that the groups own
- * @param writeVersion the oldest version of the {@link io.kittenfs.model.WriteRules} that they obey
+ * @param writeVersion the oldest version of the {@link io.kittenfs.model.bucket.WriteRules} that
+ *     they obey
  * @param counted false while a group still counts what it had before, so the figures are too low
  */
 public record UsagePage(

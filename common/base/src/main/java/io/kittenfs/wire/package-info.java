@@ -1,5 +1,2 @@
-/**
- * The messages between nodes: heartbeats, reports, views, pages and problems, as plain records with
- * their JSON format.
- */
+/** The messages about keys and buckets, as plain records with their JSON format. */
 package io.kittenfs.wire;

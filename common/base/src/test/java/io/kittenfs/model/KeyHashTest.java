@@ -2,6 +2,7 @@ package io.kittenfs.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.model.cluster.SlotTable;
 import org.junit.jupiter.api.Test;
 
 /** The hash of a key decides where it is stored: stores and routes of all releases rely on it. */

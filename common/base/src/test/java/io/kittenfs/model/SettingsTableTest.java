@@ -3,6 +3,9 @@ package io.kittenfs.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kittenfs.model.bucket.BucketSettings;
+import io.kittenfs.model.bucket.Setting;
+import io.kittenfs.model.bucket.SettingsChange;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -2,7 +2,7 @@ package io.kittenfs.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.model.PublicPrefixes;
+import io.kittenfs.model.bucket.PublicPrefixes;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.util.List;

@@ -3,8 +3,12 @@ package io.kittenfs.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.fixture.Samples;
-import io.kittenfs.model.SlotRange;
-import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.cluster.SlotRange;
+import io.kittenfs.model.cluster.SlotTable;
+import io.kittenfs.wire.cluster.ClusterMap;
+import io.kittenfs.wire.cluster.ClusterView;
+import io.kittenfs.wire.cluster.HeartbeatReply;
+import io.kittenfs.wire.cluster.SlotReport;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kittenfs.fixture.Samples;
-import io.kittenfs.model.Group;
-import io.kittenfs.model.Member;
-import io.kittenfs.model.PeerId;
-import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.Member;
+import io.kittenfs.model.cluster.PeerId;
+import io.kittenfs.model.cluster.SlotTable;
+import io.kittenfs.wire.cluster.ClusterMap;
+import io.kittenfs.wire.cluster.ClusterView;
+import io.kittenfs.wire.cluster.SlotReport;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.AccessToken.Right;
-import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.cluster.SlotTable;
+import io.kittenfs.wire.cluster.ClusterMap;
+import io.kittenfs.wire.cluster.ClusterView;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

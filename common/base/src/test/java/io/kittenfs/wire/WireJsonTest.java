@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kittenfs.fixture.Samples;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.SlotRange;
-import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.cluster.SlotRange;
+import io.kittenfs.model.cluster.SlotTable;
+import io.kittenfs.wire.cluster.ClusterView;
+import io.kittenfs.wire.cluster.Heartbeat;
+import io.kittenfs.wire.cluster.HeartbeatReply;
+import io.kittenfs.wire.cluster.MoveProgress;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

@@ -10,7 +10,7 @@ import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.log.Fsync;
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.tls.TlsFiles;
 import java.io.IOException;
 import java.net.InetAddress;

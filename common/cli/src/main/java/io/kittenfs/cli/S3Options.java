@@ -5,7 +5,7 @@ import io.kittenfs.access.ChosenKeys;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.server.S3Settings;
 import io.kittenfs.model.BucketName;
-import io.kittenfs.model.LockRule;
+import io.kittenfs.model.bucket.LockRule;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.kittenfs.machine;
 
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.NodeUrl;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramSocket;

@@ -6,7 +6,7 @@ import io.kittenfs.http.server.ListeningPort;
 import io.kittenfs.http.server.Port;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.leveldb.EngineChoice;
-import io.kittenfs.model.WebhookTarget;
+import io.kittenfs.model.event.WebhookTarget;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.transport.Connections;

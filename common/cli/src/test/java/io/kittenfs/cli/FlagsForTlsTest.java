@@ -3,7 +3,7 @@ package io.kittenfs.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.tls.TlsFiles;
 import java.nio.file.Path;
 import java.util.Arrays;

@@ -9,7 +9,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.log.Fsync;
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.NodeUrl;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -3,7 +3,7 @@ package io.kittenfs.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.NodeUrl;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;

@@ -2,11 +2,11 @@ package io.kittenfs.cluster;
 
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.NotLeaderException;
-import io.kittenfs.model.Group;
-import io.kittenfs.model.Member;
-import io.kittenfs.model.NodeAddress;
-import io.kittenfs.model.NodeUrl;
-import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.Member;
+import io.kittenfs.model.cluster.NodeAddress;
+import io.kittenfs.model.cluster.NodeUrl;
+import io.kittenfs.model.cluster.SlotTable;
 import io.kittenfs.transport.NodeHttp;
 import io.kittenfs.transport.NodeStream;
 import io.kittenfs.wire.ProblemDocument;

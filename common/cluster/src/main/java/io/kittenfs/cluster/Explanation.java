@@ -2,7 +2,7 @@ package io.kittenfs.cluster;
 
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.Member;
+import io.kittenfs.model.cluster.Member;
 import io.kittenfs.transport.NodeStream;
 import io.kittenfs.wire.KeyReplica;
 import io.kittenfs.wire.KvProtocol;

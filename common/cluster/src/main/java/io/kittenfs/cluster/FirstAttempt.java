@@ -2,7 +2,7 @@ package io.kittenfs.cluster;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.NodeIdentity;
+import io.kittenfs.model.cluster.NodeIdentity;
 import io.kittenfs.transport.NodeHttp;
 import io.kittenfs.transport.Timeouts;
 import java.time.Duration;

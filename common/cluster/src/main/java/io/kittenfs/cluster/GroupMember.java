@@ -1,7 +1,7 @@
 package io.kittenfs.cluster;
 
-import io.kittenfs.model.Group;
-import io.kittenfs.model.NodeAddress;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.NodeAddress;
 
 /**
  * A worker that may answer for a group.

@@ -1,6 +1,6 @@
 package io.kittenfs.cluster;
 
-import io.kittenfs.model.Group;
+import io.kittenfs.model.cluster.Group;
 import java.util.Set;
 import java.util.TreeSet;
 

@@ -1,10 +1,10 @@
 package io.kittenfs.cluster;
 
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.NodeAddress;
+import io.kittenfs.model.cluster.NodeAddress;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.transport.NodeClient;
-import io.kittenfs.wire.ClusterMap;
+import io.kittenfs.wire.cluster.ClusterMap;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.kittenfs.cluster;
 
-import io.kittenfs.model.Group;
-import io.kittenfs.wire.ClusterMap;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.wire.cluster.ClusterMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package io.kittenfs.cluster;
 
-import io.kittenfs.model.Group;
-import io.kittenfs.model.Member;
-import io.kittenfs.model.NodeAddress;
-import io.kittenfs.model.SlotTable;
-import io.kittenfs.wire.ClusterMap;
-import io.kittenfs.wire.ClusterView;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.Member;
+import io.kittenfs.model.cluster.NodeAddress;
+import io.kittenfs.model.cluster.SlotTable;
 import io.kittenfs.wire.ProblemDocument;
+import io.kittenfs.wire.cluster.ClusterMap;
+import io.kittenfs.wire.cluster.ClusterView;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package io.kittenfs.cluster;
 
 import com.google.common.primitives.Ints;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.SlotRange;
-import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.cluster.SlotRange;
+import io.kittenfs.model.cluster.SlotTable;
 import io.kittenfs.wire.ListedKey;
 import io.kittenfs.wire.ListingPage;
 import java.util.Arrays;

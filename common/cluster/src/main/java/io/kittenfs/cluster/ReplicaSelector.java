@@ -1,6 +1,6 @@
 package io.kittenfs.cluster;
 
-import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.cluster.SlotTable;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;

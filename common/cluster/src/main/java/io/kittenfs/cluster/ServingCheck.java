@@ -2,8 +2,8 @@ package io.kittenfs.cluster;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.Group;
-import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.SlotTable;
 import io.kittenfs.tasks.Scheduler;
 import java.time.Duration;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package io.kittenfs.cluster;
 
-import io.kittenfs.model.NodeAddress;
+import io.kittenfs.model.cluster.NodeAddress;
 
 /**
  * Where to send requests for a slot, as far as is known here: the worker that leads the slot's

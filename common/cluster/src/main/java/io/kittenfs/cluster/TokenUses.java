@@ -1,8 +1,8 @@
 package io.kittenfs.cluster;
 
 import io.kittenfs.access.AccessToken;
-import io.kittenfs.model.NodeAddress;
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.NodeAddress;
+import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.transport.Endpoint;
 import io.kittenfs.transport.NodeHttp;

@@ -1,7 +1,7 @@
 package io.kittenfs.cluster;
 
-import io.kittenfs.model.NodeAddress;
-import io.kittenfs.model.ThreadBudget;
+import io.kittenfs.model.cluster.NodeAddress;
+import io.kittenfs.model.cluster.ThreadBudget;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -5,12 +5,12 @@ import com.google.common.hash.Hashing;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.keys.GroupFeeds;
-import io.kittenfs.model.SlotTable;
-import io.kittenfs.wire.FeedCursor;
-import io.kittenfs.wire.FeedPage;
-import io.kittenfs.wire.FeedPosition;
-import io.kittenfs.wire.FeedRequest;
+import io.kittenfs.model.cluster.SlotTable;
 import io.kittenfs.wire.ListedKey;
+import io.kittenfs.wire.feed.FeedCursor;
+import io.kittenfs.wire.feed.FeedPage;
+import io.kittenfs.wire.feed.FeedPosition;
+import io.kittenfs.wire.feed.FeedRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -108,7 +108,7 @@ public final class FeedReader {
         };
   }
 
-  /** A reader whose pages have {@link io.kittenfs.wire.ObjectChange}s. */
+  /** A reader whose pages have {@link io.kittenfs.wire.feed.ObjectChange}s. */
   public static FeedReader ofObjects(GroupFeeds feeds, String prefix, String since) {
     return new FeedReader(feeds, prefix, since, true, true, Map.of());
   }

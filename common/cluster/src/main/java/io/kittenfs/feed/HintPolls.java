@@ -4,7 +4,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.keys.GroupFeeds;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskFailures;
-import io.kittenfs.wire.ChangeHints;
+import io.kittenfs.wire.feed.ChangeHints;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -4,7 +4,7 @@ import com.google.common.collect.Comparators;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.tasks.Scheduler;
-import io.kittenfs.wire.ChangeHints;
+import io.kittenfs.wire.feed.ChangeHints;
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;

@@ -7,7 +7,7 @@ import io.kittenfs.http.WaitLimit;
 import io.kittenfs.keys.GroupFeeds;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.ThreadShare;
-import io.kittenfs.wire.ChangeHints;
+import io.kittenfs.wire.feed.ChangeHints;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashSet;

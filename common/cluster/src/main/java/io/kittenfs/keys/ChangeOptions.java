@@ -2,9 +2,9 @@ package io.kittenfs.keys;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
-import io.kittenfs.model.EventType;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Precondition;
+import io.kittenfs.model.event.EventType;
 import java.util.Optional;
 
 /**

@@ -3,7 +3,7 @@ package io.kittenfs.keys;
 import com.google.common.collect.Streams;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
-import io.kittenfs.model.StoreGaps;
+import io.kittenfs.model.bucket.StoreGaps;
 import io.kittenfs.wire.UsagePage;
 import java.util.HashMap;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.kittenfs.keys;
 
 import io.kittenfs.model.Key;
-import io.kittenfs.wire.ChangeHints;
-import io.kittenfs.wire.EventPage;
-import io.kittenfs.wire.EventRequest;
-import io.kittenfs.wire.FeedPage;
-import io.kittenfs.wire.FeedRequest;
+import io.kittenfs.wire.feed.ChangeHints;
+import io.kittenfs.wire.feed.EventPage;
+import io.kittenfs.wire.feed.EventRequest;
+import io.kittenfs.wire.feed.FeedPage;
+import io.kittenfs.wire.feed.FeedRequest;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;

@@ -3,9 +3,9 @@ package io.kittenfs.keys;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.ObjectLock;
-import io.kittenfs.model.Removal;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.VersionId;
+import io.kittenfs.model.history.Removal;
 import java.time.Duration;
 import java.util.Optional;
 

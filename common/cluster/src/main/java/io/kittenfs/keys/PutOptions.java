@@ -1,8 +1,8 @@
 package io.kittenfs.keys;
 
 import com.google.common.hash.HashCode;
-import io.kittenfs.model.GivenTimes;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.history.GivenTimes;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package io.kittenfs.keys;
 
 import io.kittenfs.access.AccountChange;
-import io.kittenfs.model.SettingsChange;
+import io.kittenfs.model.bucket.SettingsChange;
 import java.util.Optional;
 import java.util.function.Consumer;
 

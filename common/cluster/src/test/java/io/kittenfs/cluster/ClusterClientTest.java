@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.http.Problem;
-import io.kittenfs.model.NodeAddress;
+import io.kittenfs.model.cluster.NodeAddress;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.ListScope;
-import io.kittenfs.model.NodeAddress;
+import io.kittenfs.model.cluster.NodeAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

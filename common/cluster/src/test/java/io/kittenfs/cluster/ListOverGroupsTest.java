@@ -6,14 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kittenfs.http.Json;
-import io.kittenfs.model.Group;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
-import io.kittenfs.model.NodeAddress;
-import io.kittenfs.model.SlotRange;
-import io.kittenfs.wire.ClusterMap;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.NodeAddress;
+import io.kittenfs.model.cluster.SlotRange;
 import io.kittenfs.wire.ListedKey;
 import io.kittenfs.wire.ListingPage;
+import io.kittenfs.wire.cluster.ClusterMap;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;

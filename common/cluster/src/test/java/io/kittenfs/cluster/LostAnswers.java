@@ -1,6 +1,6 @@
 package io.kittenfs.cluster;
 
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.NodeUrl;
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.kittenfs.fixture.Samples;
-import io.kittenfs.model.Group;
-import io.kittenfs.model.NodeAddress;
-import io.kittenfs.model.NodeUrl;
-import io.kittenfs.model.SlotTable;
-import io.kittenfs.wire.ClusterMap;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.NodeAddress;
+import io.kittenfs.model.cluster.NodeUrl;
+import io.kittenfs.model.cluster.SlotTable;
+import io.kittenfs.wire.cluster.ClusterMap;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

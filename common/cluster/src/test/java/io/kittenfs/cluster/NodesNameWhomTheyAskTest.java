@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
-import io.kittenfs.model.NodeAddress;
+import io.kittenfs.model.cluster.NodeAddress;
 import io.kittenfs.transport.CancellableCalls;
 import io.kittenfs.transport.NamedRecipients;
 import io.kittenfs.transport.NodeClient;

@@ -6,7 +6,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.NodeIdentity;
+import io.kittenfs.model.cluster.NodeIdentity;
 import io.kittenfs.transport.NodeClient;
 import io.kittenfs.transport.NodeHttp;
 import io.kittenfs.transport.NodeStream;

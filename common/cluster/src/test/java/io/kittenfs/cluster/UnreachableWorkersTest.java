@@ -2,8 +2,8 @@ package io.kittenfs.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.model.NodeAddress;
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.NodeAddress;
+import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.transport.AdjustableClock;
 import java.time.Duration;
 import java.time.Instant;

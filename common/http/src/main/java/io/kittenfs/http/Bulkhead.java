@@ -2,7 +2,7 @@ package io.kittenfs.http;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.ThreadBudget;
+import io.kittenfs.model.cluster.ThreadBudget;
 import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.kittenfs.http;
 
-import io.kittenfs.model.Removal;
+import io.kittenfs.model.history.Removal;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

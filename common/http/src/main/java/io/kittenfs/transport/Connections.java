@@ -1,6 +1,6 @@
 package io.kittenfs.transport;
 
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.NodeUrl;
 import java.io.Closeable;
 import java.util.concurrent.Executor;
 import org.eclipse.jetty.client.Request;

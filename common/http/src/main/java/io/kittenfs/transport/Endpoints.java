@@ -1,17 +1,17 @@
 package io.kittenfs.transport;
 
-import io.kittenfs.wire.CommandCount;
-import io.kittenfs.wire.EventPage;
-import io.kittenfs.wire.EventRequest;
-import io.kittenfs.wire.FeedPage;
-import io.kittenfs.wire.FeedRequest;
 import io.kittenfs.wire.GapsPage;
-import io.kittenfs.wire.RegistryLease;
-import io.kittenfs.wire.ReplicaContents;
-import io.kittenfs.wire.ReplicaDigest;
-import io.kittenfs.wire.SavedRegistry;
-import io.kittenfs.wire.SlotFigures;
 import io.kittenfs.wire.UsagePage;
+import io.kittenfs.wire.cluster.CommandCount;
+import io.kittenfs.wire.cluster.RegistryLease;
+import io.kittenfs.wire.cluster.ReplicaContents;
+import io.kittenfs.wire.cluster.ReplicaDigest;
+import io.kittenfs.wire.cluster.SavedRegistry;
+import io.kittenfs.wire.cluster.SlotFigures;
+import io.kittenfs.wire.feed.EventPage;
+import io.kittenfs.wire.feed.EventRequest;
+import io.kittenfs.wire.feed.FeedPage;
+import io.kittenfs.wire.feed.FeedRequest;
 
 /**
  * The small calls between nodes. A call that belongs to one sender, such as a step of a move, is a

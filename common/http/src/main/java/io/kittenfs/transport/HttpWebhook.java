@@ -2,7 +2,7 @@ package io.kittenfs.transport;
 
 import com.google.common.collect.Comparators;
 import com.google.common.primitives.Longs;
-import io.kittenfs.model.WebhookTarget;
+import io.kittenfs.model.event.WebhookTarget;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

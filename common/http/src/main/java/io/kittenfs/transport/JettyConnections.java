@@ -1,7 +1,7 @@
 package io.kittenfs.transport;
 
 import com.google.common.base.Suppliers;
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.tasks.RequestThread;
 import io.kittenfs.tls.NodeTls;
 import java.net.InetSocketAddress;

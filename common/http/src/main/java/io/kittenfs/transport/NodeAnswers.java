@@ -1,7 +1,7 @@
 package io.kittenfs.transport;
 
 import io.kittenfs.error.ErrorCode;
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.wire.ProblemDocument;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.kittenfs.transport;
 
-import io.kittenfs.model.NodeAddress;
-import io.kittenfs.model.NodeIdentity;
+import io.kittenfs.model.cluster.NodeAddress;
+import io.kittenfs.model.cluster.NodeIdentity;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.WireJson;
 import java.io.Closeable;

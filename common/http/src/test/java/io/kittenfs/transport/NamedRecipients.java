@@ -2,8 +2,8 @@ package io.kittenfs.transport;
 
 import com.sun.net.httpserver.HttpServer;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.NodeAddress;
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.NodeAddress;
+import io.kittenfs.model.cluster.NodeUrl;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;

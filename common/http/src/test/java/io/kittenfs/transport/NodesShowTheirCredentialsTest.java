@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.kittenfs.access.http.GuardedRoutes;
-import io.kittenfs.model.NodeAddress;
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.NodeAddress;
+import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.tls.TlsFiles;

@@ -3,7 +3,7 @@ package io.kittenfs.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import io.kittenfs.model.WebhookTarget;
+import io.kittenfs.model.event.WebhookTarget;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -2,7 +2,7 @@ package io.kittenfs.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.model.ProblemType;
+import io.kittenfs.model.cluster.ProblemType;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kittenfs.e2e.Node;
 import io.kittenfs.e2e.NodeSetup;
-import io.kittenfs.model.Member;
+import io.kittenfs.model.cluster.Member;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

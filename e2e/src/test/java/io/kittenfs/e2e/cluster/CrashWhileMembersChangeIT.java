@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kittenfs.e2e.Node;
 import io.kittenfs.fixture.Choices;
 import io.kittenfs.fixture.Effort;
-import io.kittenfs.model.Member;
+import io.kittenfs.model.cluster.Member;
 import io.kittenfs.simulation.checks.ReplacementStep;
 import io.kittenfs.simulation.checks.ReplacementStep.Victim;
 import io.kittenfs.simulation.clients.Clients;

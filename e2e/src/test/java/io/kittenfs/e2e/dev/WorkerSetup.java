@@ -9,7 +9,7 @@ import io.kittenfs.leveldb.TestEngine;
 import io.kittenfs.log.Fsync;
 import io.kittenfs.machine.SystemMachine;
 import io.kittenfs.master.node.MasterSettings;
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.store.keys.BodyRules;
 import io.kittenfs.tls.TlsFiles;
 import io.kittenfs.worker.DataDirectory;

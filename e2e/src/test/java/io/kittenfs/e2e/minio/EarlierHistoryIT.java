@@ -7,7 +7,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.fixture.Choices;
 import io.kittenfs.fixture.Seeds;
 import io.kittenfs.http.Reply;
-import io.kittenfs.model.PastBucket;
+import io.kittenfs.model.history.PastBucket;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -12,7 +12,7 @@ import io.kittenfs.access.policy.PolicyStatement;
 import io.kittenfs.access.policy.UserPolicy;
 import io.kittenfs.fixture.Effort;
 import io.kittenfs.http.Reply;
-import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.bucket.PrefixRules;
 import io.kittenfs.s3.Operation;
 import io.kittenfs.simulation.checks.S3Sample;
 import io.kittenfs.wire.WireJson;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.http.Reply;
-import io.kittenfs.model.PastBucket;
+import io.kittenfs.model.history.PastBucket;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.nio.file.Path;

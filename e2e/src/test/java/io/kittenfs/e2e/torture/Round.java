@@ -2,7 +2,7 @@ package io.kittenfs.e2e.torture;
 
 import io.kittenfs.e2e.Node;
 import io.kittenfs.e2e.cluster.Traffic;
-import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.cluster.SlotTable;
 import io.kittenfs.simulation.checks.Availability;
 import io.kittenfs.simulation.history.History;
 import io.kittenfs.simulation.history.Verdict;

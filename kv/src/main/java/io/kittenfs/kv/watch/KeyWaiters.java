@@ -9,7 +9,7 @@ import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.model.Key;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.ThreadShare;
-import io.kittenfs.wire.ChangeHints;
+import io.kittenfs.wire.feed.ChangeHints;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

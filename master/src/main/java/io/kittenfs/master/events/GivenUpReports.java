@@ -1,6 +1,6 @@
 package io.kittenfs.master.events;
 
-import io.kittenfs.model.GivenUp;
+import io.kittenfs.model.history.GivenUp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

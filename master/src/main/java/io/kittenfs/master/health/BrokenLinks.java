@@ -2,10 +2,10 @@ package io.kittenfs.master.health;
 
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.MemberFacts;
-import io.kittenfs.model.FoundProblem;
-import io.kittenfs.model.Group;
-import io.kittenfs.model.NodeUrl;
-import io.kittenfs.model.ProblemType;
+import io.kittenfs.model.cluster.FoundProblem;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.NodeUrl;
+import io.kittenfs.model.cluster.ProblemType;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

@@ -2,11 +2,11 @@ package io.kittenfs.master.health;
 
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.MemberFacts;
-import io.kittenfs.model.ClockJump;
-import io.kittenfs.model.FoundProblem;
-import io.kittenfs.model.Housekeeping;
-import io.kittenfs.model.ProblemType;
-import io.kittenfs.wire.DiskSpace;
+import io.kittenfs.model.cluster.FoundProblem;
+import io.kittenfs.model.cluster.ProblemType;
+import io.kittenfs.model.history.ClockJump;
+import io.kittenfs.model.history.Housekeeping;
+import io.kittenfs.wire.cluster.DiskSpace;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;

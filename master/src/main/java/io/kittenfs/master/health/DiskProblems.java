@@ -2,10 +2,10 @@ package io.kittenfs.master.health;
 
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.MemberFacts;
-import io.kittenfs.model.FoundProblem;
-import io.kittenfs.model.ProblemType;
-import io.kittenfs.wire.DiskFault;
-import io.kittenfs.wire.DiskFault.Cause;
+import io.kittenfs.model.cluster.FoundProblem;
+import io.kittenfs.model.cluster.ProblemType;
+import io.kittenfs.wire.cluster.DiskFault;
+import io.kittenfs.wire.cluster.DiskFault.Cause;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -3,9 +3,9 @@ package io.kittenfs.master.health;
 import com.google.common.base.Joiner;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.MemberFacts;
-import io.kittenfs.model.FoundProblem;
-import io.kittenfs.model.Group;
-import io.kittenfs.model.ProblemType;
+import io.kittenfs.model.cluster.FoundProblem;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.ProblemType;
 import java.util.List;
 import java.util.Optional;
 

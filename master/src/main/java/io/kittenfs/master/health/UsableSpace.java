@@ -2,8 +2,8 @@ package io.kittenfs.master.health;
 
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.MemberFacts;
-import io.kittenfs.model.SlotTable;
-import io.kittenfs.wire.DiskLoad;
+import io.kittenfs.model.cluster.SlotTable;
+import io.kittenfs.wire.cluster.DiskLoad;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

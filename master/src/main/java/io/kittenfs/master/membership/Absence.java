@@ -1,6 +1,6 @@
 package io.kittenfs.master.membership;
 
-import io.kittenfs.wire.GroupReport;
+import io.kittenfs.wire.cluster.GroupReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

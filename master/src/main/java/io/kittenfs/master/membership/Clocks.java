@@ -1,8 +1,8 @@
 package io.kittenfs.master.membership;
 
-import io.kittenfs.model.CheckedTime;
-import io.kittenfs.model.ClockSkew;
-import io.kittenfs.model.MemberState;
+import io.kittenfs.model.cluster.MemberState;
+import io.kittenfs.model.history.CheckedTime;
+import io.kittenfs.model.history.ClockSkew;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;

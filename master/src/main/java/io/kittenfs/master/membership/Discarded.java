@@ -1,7 +1,7 @@
 package io.kittenfs.master.membership;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import io.kittenfs.wire.WorkerStatus;
+import io.kittenfs.wire.cluster.WorkerStatus;
 
 /**
  * The data that is lost with a removed worker.

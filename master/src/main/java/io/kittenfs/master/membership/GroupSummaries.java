@@ -1,10 +1,10 @@
 package io.kittenfs.master.membership;
 
-import io.kittenfs.model.Group;
-import io.kittenfs.wire.GroupReport;
-import io.kittenfs.wire.GroupSummary;
-import io.kittenfs.wire.GroupSummary.Replica;
-import io.kittenfs.wire.GroupSummary.Role;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.wire.cluster.GroupReport;
+import io.kittenfs.wire.cluster.GroupSummary;
+import io.kittenfs.wire.cluster.GroupSummary.Replica;
+import io.kittenfs.wire.cluster.GroupSummary.Role;
 import java.util.List;
 import java.util.Optional;
 

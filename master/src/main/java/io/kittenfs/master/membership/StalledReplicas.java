@@ -1,7 +1,7 @@
 package io.kittenfs.master.membership;
 
-import io.kittenfs.wire.GroupReport;
-import io.kittenfs.wire.Heartbeat;
+import io.kittenfs.wire.cluster.GroupReport;
+import io.kittenfs.wire.cluster.Heartbeat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

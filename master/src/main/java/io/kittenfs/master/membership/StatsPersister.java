@@ -2,7 +2,7 @@ package io.kittenfs.master.membership;
 
 import io.kittenfs.master.registry.Registry;
 import io.kittenfs.master.registry.SavedFigures;
-import io.kittenfs.model.MemberState;
+import io.kittenfs.model.cluster.MemberState;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,11 +1,11 @@
 package io.kittenfs.master.membership;
 
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.NodeAddress;
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.NodeAddress;
+import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.transport.NodeClient;
 import io.kittenfs.transport.NodeUnreachableException;
-import io.kittenfs.wire.NodeHealth;
+import io.kittenfs.wire.cluster.NodeHealth;
 import java.time.Duration;
 import java.util.UUID;
 

@@ -1,7 +1,7 @@
 package io.kittenfs.master.node;
 
 import io.kittenfs.master.registry.RegisterOutcome;
-import io.kittenfs.wire.HeartbeatReply;
+import io.kittenfs.wire.cluster.HeartbeatReply;
 
 /** The result of a heartbeat that the store does not refuse. */
 sealed interface HeartbeatOutcome {

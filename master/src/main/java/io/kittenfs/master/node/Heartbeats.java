@@ -5,8 +5,8 @@ import io.kittenfs.master.membership.ProbeResult;
 import io.kittenfs.master.membership.ProcessProbe;
 import io.kittenfs.master.registry.RegisterOutcome;
 import io.kittenfs.master.registry.RegistrationRefusedException;
-import io.kittenfs.wire.Heartbeat;
-import io.kittenfs.wire.HeartbeatReply;
+import io.kittenfs.wire.cluster.Heartbeat;
+import io.kittenfs.wire.cluster.HeartbeatReply;
 import java.util.Optional;
 
 /**

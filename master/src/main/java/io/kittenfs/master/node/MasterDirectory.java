@@ -2,8 +2,8 @@ package io.kittenfs.master.node;
 
 import io.kittenfs.files.SyncedFile;
 import io.kittenfs.master.registry.RegistrySnapshot;
-import io.kittenfs.model.FoundProblem;
-import io.kittenfs.model.ProblemType;
+import io.kittenfs.model.cluster.FoundProblem;
+import io.kittenfs.model.cluster.ProblemType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.kittenfs.master.node;
 
-import io.kittenfs.model.Group;
-import io.kittenfs.model.Member;
-import io.kittenfs.model.SlotTable;
-import io.kittenfs.wire.ClusterView;
-import io.kittenfs.wire.Heartbeat;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.Member;
+import io.kittenfs.model.cluster.SlotTable;
+import io.kittenfs.wire.cluster.ClusterView;
+import io.kittenfs.wire.cluster.Heartbeat;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.registry.RegistryCommand;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.master.standby.MasterPeers;
-import io.kittenfs.model.Member;
+import io.kittenfs.model.cluster.Member;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.transport.NodeClient;
 import java.time.Duration;

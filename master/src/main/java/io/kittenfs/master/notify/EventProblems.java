@@ -2,10 +2,10 @@ package io.kittenfs.master.notify;
 
 import com.google.common.base.CharMatcher;
 import io.kittenfs.http.LogText;
-import io.kittenfs.model.EventQueue;
-import io.kittenfs.model.FoundProblem;
-import io.kittenfs.model.ProblemType;
-import io.kittenfs.wire.ObjectChange;
+import io.kittenfs.model.cluster.FoundProblem;
+import io.kittenfs.model.cluster.ProblemType;
+import io.kittenfs.model.event.EventQueue;
+import io.kittenfs.wire.feed.ObjectChange;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;

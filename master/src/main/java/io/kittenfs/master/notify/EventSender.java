@@ -2,8 +2,8 @@ package io.kittenfs.master.notify;
 
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.LogText;
-import io.kittenfs.model.EventQueue;
-import io.kittenfs.model.FoundProblem;
+import io.kittenfs.model.cluster.FoundProblem;
+import io.kittenfs.model.event.EventQueue;
 import io.kittenfs.s3.events.S3Event;
 import io.kittenfs.tasks.Backoff;
 import io.kittenfs.tasks.Job;

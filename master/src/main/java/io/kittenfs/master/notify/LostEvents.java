@@ -1,7 +1,7 @@
 package io.kittenfs.master.notify;
 
 import com.google.common.collect.Ordering;
-import io.kittenfs.wire.EventPage;
+import io.kittenfs.wire.feed.EventPage;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;

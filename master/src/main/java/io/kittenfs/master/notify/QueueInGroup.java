@@ -1,10 +1,10 @@
 package io.kittenfs.master.notify;
 
 import io.kittenfs.keys.GroupFeeds;
-import io.kittenfs.model.EventQueue;
+import io.kittenfs.model.event.EventQueue;
 import io.kittenfs.s3.events.S3Event;
-import io.kittenfs.wire.EventPage;
-import io.kittenfs.wire.EventRequest;
+import io.kittenfs.wire.feed.EventPage;
+import io.kittenfs.wire.feed.EventRequest;
 import java.util.List;
 
 /** The part of a queue that one group has. */

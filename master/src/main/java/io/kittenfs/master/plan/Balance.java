@@ -1,6 +1,6 @@
 package io.kittenfs.master.plan;
 
-import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.cluster.SlotTable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

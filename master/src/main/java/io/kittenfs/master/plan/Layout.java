@@ -2,7 +2,7 @@ package io.kittenfs.master.plan;
 
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
-import io.kittenfs.model.Group;
+import io.kittenfs.model.cluster.Group;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

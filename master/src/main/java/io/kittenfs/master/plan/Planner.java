@@ -3,7 +3,7 @@ package io.kittenfs.master.plan;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multiset;
-import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.cluster.SlotTable;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;

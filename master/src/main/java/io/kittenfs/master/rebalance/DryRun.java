@@ -2,9 +2,9 @@ package io.kittenfs.master.rebalance;
 
 import io.kittenfs.error.KittenException;
 import io.kittenfs.master.plan.Move;
-import io.kittenfs.model.NodeAddress;
+import io.kittenfs.model.cluster.NodeAddress;
 import io.kittenfs.transport.NodeClient;
-import io.kittenfs.wire.SlotFigures;
+import io.kittenfs.wire.cluster.SlotFigures;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

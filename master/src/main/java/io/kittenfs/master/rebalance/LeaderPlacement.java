@@ -2,8 +2,8 @@ package io.kittenfs.master.rebalance;
 
 import io.kittenfs.master.membership.Clocks;
 import io.kittenfs.master.membership.ClusterFacts;
-import io.kittenfs.model.Group;
-import io.kittenfs.wire.GroupReport;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.wire.cluster.GroupReport;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;

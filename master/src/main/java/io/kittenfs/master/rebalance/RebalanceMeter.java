@@ -1,6 +1,6 @@
 package io.kittenfs.master.rebalance;
 
-import io.kittenfs.wire.MoveProgress;
+import io.kittenfs.wire.cluster.MoveProgress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;

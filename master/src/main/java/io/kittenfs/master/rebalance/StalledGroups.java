@@ -1,8 +1,8 @@
 package io.kittenfs.master.rebalance;
 
-import io.kittenfs.model.Group;
-import io.kittenfs.wire.GroupOrder;
-import io.kittenfs.wire.GroupReport;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.wire.cluster.GroupOrder;
+import io.kittenfs.wire.cluster.GroupReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -2,7 +2,7 @@ package io.kittenfs.master.rebalance;
 
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.registry.SlotAssignments;
-import io.kittenfs.model.Group;
+import io.kittenfs.model.cluster.Group;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;

@@ -9,9 +9,9 @@ import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.master.registry.Registry;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.master.registry.Remove;
-import io.kittenfs.model.Group;
-import io.kittenfs.model.MemberState;
-import io.kittenfs.wire.WorkerStatus;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.MemberState;
+import io.kittenfs.wire.cluster.WorkerStatus;
 import java.util.List;
 import java.util.SortedSet;
 

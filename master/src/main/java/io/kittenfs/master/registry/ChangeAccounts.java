@@ -10,7 +10,7 @@ import io.kittenfs.access.policy.TokenResolver;
 import io.kittenfs.access.policy.UserPolicy;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
-import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.bucket.PrefixRules;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;

@@ -1,7 +1,7 @@
 package io.kittenfs.master.registry;
 
-import io.kittenfs.model.Group;
-import io.kittenfs.model.PeerId;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.PeerId;
 import java.util.Objects;
 import java.util.Optional;
 

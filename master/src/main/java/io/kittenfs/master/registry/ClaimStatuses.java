@@ -2,7 +2,7 @@ package io.kittenfs.master.registry;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
-import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.cluster.SlotTable;
 import java.util.Collections;
 import java.util.List;
 

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.google.common.math.LongMath;
-import io.kittenfs.model.Group;
-import io.kittenfs.model.Member;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.Member;
 import java.util.UUID;
 
 /**
@@ -22,7 +22,8 @@ import java.util.UUID;
  * @param nextGroup higher than the id of every replicated group that ever existed; omitted before
  *     the first. Kept when the registry is cleared
  * @param replicas the configured number of copies of each value; omitted when it is one
- * @param format as {@link io.kittenfs.wire.ClusterView#format}. Kept when the registry is cleared
+ * @param format as {@link io.kittenfs.wire.cluster.ClusterView#format}. Kept when the registry is
+ *     cleared
  */
 record ClusterRow(
     UUID cluster,

@@ -1,8 +1,8 @@
 package io.kittenfs.master.registry;
 
 import io.kittenfs.master.plan.GroupRules;
-import io.kittenfs.model.Group;
-import io.kittenfs.model.PeerId;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.PeerId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -4,9 +4,9 @@ import com.google.common.math.LongMath;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.Refusal;
-import io.kittenfs.wire.Masters;
-import io.kittenfs.wire.SavedRegistry;
 import io.kittenfs.wire.WireJson;
+import io.kittenfs.wire.cluster.Masters;
+import io.kittenfs.wire.cluster.SavedRegistry;
 
 /**
  * Turns changes into decisions of a cluster with several masters. The methods that decide return

@@ -2,8 +2,8 @@ package io.kittenfs.master.registry;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
-import io.kittenfs.model.Group;
-import io.kittenfs.wire.RebalanceStatus;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.wire.cluster.RebalanceStatus;
 import java.time.Instant;
 import java.util.SortedSet;
 

@@ -1,9 +1,9 @@
 package io.kittenfs.master.registry;
 
-import io.kittenfs.model.Configuration;
-import io.kittenfs.model.Group;
-import io.kittenfs.model.PeerId;
-import io.kittenfs.wire.GroupReport;
+import io.kittenfs.model.cluster.Configuration;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.PeerId;
+import io.kittenfs.wire.cluster.GroupReport;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package io.kittenfs.master.registry;
 
-import io.kittenfs.wire.Masters;
+import io.kittenfs.wire.cluster.Masters;
 
 /**
  * The masters in the registry.

@@ -2,7 +2,7 @@ package io.kittenfs.master.registry;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
-import io.kittenfs.model.Group;
+import io.kittenfs.model.cluster.Group;
 
 /**
  * Sets the preferred leader of a replicated group.

@@ -1,6 +1,6 @@
 package io.kittenfs.master.registry;
 
-import io.kittenfs.model.Group;
+import io.kittenfs.model.cluster.Group;
 import java.util.Comparator;
 import java.util.List;
 

@@ -2,13 +2,13 @@ package io.kittenfs.master.registry;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
-import io.kittenfs.model.Member;
-import io.kittenfs.model.NodeIdentity;
-import io.kittenfs.wire.DiskFault;
-import io.kittenfs.wire.GroupReport;
-import io.kittenfs.wire.Heartbeat;
+import io.kittenfs.model.cluster.Member;
+import io.kittenfs.model.cluster.NodeIdentity;
 import io.kittenfs.wire.RejectionReason;
 import io.kittenfs.wire.Releases;
+import io.kittenfs.wire.cluster.DiskFault;
+import io.kittenfs.wire.cluster.GroupReport;
+import io.kittenfs.wire.cluster.Heartbeat;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;

@@ -10,7 +10,7 @@ import io.kittenfs.log.Command;
 import io.kittenfs.log.CommandLog;
 import io.kittenfs.tasks.Mutex;
 import io.kittenfs.tasks.Scheduler;
-import io.kittenfs.wire.Masters;
+import io.kittenfs.wire.cluster.Masters;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.kittenfs.master.registry;
 import com.google.common.collect.Maps;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.bucket.PrefixRules;
 import io.kittenfs.wire.WireJson;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -8,7 +8,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.leveldb.Cursor;
 import io.kittenfs.leveldb.Database;
 import io.kittenfs.log.Transaction;
-import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.bucket.PrefixRules;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -2,7 +2,7 @@ package io.kittenfs.master.registry;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
-import io.kittenfs.model.Member;
+import io.kittenfs.model.cluster.Member;
 
 /** Reserves an index for the worker that will register from an address, and returns it. */
 public record ReserveIndex(String url) implements RegistryCommand<Integer> {

@@ -1,7 +1,7 @@
 package io.kittenfs.master.registry;
 
 import io.kittenfs.error.KittenException;
-import io.kittenfs.wire.SavedRegistry;
+import io.kittenfs.wire.cluster.SavedRegistry;
 
 /**
  * The registry as all masters share it, in {@link RegistrySnapshot#registryGroup}. Each method

@@ -2,10 +2,10 @@ package io.kittenfs.master.registry;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.kittenfs.model.EpochSteps;
-import io.kittenfs.model.SlotRange;
-import io.kittenfs.model.SlotTable;
-import io.kittenfs.wire.SlotReport;
+import io.kittenfs.model.cluster.EpochSteps;
+import io.kittenfs.model.cluster.SlotRange;
+import io.kittenfs.model.cluster.SlotTable;
+import io.kittenfs.wire.cluster.SlotReport;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.kittenfs.master.registry;
 
-import io.kittenfs.model.Group;
-import io.kittenfs.model.Member;
-import io.kittenfs.wire.ClusterView;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.Member;
+import io.kittenfs.wire.cluster.ClusterView;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +43,7 @@ final class ViewAdoption {
    * older side adds only its deletions, its later revisions, and tokens that the newer side cannot
    * have forgotten. The older side has such changes if a master has made changes before it learned
    * the newest state. Policies and public folders need no such rule, because the later {@link
-   * io.kittenfs.model.PrefixRules} replace the earlier ones completely.
+   * io.kittenfs.model.bucket.PrefixRules} replace the earlier ones completely.
    */
   private static TokenRow tokensAfter(RegistrySnapshot now, ClusterView view, boolean newer) {
     TokenRow ours = now.tokens();

@@ -7,7 +7,7 @@ import io.kittenfs.http.Query;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.master.notify.Notifier;
 import io.kittenfs.model.BucketName;
-import io.kittenfs.wire.DroppedEvents;
+import io.kittenfs.wire.feed.DroppedEvents;
 import java.io.IOException;
 
 /** The route with which an admin drops the events that wait for a webhook. */

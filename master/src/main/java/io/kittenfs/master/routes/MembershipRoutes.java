@@ -16,7 +16,7 @@ import io.kittenfs.master.node.MasterNode;
 import io.kittenfs.master.node.MasterStore;
 import io.kittenfs.transport.NodeClient;
 import io.kittenfs.wire.WireJson;
-import io.kittenfs.wire.WorkerStatus;
+import io.kittenfs.wire.cluster.WorkerStatus;
 import java.io.IOException;
 import java.time.Duration;
 

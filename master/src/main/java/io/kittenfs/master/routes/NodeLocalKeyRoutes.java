@@ -12,7 +12,7 @@ import io.kittenfs.http.server.Routes;
 import io.kittenfs.master.node.MasterNode;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
-import io.kittenfs.wire.WorkerStatus;
+import io.kittenfs.wire.cluster.WorkerStatus;
 import java.io.IOException;
 import java.util.List;
 

@@ -10,8 +10,8 @@ import io.kittenfs.wire.UsagePage;
 import java.time.Duration;
 
 /**
- * Waits until the owner of each slot has the latest {@link io.kittenfs.model.WriteRules} in its
- * log. Thread-safe.
+ * Waits until the owner of each slot has the latest {@link io.kittenfs.model.bucket.WriteRules} in
+ * its log. Thread-safe.
  */
 public record RuleConfirmation(MasterNode node, ClusterKeys keys, Scheduler scheduler) {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);

@@ -1,11 +1,11 @@
 package io.kittenfs.master.routes;
 
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.MemberState;
-import io.kittenfs.model.NodeAddress;
+import io.kittenfs.model.cluster.MemberState;
+import io.kittenfs.model.cluster.NodeAddress;
 import io.kittenfs.transport.NodeClient;
-import io.kittenfs.wire.WorkerEntries;
-import io.kittenfs.wire.WorkerStatus;
+import io.kittenfs.wire.cluster.WorkerEntries;
+import io.kittenfs.wire.cluster.WorkerStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -11,7 +11,7 @@ import io.kittenfs.tasks.Mutex;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;
 import io.kittenfs.transport.NodeHttp;
-import io.kittenfs.wire.Masters;
+import io.kittenfs.wire.cluster.Masters;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

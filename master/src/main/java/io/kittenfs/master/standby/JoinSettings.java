@@ -2,7 +2,7 @@ package io.kittenfs.master.standby;
 
 import com.google.common.net.InetAddresses;
 import io.kittenfs.machine.HostAddress;
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.NodeUrl;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.kittenfs.master.standby;
 
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.registry.RegistrySnapshot;
-import io.kittenfs.model.Group;
-import io.kittenfs.model.NodeUrl;
-import io.kittenfs.wire.Masters;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.NodeUrl;
+import io.kittenfs.wire.cluster.Masters;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -2,9 +2,9 @@ package io.kittenfs.master.standby;
 
 import com.google.common.collect.ImmutableMap;
 import io.kittenfs.master.registry.RegistrySnapshot;
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.tls.CertificateEnd;
-import io.kittenfs.wire.Traffic;
+import io.kittenfs.wire.cluster.Traffic;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

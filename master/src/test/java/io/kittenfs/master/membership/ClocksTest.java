@@ -2,8 +2,8 @@ package io.kittenfs.master.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.model.CheckedTime;
-import io.kittenfs.model.ClockSkew;
+import io.kittenfs.model.history.CheckedTime;
+import io.kittenfs.model.history.ClockSkew;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -3,8 +3,8 @@ package io.kittenfs.master.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.master.registry.Drain;
-import io.kittenfs.model.MemberState;
-import io.kittenfs.wire.MoveProgress;
+import io.kittenfs.model.cluster.MemberState;
+import io.kittenfs.wire.cluster.MoveProgress;
 import java.time.Instant;
 import java.util.List;
 import java.util.TreeSet;

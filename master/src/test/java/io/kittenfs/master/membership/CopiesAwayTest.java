@@ -3,9 +3,9 @@ package io.kittenfs.master.membership;
 import static io.kittenfs.master.membership.ClusterFactsFixture.FIRST_GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.model.Member;
-import io.kittenfs.model.PeerId;
-import io.kittenfs.wire.GroupReport;
+import io.kittenfs.model.cluster.Member;
+import io.kittenfs.model.cluster.PeerId;
+import io.kittenfs.wire.cluster.GroupReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

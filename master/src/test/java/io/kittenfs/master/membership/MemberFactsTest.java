@@ -2,7 +2,7 @@ package io.kittenfs.master.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.model.MemberState;
+import io.kittenfs.model.cluster.MemberState;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.kittenfs.master.plan;
 
 import com.google.common.collect.Sets;
-import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.cluster.SlotTable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

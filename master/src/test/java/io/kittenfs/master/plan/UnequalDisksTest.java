@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.fixture.Choices;
 import io.kittenfs.fixture.Seeds;
-import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.cluster.SlotTable;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;

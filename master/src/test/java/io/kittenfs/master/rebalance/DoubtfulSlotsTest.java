@@ -4,9 +4,9 @@ import static io.kittenfs.master.membership.ClusterFactsFixture.FIRST_GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.master.membership.ClusterFactsFixture;
-import io.kittenfs.model.SlotRange;
-import io.kittenfs.wire.GroupRecovery.DoubtfulSlots;
-import io.kittenfs.wire.ReplicaContents;
+import io.kittenfs.model.cluster.SlotRange;
+import io.kittenfs.wire.cluster.GroupRecovery.DoubtfulSlots;
+import io.kittenfs.wire.cluster.ReplicaContents;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kittenfs.master.membership.ClusterFactsFixture;
 import io.kittenfs.master.registry.RecoverGroup;
-import io.kittenfs.model.Configuration;
-import io.kittenfs.model.Group;
-import io.kittenfs.wire.GroupRecovery;
-import io.kittenfs.wire.GroupReport;
-import io.kittenfs.wire.ReplicaContents;
+import io.kittenfs.model.cluster.Configuration;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.wire.cluster.GroupRecovery;
+import io.kittenfs.wire.cluster.GroupReport;
+import io.kittenfs.wire.cluster.ReplicaContents;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.fixture.Samples;
 import io.kittenfs.master.membership.Clocks;
-import io.kittenfs.model.Group;
-import io.kittenfs.model.PeerId;
-import io.kittenfs.wire.GroupReport;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.PeerId;
+import io.kittenfs.wire.cluster.GroupReport;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.master.membership.ClusterFactsFixture;
 import io.kittenfs.master.registry.RecoverGroup;
-import io.kittenfs.model.Group;
-import io.kittenfs.model.SlotRange;
-import io.kittenfs.wire.GroupOrder;
-import io.kittenfs.wire.GroupReport;
-import io.kittenfs.wire.SlotReport;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.SlotRange;
+import io.kittenfs.wire.cluster.GroupOrder;
+import io.kittenfs.wire.cluster.GroupReport;
+import io.kittenfs.wire.cluster.SlotReport;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;

@@ -3,8 +3,8 @@ package io.kittenfs.master.rebalance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.master.membership.ClusterFactsFixture;
-import io.kittenfs.wire.DiskLoad;
-import io.kittenfs.wire.DiskSpace;
+import io.kittenfs.wire.cluster.DiskLoad;
+import io.kittenfs.wire.cluster.DiskSpace;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -4,11 +4,11 @@ import static io.kittenfs.master.membership.ClusterFactsFixture.FIRST_GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.fixture.Samples;
-import io.kittenfs.model.Configuration;
-import io.kittenfs.model.Group;
-import io.kittenfs.model.PeerId;
-import io.kittenfs.wire.GroupOrder;
-import io.kittenfs.wire.GroupReport;
+import io.kittenfs.model.cluster.Configuration;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.PeerId;
+import io.kittenfs.wire.cluster.GroupOrder;
+import io.kittenfs.wire.cluster.GroupReport;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

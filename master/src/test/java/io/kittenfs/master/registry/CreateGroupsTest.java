@@ -3,10 +3,10 @@ package io.kittenfs.master.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kittenfs.model.Group;
-import io.kittenfs.model.Member;
-import io.kittenfs.model.PeerId;
-import io.kittenfs.wire.ClusterView;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.Member;
+import io.kittenfs.model.cluster.PeerId;
+import io.kittenfs.wire.cluster.ClusterView;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,13 +1,13 @@
 package io.kittenfs.master.registry;
 
 import io.kittenfs.fixture.Samples;
-import io.kittenfs.model.Member;
-import io.kittenfs.model.SlotRange;
-import io.kittenfs.wire.ClusterView;
-import io.kittenfs.wire.GroupReport;
-import io.kittenfs.wire.Heartbeat;
-import io.kittenfs.wire.SlotReport;
+import io.kittenfs.model.cluster.Member;
+import io.kittenfs.model.cluster.SlotRange;
 import io.kittenfs.wire.UsageStats;
+import io.kittenfs.wire.cluster.ClusterView;
+import io.kittenfs.wire.cluster.GroupReport;
+import io.kittenfs.wire.cluster.Heartbeat;
+import io.kittenfs.wire.cluster.SlotReport;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;

@@ -2,9 +2,9 @@ package io.kittenfs.master.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.model.Group;
-import io.kittenfs.model.SlotTable;
-import io.kittenfs.wire.ClusterView;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.SlotTable;
+import io.kittenfs.wire.cluster.ClusterView;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kittenfs.error.Refusal;
 import io.kittenfs.fixture.Samples;
-import io.kittenfs.model.Configuration;
-import io.kittenfs.model.Group;
-import io.kittenfs.model.PeerId;
-import io.kittenfs.wire.GroupReport;
+import io.kittenfs.model.cluster.Configuration;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.PeerId;
+import io.kittenfs.wire.cluster.GroupReport;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.IntStream;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kittenfs.error.Refusal;
-import io.kittenfs.model.Group;
-import io.kittenfs.model.PeerId;
-import io.kittenfs.model.SlotRange;
-import io.kittenfs.wire.ClusterView;
-import io.kittenfs.wire.GroupReport;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.PeerId;
+import io.kittenfs.model.cluster.SlotRange;
+import io.kittenfs.wire.cluster.ClusterView;
+import io.kittenfs.wire.cluster.GroupReport;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

@@ -2,7 +2,7 @@ package io.kittenfs.master.registry;
 
 import io.kittenfs.log.Command;
 import io.kittenfs.log.Transaction;
-import io.kittenfs.wire.ClusterView;
+import io.kittenfs.wire.cluster.ClusterView;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.kittenfs.master.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.fixture.Seeds;
-import io.kittenfs.model.Member;
+import io.kittenfs.model.cluster.Member;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

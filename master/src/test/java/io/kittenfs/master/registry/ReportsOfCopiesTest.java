@@ -3,12 +3,12 @@ package io.kittenfs.master.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.fixture.Samples;
-import io.kittenfs.model.Group;
-import io.kittenfs.model.Member;
-import io.kittenfs.model.PeerId;
-import io.kittenfs.model.SlotRange;
-import io.kittenfs.wire.GroupReport;
-import io.kittenfs.wire.SlotReport;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.Member;
+import io.kittenfs.model.cluster.PeerId;
+import io.kittenfs.model.cluster.SlotRange;
+import io.kittenfs.wire.cluster.GroupReport;
+import io.kittenfs.wire.cluster.SlotReport;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

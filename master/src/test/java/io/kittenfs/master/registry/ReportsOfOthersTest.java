@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kittenfs.fixture.Samples;
-import io.kittenfs.model.Group;
-import io.kittenfs.model.SlotRange;
-import io.kittenfs.wire.ClusterView;
-import io.kittenfs.wire.SlotReport;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.SlotRange;
+import io.kittenfs.wire.cluster.ClusterView;
+import io.kittenfs.wire.cluster.SlotReport;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;

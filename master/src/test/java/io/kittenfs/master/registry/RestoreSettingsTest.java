@@ -3,7 +3,7 @@ package io.kittenfs.master.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.access.AccessToken;
-import io.kittenfs.model.PublicPrefixes;
+import io.kittenfs.model.bucket.PublicPrefixes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;

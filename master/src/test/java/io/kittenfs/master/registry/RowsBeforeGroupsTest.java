@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kittenfs.master.plan.Move;
-import io.kittenfs.model.Group;
-import io.kittenfs.model.Member;
-import io.kittenfs.model.PeerId;
-import io.kittenfs.model.SlotTable;
-import io.kittenfs.wire.RebalanceStatus;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.Member;
+import io.kittenfs.model.cluster.PeerId;
+import io.kittenfs.model.cluster.SlotTable;
 import io.kittenfs.wire.WireJson;
+import io.kittenfs.wire.cluster.RebalanceStatus;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kittenfs.error.KittenException;
 import io.kittenfs.master.plan.Move;
-import io.kittenfs.model.SlotRange;
-import io.kittenfs.model.SlotTable;
-import io.kittenfs.wire.ClusterView;
-import io.kittenfs.wire.RebalanceStatus;
+import io.kittenfs.model.cluster.SlotRange;
+import io.kittenfs.model.cluster.SlotTable;
 import io.kittenfs.wire.RejectionReason;
+import io.kittenfs.wire.cluster.ClusterView;
+import io.kittenfs.wire.cluster.RebalanceStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.SortedSet;

@@ -8,7 +8,7 @@ import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.AccessToken.Right;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.fixture.Effort;
-import io.kittenfs.wire.ClusterView;
+import io.kittenfs.wire.cluster.ClusterView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.kittenfs.raft.ratis;
 
-import io.kittenfs.model.PeerId;
+import io.kittenfs.model.cluster.PeerId;
 import io.kittenfs.tasks.Job;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;

@@ -1,7 +1,7 @@
 package io.kittenfs.raft.ratis;
 
 import com.google.common.util.concurrent.Futures;
-import io.kittenfs.model.PeerId;
+import io.kittenfs.model.cluster.PeerId;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;

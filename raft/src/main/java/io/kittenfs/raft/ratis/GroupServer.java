@@ -1,7 +1,7 @@
 package io.kittenfs.raft.ratis;
 
 import com.google.common.base.Throwables;
-import io.kittenfs.model.PeerId;
+import io.kittenfs.model.cluster.PeerId;
 import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
 import java.time.Duration;

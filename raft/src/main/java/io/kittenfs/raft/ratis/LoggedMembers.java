@@ -1,7 +1,7 @@
 package io.kittenfs.raft.ratis;
 
-import io.kittenfs.model.Configuration;
-import io.kittenfs.model.PeerId;
+import io.kittenfs.model.cluster.Configuration;
+import io.kittenfs.model.cluster.PeerId;
 import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;

@@ -1,6 +1,6 @@
 package io.kittenfs.raft.ratis;
 
-import io.kittenfs.model.PeerId;
+import io.kittenfs.model.cluster.PeerId;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 

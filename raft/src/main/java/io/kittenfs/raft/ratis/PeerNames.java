@@ -1,7 +1,7 @@
 package io.kittenfs.raft.ratis;
 
 import com.google.common.net.HostAndPort;
-import io.kittenfs.model.PeerId;
+import io.kittenfs.model.cluster.PeerId;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;

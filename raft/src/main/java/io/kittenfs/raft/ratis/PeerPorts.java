@@ -1,6 +1,6 @@
 package io.kittenfs.raft.ratis;
 
-import io.kittenfs.model.PeerId;
+import io.kittenfs.model.cluster.PeerId;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;

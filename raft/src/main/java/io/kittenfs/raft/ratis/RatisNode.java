@@ -2,8 +2,8 @@ package io.kittenfs.raft.ratis;
 
 import com.google.common.io.Closer;
 import io.kittenfs.files.Directories;
-import io.kittenfs.model.Group;
-import io.kittenfs.model.PeerId;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.PeerId;
 import io.kittenfs.raft.Consensus;
 import io.kittenfs.raft.ConsensusNode;
 import io.kittenfs.tasks.Scheduler;

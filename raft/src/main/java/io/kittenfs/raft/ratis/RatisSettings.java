@@ -1,6 +1,6 @@
 package io.kittenfs.raft.ratis;
 
-import io.kittenfs.model.PeerId;
+import io.kittenfs.model.cluster.PeerId;
 import io.kittenfs.tls.NodeTls;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.kittenfs.log.LogPosition;
-import io.kittenfs.model.Group;
+import io.kittenfs.model.cluster.Group;
 import io.kittenfs.raft.Consensus;
 import java.io.IOException;
 import java.io.UncheckedIOException;

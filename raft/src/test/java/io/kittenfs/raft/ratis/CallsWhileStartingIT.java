@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.log.LogPosition;
-import io.kittenfs.model.Group;
+import io.kittenfs.model.cluster.Group;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

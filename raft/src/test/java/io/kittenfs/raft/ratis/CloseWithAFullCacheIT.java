@@ -2,7 +2,7 @@ package io.kittenfs.raft.ratis;
 
 import static org.awaitility.Awaitility.await;
 
-import io.kittenfs.model.Group;
+import io.kittenfs.model.cluster.Group;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.common.util.concurrent.MoreExecutors;
-import io.kittenfs.model.Group;
+import io.kittenfs.model.cluster.Group;
 import io.kittenfs.tasks.SystemScheduler;
 import java.io.IOException;
 import java.lang.reflect.Field;

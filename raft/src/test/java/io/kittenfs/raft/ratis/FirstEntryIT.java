@@ -2,7 +2,7 @@ package io.kittenfs.raft.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.model.Group;
+import io.kittenfs.model.cluster.Group;
 import java.nio.file.Path;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;

@@ -3,8 +3,8 @@ package io.kittenfs.raft.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.log.LogPosition;
-import io.kittenfs.model.Group;
-import io.kittenfs.model.PeerId;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.PeerId;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

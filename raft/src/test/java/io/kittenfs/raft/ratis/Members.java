@@ -3,8 +3,8 @@ package io.kittenfs.raft.ratis;
 import static org.awaitility.Awaitility.await;
 
 import io.kittenfs.fixture.SideBySide;
-import io.kittenfs.model.Group;
-import io.kittenfs.model.PeerId;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.PeerId;
 import io.kittenfs.raft.Consensus;
 import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.tls.NodeTls;

@@ -3,7 +3,7 @@ package io.kittenfs.raft.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kittenfs.model.Group;
+import io.kittenfs.model.cluster.Group;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.apache.ratis.client.RaftClient;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.kittenfs.fixture.TestAuthority;
-import io.kittenfs.model.Group;
+import io.kittenfs.model.cluster.Group;
 import io.kittenfs.tls.NodeTls;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.kittenfs.model.Group;
+import io.kittenfs.model.cluster.Group;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package io.kittenfs.access.admin;
 
 import io.kittenfs.keys.BucketDirectory;
 import io.kittenfs.model.BucketName;
-import io.kittenfs.model.SettingsChange;
-import io.kittenfs.model.Usage;
+import io.kittenfs.model.bucket.SettingsChange;
+import io.kittenfs.model.bucket.Usage;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.rules.MinioQuota;
 import io.kittenfs.wire.UsagePage;

@@ -10,7 +10,7 @@ import io.kittenfs.access.AccountChange;
 import io.kittenfs.access.policy.PolicyStatement;
 import io.kittenfs.access.policy.UserPolicy;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.bucket.PrefixRules;
 import io.kittenfs.s3.protocol.S3Error;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

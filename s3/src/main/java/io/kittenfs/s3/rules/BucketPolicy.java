@@ -10,7 +10,7 @@ import io.kittenfs.access.Grant;
 import io.kittenfs.access.policy.PolicyStatement;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.PublicPrefixes;
+import io.kittenfs.model.bucket.PublicPrefixes;
 import io.kittenfs.s3.protocol.S3Error;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

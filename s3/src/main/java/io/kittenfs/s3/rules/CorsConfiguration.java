@@ -1,6 +1,6 @@
 package io.kittenfs.s3.rules;
 
-import io.kittenfs.model.CorsRule;
+import io.kittenfs.model.bucket.CorsRule;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Xml;
 import io.kittenfs.s3.protocol.XmlBody;

@@ -4,7 +4,7 @@ import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.request.Conditions;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.bucket.PrefixRules;
 import io.kittenfs.text.PercentEncoding;
 import java.time.Instant;
 import java.util.Comparator;

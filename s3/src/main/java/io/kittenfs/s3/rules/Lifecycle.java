@@ -1,7 +1,7 @@
 package io.kittenfs.s3.rules;
 
 import io.kittenfs.model.Key;
-import io.kittenfs.model.PrefixRules.Expiry;
+import io.kittenfs.model.bucket.PrefixRules.Expiry;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Target;
 import io.kittenfs.s3.protocol.Xml;

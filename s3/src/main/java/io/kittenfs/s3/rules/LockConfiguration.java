@@ -1,8 +1,8 @@
 package io.kittenfs.s3.rules;
 
 import com.google.common.base.Enums;
-import io.kittenfs.model.LockRule;
 import io.kittenfs.model.ObjectLock;
+import io.kittenfs.model.bucket.LockRule;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Xml;
 import io.kittenfs.s3.protocol.XmlBody;

@@ -1,7 +1,7 @@
 package io.kittenfs.s3.rules;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kittenfs.model.Quota;
+import io.kittenfs.model.bucket.Quota;
 import io.kittenfs.s3.protocol.S3Error;
 
 /** The quota of a bucket, as {@code mc} sends it and MinIO stores it. */

@@ -5,7 +5,7 @@ import io.kittenfs.access.Action;
 import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.request.MediaTypes;
-import io.kittenfs.model.EventType;
+import io.kittenfs.model.event.EventType;
 import io.kittenfs.s3.body.Form;
 import io.kittenfs.s3.operations.Buckets;
 import io.kittenfs.s3.operations.Encryption;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.google.common.base.Splitter;
-import io.kittenfs.model.PrefixRules;
-import io.kittenfs.model.Setting;
-import io.kittenfs.model.SettingsChange;
+import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.bucket.Setting;
+import io.kittenfs.model.bucket.SettingsChange;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Target;
 import io.kittenfs.wire.WireJson;

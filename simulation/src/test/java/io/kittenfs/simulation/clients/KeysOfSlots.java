@@ -1,7 +1,7 @@
 package io.kittenfs.simulation.clients;
 
 import io.kittenfs.model.Key;
-import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.cluster.SlotTable;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,6 +1,6 @@
 package io.kittenfs.simulation.clients;
 
-import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.cluster.SlotTable;
 import io.kittenfs.simulation.history.Answer;
 import io.kittenfs.simulation.history.Condition;
 import io.kittenfs.simulation.history.History;

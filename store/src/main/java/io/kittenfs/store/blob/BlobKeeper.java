@@ -3,7 +3,7 @@ package io.kittenfs.store.blob;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.ObjectLock;
-import io.kittenfs.model.ThreadBudget;
+import io.kittenfs.model.cluster.ThreadBudget;
 import io.kittenfs.store.database.Damage;
 import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.record.StoredRecord;

@@ -1,6 +1,6 @@
 package io.kittenfs.store.command;
 
-import io.kittenfs.model.EpochSteps;
+import io.kittenfs.model.cluster.EpochSteps;
 import io.kittenfs.store.record.GenerationState;
 import io.kittenfs.store.record.SlotRole;
 import io.kittenfs.store.record.SlotState;

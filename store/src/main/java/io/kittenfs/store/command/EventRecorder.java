@@ -1,12 +1,12 @@
 package io.kittenfs.store.command;
 
 import io.kittenfs.model.BucketName;
-import io.kittenfs.model.EventFilter;
-import io.kittenfs.model.EventQueue;
-import io.kittenfs.model.EventType;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.VersionId;
+import io.kittenfs.model.event.EventFilter;
+import io.kittenfs.model.event.EventQueue;
+import io.kittenfs.model.event.EventType;
 import io.kittenfs.store.record.EventRows;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.SlotState;

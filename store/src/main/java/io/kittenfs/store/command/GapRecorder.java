@@ -1,11 +1,11 @@
 package io.kittenfs.store.command;
 
 import io.kittenfs.log.Transaction;
-import io.kittenfs.model.Gap;
 import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.PartKey;
 import io.kittenfs.model.Span;
+import io.kittenfs.model.history.Gap;
 import io.kittenfs.store.record.GapRows;
 import io.kittenfs.store.record.GapState;
 import io.kittenfs.store.record.HistoryEntry;

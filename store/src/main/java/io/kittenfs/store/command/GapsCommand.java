@@ -1,8 +1,8 @@
 package io.kittenfs.store.command;
 
-import io.kittenfs.model.Gap;
 import io.kittenfs.model.Span;
-import io.kittenfs.model.StoreGaps;
+import io.kittenfs.model.bucket.StoreGaps;
+import io.kittenfs.model.history.Gap;
 import io.kittenfs.store.record.GapRows;
 import io.kittenfs.store.record.GapState;
 import io.kittenfs.store.record.StoreView;

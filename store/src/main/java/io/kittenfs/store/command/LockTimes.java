@@ -2,7 +2,7 @@ package io.kittenfs.store.command;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
-import io.kittenfs.model.LockRule;
+import io.kittenfs.model.bucket.LockRule;
 import java.time.Duration;
 import java.time.Instant;
 

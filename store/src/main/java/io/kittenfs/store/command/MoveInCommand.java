@@ -3,7 +3,7 @@ package io.kittenfs.store.command;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.model.KeyHash;
-import io.kittenfs.model.SlotDigest;
+import io.kittenfs.model.cluster.SlotDigest;
 import io.kittenfs.store.record.BlobValue;
 import io.kittenfs.store.record.GenerationState;
 import io.kittenfs.store.record.Layer;

@@ -1,6 +1,6 @@
 package io.kittenfs.store.command;
 
-import io.kittenfs.model.SlotArrival;
+import io.kittenfs.model.cluster.SlotArrival;
 import io.kittenfs.store.record.SlotRole;
 import io.kittenfs.store.record.SlotState;
 

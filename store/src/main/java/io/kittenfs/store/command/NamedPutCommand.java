@@ -1,6 +1,6 @@
 package io.kittenfs.store.command;
 
-import io.kittenfs.model.EventType;
+import io.kittenfs.model.event.EventType;
 import io.kittenfs.store.record.Stored;
 import java.util.Optional;
 

@@ -2,8 +2,8 @@ package io.kittenfs.store.command;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
-import io.kittenfs.model.LockRule;
 import io.kittenfs.model.ObjectLock;
+import io.kittenfs.model.bucket.LockRule;
 import io.kittenfs.store.record.StoredRecord;
 import java.time.Duration;
 import java.time.Instant;

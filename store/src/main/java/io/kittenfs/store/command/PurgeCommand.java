@@ -2,7 +2,7 @@ package io.kittenfs.store.command;
 
 import com.google.common.collect.Iterables;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.Removal;
+import io.kittenfs.model.history.Removal;
 import io.kittenfs.store.record.HistoryEntry;
 import io.kittenfs.store.record.KeyHistory;
 import io.kittenfs.store.record.Layer;

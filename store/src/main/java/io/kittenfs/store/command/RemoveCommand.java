@@ -6,7 +6,7 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Origin;
 import io.kittenfs.model.Precondition;
-import io.kittenfs.model.Removal;
+import io.kittenfs.model.history.Removal;
 import io.kittenfs.store.record.HistoryEntry;
 import io.kittenfs.store.record.KeyHistory;
 import io.kittenfs.store.record.Layer;

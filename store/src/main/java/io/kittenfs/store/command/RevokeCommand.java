@@ -1,6 +1,6 @@
 package io.kittenfs.store.command;
 
-import io.kittenfs.model.SlotRange;
+import io.kittenfs.model.cluster.SlotRange;
 import io.kittenfs.store.record.SlotRole;
 import io.kittenfs.store.record.SlotState;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.kittenfs.store.command;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
-import io.kittenfs.wire.SavedRegistry;
+import io.kittenfs.wire.cluster.SavedRegistry;
 import java.util.Arrays;
 
 /**

@@ -3,7 +3,7 @@ package io.kittenfs.store.command;
 import io.kittenfs.log.Transaction;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.PartKey;
-import io.kittenfs.model.Usage;
+import io.kittenfs.model.bucket.Usage;
 import io.kittenfs.store.record.BucketRows;
 import io.kittenfs.store.record.BucketShare;
 import io.kittenfs.store.record.Layer;
@@ -50,7 +50,9 @@ final class UsageChanges {
     obeysQuotas = true;
   }
 
-  /** As {@link #obeyQuotas}, with the limits of {@link io.kittenfs.model.Quota#allowsUndo}. */
+  /**
+   * As {@link #obeyQuotas}, with the limits of {@link io.kittenfs.model.bucket.Quota#allowsUndo}.
+   */
   void obeyQuotasOfUndo() {
     isUndo = true;
   }

@@ -1,8 +1,8 @@
 package io.kittenfs.store.command;
 
-import io.kittenfs.model.EventFilter;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.WriteRules;
+import io.kittenfs.model.bucket.WriteRules;
+import io.kittenfs.model.event.EventFilter;
 import io.kittenfs.store.record.BucketRows;
 import java.util.List;
 import java.util.SortedMap;

@@ -1,7 +1,7 @@
 package io.kittenfs.store.keys;
 
 import io.kittenfs.error.SlotFrozenException;
-import io.kittenfs.model.ThreadBudget;
+import io.kittenfs.model.cluster.ThreadBudget;
 import io.kittenfs.store.transfer.Slots;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;

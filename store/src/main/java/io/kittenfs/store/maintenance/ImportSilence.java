@@ -1,6 +1,6 @@
 package io.kittenfs.store.maintenance;
 
-import io.kittenfs.model.SlotArrival;
+import io.kittenfs.model.cluster.SlotArrival;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -10,7 +10,7 @@ import io.kittenfs.log.Command;
 import io.kittenfs.log.CommandLog;
 import io.kittenfs.log.Leadership;
 import io.kittenfs.model.KeyHash;
-import io.kittenfs.model.SlotArrival;
+import io.kittenfs.model.cluster.SlotArrival;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.command.FormatCommand;
 import io.kittenfs.store.command.IdempotentPut;

@@ -1,6 +1,6 @@
 package io.kittenfs.store.maintenance;
 
-import io.kittenfs.model.SlotArrival;
+import io.kittenfs.model.cluster.SlotArrival;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 

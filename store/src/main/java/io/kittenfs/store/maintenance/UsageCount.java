@@ -6,7 +6,7 @@ import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.leveldb.Cursor;
 import io.kittenfs.leveldb.Database;
 import io.kittenfs.log.CommandLog;
-import io.kittenfs.model.Usage;
+import io.kittenfs.model.bucket.Usage;
 import io.kittenfs.store.command.CountCommand;
 import io.kittenfs.store.database.Damage;
 import io.kittenfs.store.record.BucketRows;

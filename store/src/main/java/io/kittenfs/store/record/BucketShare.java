@@ -6,7 +6,7 @@ import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Origin;
 import io.kittenfs.model.PartKey;
 import io.kittenfs.model.RepresentationFields;
-import io.kittenfs.model.Usage;
+import io.kittenfs.model.bucket.Usage;
 import java.util.Optional;
 
 /**

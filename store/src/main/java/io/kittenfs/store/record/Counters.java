@@ -1,6 +1,6 @@
 package io.kittenfs.store.record;
 
-import io.kittenfs.model.SlotDigest;
+import io.kittenfs.model.cluster.SlotDigest;
 import java.nio.ByteBuffer;
 
 /**

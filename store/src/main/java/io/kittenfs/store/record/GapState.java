@@ -1,7 +1,7 @@
 package io.kittenfs.store.record;
 
 import io.kittenfs.model.Span;
-import io.kittenfs.model.StoreGaps;
+import io.kittenfs.model.bucket.StoreGaps;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.function.LongUnaryOperator;

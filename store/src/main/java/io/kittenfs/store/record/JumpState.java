@@ -1,7 +1,7 @@
 package io.kittenfs.store.record;
 
-import io.kittenfs.model.ClockJump;
 import io.kittenfs.model.Span;
+import io.kittenfs.model.history.ClockJump;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.kittenfs.store.record;
 
-import io.kittenfs.model.ClockSkew;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.history.ClockSkew;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 

@@ -4,7 +4,7 @@ import io.kittenfs.model.BucketName;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.UploadName;
-import io.kittenfs.model.Usage;
+import io.kittenfs.model.bucket.Usage;
 import java.nio.charset.StandardCharsets;
 
 /** What a record takes beside its value, and the bucket that this counts towards. */

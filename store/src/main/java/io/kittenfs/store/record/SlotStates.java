@@ -2,7 +2,7 @@ package io.kittenfs.store.record;
 
 import com.google.common.base.Suppliers;
 import io.kittenfs.leveldb.Cursor;
-import io.kittenfs.model.SlotRange;
+import io.kittenfs.model.cluster.SlotRange;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;

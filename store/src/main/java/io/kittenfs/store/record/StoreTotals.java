@@ -1,6 +1,6 @@
 package io.kittenfs.store.record;
 
-import io.kittenfs.model.SpaceUse;
+import io.kittenfs.model.cluster.SpaceUse;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;

@@ -4,17 +4,17 @@ import com.google.common.primitives.Longs;
 import io.kittenfs.error.NotOwnerException;
 import io.kittenfs.error.SlotFrozenException;
 import io.kittenfs.model.BucketName;
-import io.kittenfs.model.EventFilter;
-import io.kittenfs.model.Gap;
 import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
-import io.kittenfs.model.LockRule;
-import io.kittenfs.model.Quota;
-import io.kittenfs.model.SlotDigest;
-import io.kittenfs.model.Usage;
-import io.kittenfs.model.Versioning;
-import io.kittenfs.wire.SavedRegistry;
+import io.kittenfs.model.bucket.LockRule;
+import io.kittenfs.model.bucket.Quota;
+import io.kittenfs.model.bucket.Usage;
+import io.kittenfs.model.bucket.Versioning;
+import io.kittenfs.model.cluster.SlotDigest;
+import io.kittenfs.model.event.EventFilter;
+import io.kittenfs.model.history.Gap;
+import io.kittenfs.wire.cluster.SavedRegistry;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -227,7 +227,7 @@ public final class StoreView {
     return read(RowKeys.gaps(GapRows.folderOf(prefix)), GapRows::decode);
   }
 
-  /** As {@link io.kittenfs.model.StoreGaps#ofRecoveries}. */
+  /** As {@link io.kittenfs.model.bucket.StoreGaps#ofRecoveries}. */
   public List<Gap> gapsOfRecoveries() {
     return read(RowKeys.gapsOfRecoveries(), GapRows::decode);
   }

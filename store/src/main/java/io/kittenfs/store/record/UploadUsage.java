@@ -1,6 +1,6 @@
 package io.kittenfs.store.record;
 
-import io.kittenfs.model.Usage;
+import io.kittenfs.model.bucket.Usage;
 import java.nio.ByteBuffer;
 
 /**

@@ -1,7 +1,7 @@
 package io.kittenfs.store.runtime;
 
-import io.kittenfs.model.LockRule;
-import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.bucket.LockRule;
+import io.kittenfs.model.bucket.PrefixRules;
 import io.kittenfs.wire.UsagePage;
 import java.time.Duration;
 import java.util.function.Function;

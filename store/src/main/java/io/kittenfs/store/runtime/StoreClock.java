@@ -2,8 +2,8 @@ package io.kittenfs.store.runtime;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.CheckedTime;
-import io.kittenfs.model.ClockTrust;
+import io.kittenfs.model.history.CheckedTime;
+import io.kittenfs.model.history.ClockTrust;
 import io.kittenfs.tasks.Scheduler;
 import java.time.Duration;
 import java.time.InstantSource;

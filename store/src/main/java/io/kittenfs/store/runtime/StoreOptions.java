@@ -1,6 +1,6 @@
 package io.kittenfs.store.runtime;
 
-import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.cluster.SlotTable;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.IntSupplier;

@@ -1,8 +1,8 @@
 package io.kittenfs.store.transfer;
 
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.SlotArrival;
-import io.kittenfs.model.SlotDigest;
+import io.kittenfs.model.cluster.SlotArrival;
+import io.kittenfs.model.cluster.SlotDigest;
 import io.kittenfs.store.blob.StagedValues;
 import io.kittenfs.store.command.MoveInCommand;
 import io.kittenfs.store.maintenance.ImportSilence;

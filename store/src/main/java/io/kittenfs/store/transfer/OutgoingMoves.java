@@ -3,7 +3,7 @@ package io.kittenfs.store.transfer;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.NotOwnerException;
-import io.kittenfs.model.SlotArrival;
+import io.kittenfs.model.cluster.SlotArrival;
 import io.kittenfs.store.command.MoveOutCommand;
 import io.kittenfs.store.maintenance.LiveMoves;
 import io.kittenfs.store.record.SlotState;

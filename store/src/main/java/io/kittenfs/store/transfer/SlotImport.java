@@ -2,7 +2,7 @@ package io.kittenfs.store.transfer;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.SlotArrival;
+import io.kittenfs.model.cluster.SlotArrival;
 import io.kittenfs.store.blob.StagedValues;
 import io.kittenfs.store.command.IncomingRecord;
 import io.kittenfs.store.command.MoveInCommand;

@@ -1,6 +1,6 @@
 package io.kittenfs.worker.groups;
 
-import io.kittenfs.model.Group;
+import io.kittenfs.model.cluster.Group;
 
 /**
  * Whether a copy may answer for the slots that it claims. The copy with which a recovered group

@@ -1,14 +1,14 @@
 package io.kittenfs.worker.groups;
 
-import io.kittenfs.model.Group;
-import io.kittenfs.model.SlotRange;
-import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.SlotRange;
+import io.kittenfs.model.cluster.SlotTable;
 import io.kittenfs.store.database.SlotOverview;
 import io.kittenfs.store.database.SlotStatus;
 import io.kittenfs.store.record.SlotRole;
 import io.kittenfs.store.transfer.Slots;
-import io.kittenfs.wire.ClusterView;
-import io.kittenfs.wire.SlotReport;
+import io.kittenfs.wire.cluster.ClusterView;
+import io.kittenfs.wire.cluster.SlotReport;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

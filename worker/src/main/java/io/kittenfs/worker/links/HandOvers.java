@@ -1,9 +1,9 @@
 package io.kittenfs.worker.links;
 
-import io.kittenfs.model.Group;
+import io.kittenfs.model.cluster.Group;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;
-import io.kittenfs.wire.HeartbeatReply;
+import io.kittenfs.wire.cluster.HeartbeatReply;
 import io.kittenfs.worker.groups.Replica;
 import io.kittenfs.worker.groups.Replicas;
 import io.kittenfs.worker.groups.lifecycle.ReopenBackoff;

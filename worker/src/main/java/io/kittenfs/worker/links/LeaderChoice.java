@@ -1,8 +1,8 @@
 package io.kittenfs.worker.links;
 
-import io.kittenfs.model.Group;
-import io.kittenfs.wire.GroupReport;
-import io.kittenfs.wire.Reach;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.wire.cluster.GroupReport;
+import io.kittenfs.wire.cluster.Reach;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package io.kittenfs.worker.links;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import io.kittenfs.model.Member;
-import io.kittenfs.wire.Reach;
+import io.kittenfs.model.cluster.Member;
+import io.kittenfs.wire.cluster.Reach;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

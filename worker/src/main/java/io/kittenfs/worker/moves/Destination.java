@@ -1,9 +1,9 @@
 package io.kittenfs.worker.moves;
 
-import io.kittenfs.model.SlotArrival;
-import io.kittenfs.model.SlotDigest;
-import io.kittenfs.model.StoreGaps;
-import io.kittenfs.model.WriteRules;
+import io.kittenfs.model.bucket.StoreGaps;
+import io.kittenfs.model.bucket.WriteRules;
+import io.kittenfs.model.cluster.SlotArrival;
+import io.kittenfs.model.cluster.SlotDigest;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package io.kittenfs.worker.moves;
 
 import io.kittenfs.error.ErrorCode;
-import io.kittenfs.model.NodeAddress;
-import io.kittenfs.model.SlotArrival;
-import io.kittenfs.model.SlotDigest;
-import io.kittenfs.model.StoreGaps;
-import io.kittenfs.model.WriteRules;
+import io.kittenfs.model.bucket.StoreGaps;
+import io.kittenfs.model.bucket.WriteRules;
+import io.kittenfs.model.cluster.NodeAddress;
+import io.kittenfs.model.cluster.SlotArrival;
+import io.kittenfs.model.cluster.SlotDigest;
 import io.kittenfs.transport.CancellableCalls;
 import io.kittenfs.transport.Endpoint;
 import io.kittenfs.transport.NodeHttp;

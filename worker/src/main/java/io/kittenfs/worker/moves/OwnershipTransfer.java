@@ -2,9 +2,9 @@ package io.kittenfs.worker.moves;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.EpochSteps;
-import io.kittenfs.model.SlotArrival;
-import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.cluster.EpochSteps;
+import io.kittenfs.model.cluster.SlotArrival;
+import io.kittenfs.model.cluster.SlotTable;
 import io.kittenfs.store.database.SlotStatus;
 import io.kittenfs.store.keys.StoreAccess;
 import io.kittenfs.store.record.SlotRole;

@@ -2,8 +2,8 @@ package io.kittenfs.worker.registration;
 
 import io.kittenfs.files.PinnedDirectory;
 import io.kittenfs.files.SyncedFile;
-import io.kittenfs.model.ClockSkew;
-import io.kittenfs.model.ClockTrust;
+import io.kittenfs.model.history.ClockSkew;
+import io.kittenfs.model.history.ClockTrust;
 import io.kittenfs.tasks.Job;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;

@@ -1,7 +1,7 @@
 package io.kittenfs.worker.registration;
 
 import com.google.common.collect.Iterables;
-import io.kittenfs.model.ClockSkew;
+import io.kittenfs.model.history.ClockSkew;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

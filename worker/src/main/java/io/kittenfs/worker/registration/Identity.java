@@ -2,11 +2,11 @@ package io.kittenfs.worker.registration;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.google.common.collect.Comparators;
-import io.kittenfs.model.Member;
-import io.kittenfs.wire.ClusterView;
-import io.kittenfs.wire.HeartbeatReply;
+import io.kittenfs.model.cluster.Member;
 import io.kittenfs.wire.Releases;
-import io.kittenfs.wire.Starts;
+import io.kittenfs.wire.cluster.ClusterView;
+import io.kittenfs.wire.cluster.HeartbeatReply;
+import io.kittenfs.wire.cluster.Starts;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Objects;

@@ -1,11 +1,11 @@
 package io.kittenfs.worker.registration;
 
 import io.kittenfs.cluster.LocalWorkers;
-import io.kittenfs.model.NodeAddress;
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.NodeAddress;
+import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.transport.NodeClient;
-import io.kittenfs.wire.HeartbeatReply;
-import io.kittenfs.wire.Masters;
+import io.kittenfs.wire.cluster.HeartbeatReply;
+import io.kittenfs.wire.cluster.Masters;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.kittenfs.worker.registration;
 
-import io.kittenfs.model.NodeUrl;
-import io.kittenfs.wire.HeartbeatReply;
+import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.wire.UsageStats;
+import io.kittenfs.wire.cluster.HeartbeatReply;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 

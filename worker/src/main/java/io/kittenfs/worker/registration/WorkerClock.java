@@ -1,8 +1,8 @@
 package io.kittenfs.worker.registration;
 
-import io.kittenfs.model.CheckedTime;
-import io.kittenfs.model.ClockSkew;
-import io.kittenfs.wire.HeartbeatReply;
+import io.kittenfs.model.history.CheckedTime;
+import io.kittenfs.model.history.ClockSkew;
+import io.kittenfs.wire.cluster.HeartbeatReply;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Objects;

@@ -1,13 +1,13 @@
 package io.kittenfs.worker.registration;
 
-import io.kittenfs.model.Member;
+import io.kittenfs.model.cluster.Member;
 import io.kittenfs.tls.CertificateEnd;
-import io.kittenfs.wire.DiskSpace;
-import io.kittenfs.wire.GroupReport;
-import io.kittenfs.wire.MoveProgress;
-import io.kittenfs.wire.Reach;
-import io.kittenfs.wire.SlotReport;
-import io.kittenfs.wire.Traffic;
+import io.kittenfs.wire.cluster.DiskSpace;
+import io.kittenfs.wire.cluster.GroupReport;
+import io.kittenfs.wire.cluster.MoveProgress;
+import io.kittenfs.wire.cluster.Reach;
+import io.kittenfs.wire.cluster.SlotReport;
+import io.kittenfs.wire.cluster.Traffic;
 import java.util.List;
 
 /**

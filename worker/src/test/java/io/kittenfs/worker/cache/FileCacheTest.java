@@ -13,7 +13,7 @@ import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.model.Key;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.SystemScheduler;
-import io.kittenfs.wire.CacheStats;
+import io.kittenfs.wire.cluster.CacheStats;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -2,7 +2,7 @@ package io.kittenfs.worker.groups;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.model.Group;
+import io.kittenfs.model.cluster.Group;
 import io.kittenfs.store.keys.BodyRules;
 import io.kittenfs.tasks.VirtualScheduler;
 import java.io.IOException;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.fixture.Choices;
 import io.kittenfs.fixture.Seeds;
-import io.kittenfs.model.Group;
-import io.kittenfs.model.PeerId;
-import io.kittenfs.wire.Reach;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.PeerId;
+import io.kittenfs.wire.cluster.Reach;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

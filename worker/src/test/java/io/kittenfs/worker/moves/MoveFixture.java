@@ -6,7 +6,7 @@ import io.kittenfs.cluster.Jitter;
 import io.kittenfs.error.NotOwnerException;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
-import io.kittenfs.model.SlotTable;
+import io.kittenfs.model.cluster.SlotTable;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.TestStores;
 import io.kittenfs.store.keys.StoreAccess;

@@ -3,7 +3,7 @@ package io.kittenfs.worker.moves;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.fixture.Samples;
-import io.kittenfs.wire.MoveOrder;
+import io.kittenfs.wire.cluster.MoveOrder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -3,10 +3,10 @@ package io.kittenfs.worker.moves;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Maps;
-import io.kittenfs.model.NodeAddress;
-import io.kittenfs.model.SlotArrival;
-import io.kittenfs.model.StoreGaps;
-import io.kittenfs.model.WriteRules;
+import io.kittenfs.model.bucket.StoreGaps;
+import io.kittenfs.model.bucket.WriteRules;
+import io.kittenfs.model.cluster.NodeAddress;
+import io.kittenfs.model.cluster.SlotArrival;
 import io.kittenfs.transport.CancellableCalls;
 import io.kittenfs.transport.NamedRecipients;
 import io.kittenfs.transport.NodeClient;

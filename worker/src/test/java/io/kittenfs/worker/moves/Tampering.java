@@ -1,6 +1,6 @@
 package io.kittenfs.worker.moves;
 
-import io.kittenfs.model.SlotArrival;
+import io.kittenfs.model.cluster.SlotArrival;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.TestStores;
 import io.kittenfs.store.database.SlotStatus;

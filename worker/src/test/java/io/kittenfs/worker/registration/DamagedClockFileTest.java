@@ -2,7 +2,7 @@ package io.kittenfs.worker.registration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.model.ClockTrust;
+import io.kittenfs.model.history.ClockTrust;
 import io.kittenfs.tasks.SystemScheduler;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,8 +3,8 @@ package io.kittenfs.worker.registration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.fixture.LogOutput;
-import io.kittenfs.model.ClockSkew;
-import io.kittenfs.wire.HeartbeatReply;
+import io.kittenfs.model.history.ClockSkew;
+import io.kittenfs.wire.cluster.HeartbeatReply;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 

@@ -5,7 +5,7 @@ import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.Account;
 import io.kittenfs.access.Grants;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.bucket.PrefixRules;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;

@@ -4,7 +4,7 @@ import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
 import com.google.common.net.HttpHeaders;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.model.CorsRule;
+import io.kittenfs.model.bucket.CorsRule;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,9 +2,9 @@ package io.kittenfs.access.http;
 
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.ForwardingExchange;
-import io.kittenfs.model.BucketSettings;
-import io.kittenfs.model.PublicPrefixes;
-import io.kittenfs.model.Setting;
+import io.kittenfs.model.bucket.BucketSettings;
+import io.kittenfs.model.bucket.PublicPrefixes;
+import io.kittenfs.model.bucket.Setting;
 import io.kittenfs.wire.KvProtocol;
 import java.util.List;
 import java.util.Optional;

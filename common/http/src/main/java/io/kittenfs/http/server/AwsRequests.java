@@ -5,7 +5,7 @@ import com.google.common.base.Strings;
 import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.BucketName;
-import io.kittenfs.model.PublicPrefixes;
+import io.kittenfs.model.bucket.PublicPrefixes;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

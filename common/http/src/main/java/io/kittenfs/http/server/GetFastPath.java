@@ -1,7 +1,7 @@
 package io.kittenfs.http.server;
 
 import io.kittenfs.http.RequestNotes;
-import io.kittenfs.model.NodeIdentity;
+import io.kittenfs.model.cluster.NodeIdentity;
 import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -12,7 +12,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Failures;
 import io.kittenfs.http.PercentDecoding;
-import io.kittenfs.model.NodeIdentity;
+import io.kittenfs.model.cluster.NodeIdentity;
 import io.kittenfs.tls.NodeTls;
 import java.time.InstantSource;
 import java.util.List;

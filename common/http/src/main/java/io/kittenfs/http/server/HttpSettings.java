@@ -1,7 +1,7 @@
 package io.kittenfs.http.server;
 
 import io.kittenfs.access.ClusterSecret;
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.tls.TlsFiles;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.kittenfs.http.server;
 
-import io.kittenfs.model.FoundProblem;
+import io.kittenfs.model.cluster.FoundProblem;
 import java.io.IOException;
 import java.util.Optional;
 

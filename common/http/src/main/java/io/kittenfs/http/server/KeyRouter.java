@@ -11,7 +11,7 @@ import io.kittenfs.http.MemoryRead;
 import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.Problem;
 import io.kittenfs.http.request.KeyPath;
-import io.kittenfs.model.ThreadBudget;
+import io.kittenfs.model.cluster.ThreadBudget;
 import io.kittenfs.tasks.RequestThread;
 import io.kittenfs.tasks.ThreadShare;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.kittenfs.http.server;
 
 import com.google.common.net.HttpHeaders;
-import io.kittenfs.model.NodeIdentity;
 import io.kittenfs.model.RequestId;
+import io.kittenfs.model.cluster.NodeIdentity;
 import io.kittenfs.wire.KvProtocol;
 import java.util.List;
 import java.util.Objects;

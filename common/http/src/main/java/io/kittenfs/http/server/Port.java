@@ -1,8 +1,8 @@
 package io.kittenfs.http.server;
 
 import io.kittenfs.access.http.AccessControl;
-import io.kittenfs.model.NodeIdentity;
-import io.kittenfs.model.NodeUrl;
+import io.kittenfs.model.cluster.NodeIdentity;
+import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.tls.NodeTls;
 import java.io.Closeable;
 import java.util.List;

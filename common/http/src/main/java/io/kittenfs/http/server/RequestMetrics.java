@@ -2,7 +2,7 @@ package io.kittenfs.http.server;
 
 import io.kittenfs.metrics.Histogram;
 import io.kittenfs.wire.KvProtocol;
-import io.kittenfs.wire.Traffic;
+import io.kittenfs.wire.cluster.Traffic;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;

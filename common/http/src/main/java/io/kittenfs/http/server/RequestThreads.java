@@ -1,6 +1,6 @@
 package io.kittenfs.http.server;
 
-import io.kittenfs.model.ThreadBudget;
+import io.kittenfs.model.cluster.ThreadBudget;
 import io.kittenfs.tasks.RequestThread;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;

@@ -1,6 +1,6 @@
 package io.kittenfs.http.server;
 
-import io.kittenfs.model.ThreadBudget;
+import io.kittenfs.model.cluster.ThreadBudget;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;

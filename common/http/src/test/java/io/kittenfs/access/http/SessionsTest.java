@@ -6,7 +6,7 @@ import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.ClusterSecret;
 import io.kittenfs.access.Session;
 import io.kittenfs.access.policy.TokenResolver;
-import io.kittenfs.model.PrefixRules;
+import io.kittenfs.model.bucket.PrefixRules;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -17,7 +17,7 @@ import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.http.server.ListeningPort;
 import io.kittenfs.http.server.LoopbackSettings;
 import io.kittenfs.http.server.Routes;
-import io.kittenfs.model.NodeIdentity;
+import io.kittenfs.model.cluster.NodeIdentity;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.tls.TlsFiles;
 import io.kittenfs.transport.AdjustableClock;

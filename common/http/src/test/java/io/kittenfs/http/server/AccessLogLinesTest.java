@@ -19,7 +19,7 @@ import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.OneConnection;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
-import io.kittenfs.model.NodeIdentity;
+import io.kittenfs.model.cluster.NodeIdentity;
 import io.kittenfs.text.PercentEncoding;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.tls.TlsFiles;

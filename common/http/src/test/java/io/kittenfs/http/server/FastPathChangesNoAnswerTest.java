@@ -12,7 +12,7 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.OneConnection;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.NodeIdentity;
+import io.kittenfs.model.cluster.NodeIdentity;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.tls.TlsFiles;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.OneConnection;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.NodeIdentity;
+import io.kittenfs.model.cluster.NodeIdentity;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.kittenfs.http.server;
 
-import io.kittenfs.model.NodeIdentity;
+import io.kittenfs.model.cluster.NodeIdentity;
 import io.kittenfs.tls.TlsFiles;
 import java.time.Duration;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import static io.kittenfs.http.server.AccessLogReader.values;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.access.http.GuardedRoutes;
-import io.kittenfs.model.NodeIdentity;
+import io.kittenfs.model.cluster.NodeIdentity;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;

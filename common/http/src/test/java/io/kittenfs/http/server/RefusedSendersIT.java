@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.access.http.Access;
 import io.kittenfs.http.RawClient;
-import io.kittenfs.model.NodeIdentity;
-import io.kittenfs.model.ThreadBudget;
+import io.kittenfs.model.cluster.NodeIdentity;
+import io.kittenfs.model.cluster.ThreadBudget;
 import io.kittenfs.tls.TlsFiles;
 import java.io.IOException;
 import java.net.InetAddress;

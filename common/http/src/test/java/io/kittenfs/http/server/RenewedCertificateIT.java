@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.kittenfs.fixture.LogOutput;
 import io.kittenfs.fixture.TestAuthority;
 import io.kittenfs.http.Json;
-import io.kittenfs.model.NodeIdentity;
+import io.kittenfs.model.cluster.NodeIdentity;
 import io.kittenfs.tls.TlsFiles;
 import java.io.IOException;
 import java.nio.file.Files;

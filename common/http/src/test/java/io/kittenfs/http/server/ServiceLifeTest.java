@@ -9,7 +9,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
-import io.kittenfs.model.NodeIdentity;
+import io.kittenfs.model.cluster.NodeIdentity;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.tls.TlsFiles;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.fixture.GenerousWaits;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
-import io.kittenfs.model.ThreadBudget;
+import io.kittenfs.model.cluster.ThreadBudget;
 import io.kittenfs.tls.TlsFiles;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.kittenfs.worker.groups.lifecycle;
 
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.Group;
+import io.kittenfs.model.cluster.Group;
 import io.kittenfs.raft.Consensus;
 import io.kittenfs.tasks.TaskFailures;
-import io.kittenfs.wire.GroupOrder;
+import io.kittenfs.wire.cluster.GroupOrder;
 import io.kittenfs.worker.groups.Replica;
 import io.kittenfs.worker.groups.ReplicaState;
 import io.kittenfs.worker.groups.storage.ReplicaStorage;

@@ -3,7 +3,7 @@ package io.kittenfs.worker.groups.lifecycle;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.wire.ReplicaDigest;
+import io.kittenfs.wire.cluster.ReplicaDigest;
 import io.kittenfs.worker.groups.Replica;
 import io.kittenfs.worker.groups.ReplicaReports;
 import io.kittenfs.worker.groups.ReplicaState;

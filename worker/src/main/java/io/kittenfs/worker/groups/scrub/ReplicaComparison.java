@@ -1,6 +1,6 @@
 package io.kittenfs.worker.groups.scrub;
 
-import io.kittenfs.wire.ReplicaDigest;
+import io.kittenfs.wire.cluster.ReplicaDigest;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

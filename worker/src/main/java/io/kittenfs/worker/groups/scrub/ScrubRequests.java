@@ -1,9 +1,9 @@
 package io.kittenfs.worker.groups.scrub;
 
-import io.kittenfs.model.NodeAddress;
+import io.kittenfs.model.cluster.NodeAddress;
 import io.kittenfs.transport.Endpoints;
 import io.kittenfs.transport.NodeHttp;
-import io.kittenfs.wire.ReplicaDigest;
+import io.kittenfs.wire.cluster.ReplicaDigest;
 import java.time.Duration;
 
 /** The requests by which members of a group compare their copies. Thread-safe. */

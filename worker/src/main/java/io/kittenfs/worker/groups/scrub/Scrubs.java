@@ -2,13 +2,13 @@ package io.kittenfs.worker.groups.scrub;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.Member;
-import io.kittenfs.model.NodeAddress;
+import io.kittenfs.model.cluster.Member;
+import io.kittenfs.model.cluster.NodeAddress;
 import io.kittenfs.store.record.Checkpoint;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;
 import io.kittenfs.transport.NodeHttp;
-import io.kittenfs.wire.ReplicaDigest;
+import io.kittenfs.wire.cluster.ReplicaDigest;
 import io.kittenfs.worker.groups.Replica;
 import io.kittenfs.worker.groups.ReplicaReports;
 import io.kittenfs.worker.groups.Replicas;

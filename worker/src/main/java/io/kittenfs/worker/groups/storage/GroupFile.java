@@ -2,8 +2,8 @@ package io.kittenfs.worker.groups.storage;
 
 import io.kittenfs.files.Directories;
 import io.kittenfs.files.SyncedFile;
-import io.kittenfs.model.Group;
-import io.kittenfs.model.PeerId;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.PeerId;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.nio.file.Path;

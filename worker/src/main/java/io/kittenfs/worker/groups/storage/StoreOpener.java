@@ -7,7 +7,7 @@ import io.kittenfs.log.CommitObserver;
 import io.kittenfs.log.Fsync;
 import io.kittenfs.log.LocalLog;
 import io.kittenfs.log.LogFactory;
-import io.kittenfs.model.CheckedTime;
+import io.kittenfs.model.history.CheckedTime;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.store.runtime.ClusterBuckets;

@@ -2,8 +2,8 @@ package io.kittenfs.worker.groups.storage;
 
 import io.kittenfs.files.Directories;
 import io.kittenfs.files.SyncedFile;
-import io.kittenfs.model.Member;
-import io.kittenfs.model.PeerId;
+import io.kittenfs.model.cluster.Member;
+import io.kittenfs.model.cluster.PeerId;
 import io.kittenfs.raft.ratis.RatisNode;
 import io.kittenfs.wire.WireJson;
 import io.kittenfs.worker.registration.WorkerIdentity;

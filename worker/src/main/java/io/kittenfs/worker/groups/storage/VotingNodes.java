@@ -1,10 +1,10 @@
 package io.kittenfs.worker.groups.storage;
 
 import com.google.common.net.InetAddresses;
-import io.kittenfs.model.Group;
-import io.kittenfs.model.Member;
-import io.kittenfs.model.NodeUrl;
-import io.kittenfs.model.PeerId;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.Member;
+import io.kittenfs.model.cluster.NodeUrl;
+import io.kittenfs.model.cluster.PeerId;
 import io.kittenfs.raft.ConsensusNode;
 import io.kittenfs.raft.ratis.RatisSettings;
 import io.kittenfs.store.blob.BlobPeers;

@@ -2,7 +2,7 @@ package io.kittenfs.worker.groups.scrub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.wire.ReplicaDigest;
+import io.kittenfs.wire.cluster.ReplicaDigest;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;

@@ -2,8 +2,8 @@ package io.kittenfs.worker.groups.scrub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.model.Member;
-import io.kittenfs.model.NodeAddress;
+import io.kittenfs.model.cluster.Member;
+import io.kittenfs.model.cluster.NodeAddress;
 import io.kittenfs.transport.NamedRecipients;
 import io.kittenfs.transport.NodeClient;
 import io.kittenfs.transport.TestClients;

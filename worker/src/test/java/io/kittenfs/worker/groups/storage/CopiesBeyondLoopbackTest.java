@@ -3,7 +3,7 @@ package io.kittenfs.worker.groups.storage;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kittenfs.log.Fsync;
-import io.kittenfs.model.PeerId;
+import io.kittenfs.model.cluster.PeerId;
 import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.tls.NodeTls;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
-import io.kittenfs.model.Group;
-import io.kittenfs.model.Member;
-import io.kittenfs.model.PeerId;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.Member;
+import io.kittenfs.model.cluster.PeerId;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,0 +1,417 @@
+package io.kittenfs.model.bucket;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.annotation.Nulls;
+import com.google.common.collect.Comparators;
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Multimaps;
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.FormerOwners;
+import io.kittenfs.model.BucketName;
+import io.kittenfs.model.event.EventRule;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.*;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The settings of all buckets. Immutable.
+ *
+ * @param version rises with each change; also a time in milliseconds, so that it still rises after
+ *     a master has lost its disk
+ * @param writeVersion the version of the last change of the {@link WriteRules}; 0 if there was none
+ * @param buckets the settings of each bucket that has any, by the first segment of their keys
+ * @param deletions of buckets whose objects undo may still keep
+ * @param policies the documents of the policies for users, by name
+ */
+public record PrefixRules(
+    long version,
+    long writeVersion,
+    NavigableMap<String, BucketSettings> buckets,
+    SettingChanges changes,
+    Map<String, Deletion> deletions,
+    Map<String, String> policies) {
+  /** The settings of a new cluster. */
+  public static final PrefixRules NONE =
+      new PrefixRules(0, 0, ImmutableSortedMap.of(), SettingChanges.NONE, Map.of(), Map.of());
+
+  /**
+   * Extra time for which a deletion is remembered, because the stores need some time to remove the
+   * kept objects.
+   */
+  private static final Duration REMOVAL_TIME = Duration.ofHours(1);
+
+  /** The most former owners that all deletions name together. They take about 100 kB. */
+  private static final int MAX_FORMER_OWNERS = 5_000;
+
+  /**
+   * When a bucket was deleted, and when the last of its objects is gone.
+   *
+   * @param owners who may use its history until then, beside admins. Version 1.2.0 recorded none
+   */
+  public record Deletion(Instant time, Instant keptUntil, FormerOwners owners) {
+    /** Treats null as no owners. */
+    public Deletion {
+      owners = Objects.requireNonNullElse(owners, FormerOwners.NONE);
+    }
+
+    /**
+     * Merges the deletions of two buckets with the same name, because undo cannot tell their
+     * objects apart.
+     */
+    Deletion and(Deletion later) {
+      return new Deletion(
+          later.time, Comparators.max(keptUntil, later.keptUntil), owners.within(later.owners));
+    }
+  }
+
+  /** Copies the map. */
+  public PrefixRules {
+    buckets =
+        ImmutableSortedMap.copyOf(
+            Maps.filterValues(buckets, it -> !it.equals(BucketSettings.NONE)));
+    deletions = ImmutableSortedMap.copyOf(deletions);
+    policies = ImmutableSortedMap.copyOf(policies);
+  }
+
+  /** The JSON form of the rules. Earlier releases read only the first three members. */
+  record Json(
+      long version,
+      PublicPrefixes open,
+      List<Expiry> expiries,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+          long writeVersion,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+          Map<String, BucketSettings> buckets,
+      @JsonInclude(JsonInclude.Include.NON_NULL) SettingChanges changes,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+          Map<String, Deletion> deletions,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+          Map<String, String> policies) {}
+
+  @JsonValue
+  Json json() {
+    return new Json(
+        version,
+        open(),
+        expiries(),
+        writeVersion,
+        further(),
+        changes.equals(SettingChanges.NONE) ? null : changes,
+        deletions,
+        policies);
+  }
+
+  @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+  static PrefixRules fromJson(Json json) {
+    return new PrefixRules(
+        json.version(),
+        json.writeVersion(),
+        byBucket(json.open(), allRules(json.expiries(), json.buckets()), json.buckets()),
+        Objects.requireNonNullElse(json.changes(), SettingChanges.NONE),
+        json.deletions(),
+        json.policies());
+  }
+
+  /** All lifecycle rules, from what {@link #expiries} and {@link #further} return. */
+  public static List<Expiry> allRules(List<Expiry> expiries, Map<String, BucketSettings> further) {
+    return Stream.concat(
+            expiries.stream()
+                .filter(
+                    rule ->
+                        further
+                            .getOrDefault(top(rule.prefix()), BucketSettings.NONE)
+                            .expiries()
+                            .isEmpty()),
+            further.values().stream().flatMap(it -> it.expiries().stream()))
+        .toList();
+  }
+
+  /** All lifecycle rules. */
+  public List<Expiry> allRules() {
+    return buckets.values().stream().flatMap(it -> it.expiries().stream()).toList();
+  }
+
+  /**
+   * Builds the settings of each bucket from the given public folders and lifecycle rules, and takes
+   * all further settings from {@code others}.
+   */
+  public static NavigableMap<String, BucketSettings> byBucket(
+      PublicPrefixes open, List<Expiry> expiries, Map<String, BucketSettings> others) {
+    Set<String> opened = open.all().map(PrefixRules::top).collect(Collectors.toSet());
+    IdentityHashMap<List<String>, ListMultimap<String, String>> indexed = new IdentityHashMap<>();
+    ListMultimap<String, Expiry> rules = Multimaps.index(expiries, rule -> top(rule.prefix()));
+    NavigableMap<String, BucketSettings> all = new TreeMap<>();
+    Stream.of(opened, rules.keySet(), others.keySet())
+        .flatMap(Set::stream)
+        .distinct()
+        .forEach(
+            name ->
+                all.put(
+                    name,
+                    others
+                        .getOrDefault(name, BucketSettings.NONE)
+                        .with(
+                            PublicPrefixes.from(
+                                kind ->
+                                    indexed
+                                        .computeIfAbsent(
+                                            kind.apply(open),
+                                            prefixes -> Multimaps.index(prefixes, PrefixRules::top))
+                                        .get(name)),
+                            rules.get(name))));
+    return all;
+  }
+
+  private static String top(String prefix) {
+    return prefix.substring(0, Math.max(0, prefix.indexOf('/')));
+  }
+
+  /**
+   * A lifecycle rule: deletes the keys with a prefix some days after they were stored. A number of
+   * days is 0 for an action that it does not have.
+   *
+   * @param inFilter whether an S3 client has put the prefix into a Filter, where it expects it
+   *     again
+   * @param noncurrentDays the days after which old versions are removed, counted from when they
+   *     were deleted or replaced
+   * @param abortUploadsAfterDays see {@link BucketSettings#uploadDays}
+   * @param newerVersions how many of the newest old versions of a key stay regardless of their age
+   * @param expiredMarkers whether it removes a delete marker that is the only version of its key
+   */
+  public record Expiry(
+      String id,
+      String prefix,
+      int days,
+      boolean enabled,
+      boolean inFilter,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+          int noncurrentDays,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+          int abortUploadsAfterDays,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+          int newerVersions,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+          boolean expiredMarkers) {
+    /** A rule that only deletes keys. */
+    public Expiry(String id, String prefix, int days, boolean enabled, boolean inFilter) {
+      this(id, prefix, days, enabled, inFilter, 0, 0, 0, false);
+    }
+
+    /** The same rule for another prefix. */
+    Expiry below(String other) {
+      return new Expiry(
+          id,
+          other,
+          days,
+          enabled,
+          inFilter,
+          noncurrentDays,
+          abortUploadsAfterDays,
+          newerVersions,
+          expiredMarkers);
+    }
+
+    /** Whether it is for all keys of its bucket. */
+    public boolean coversBucket() {
+      return prefix.indexOf('/') == prefix.length() - 1;
+    }
+
+    /** Whether this rule only deletes keys, which is all that earlier releases understand. */
+    boolean onlyDeletes() {
+      return noncurrentDays == 0 && abortUploadsAfterDays == 0 && !expiredMarkers;
+    }
+
+    /**
+     * When a value expires that was stored at this time: as in S3, at the first midnight (UTC)
+     * after the rule's days have passed.
+     */
+    public Instant dueFor(Instant modified) {
+      return midnightAfter(modified, days);
+    }
+
+    /** As {@link #dueFor}, for an old version that was deleted or replaced at this time. */
+    public Instant dueForOld(Instant ended) {
+      return midnightAfter(ended, noncurrentDays);
+    }
+
+    private static Instant midnightAfter(Instant start, int count) {
+      return start.plus(Duration.ofDays(count + 1L)).truncatedTo(ChronoUnit.DAYS);
+    }
+  }
+
+  /** The settings that apply to a key, or to a prefix. */
+  public BucketSettings of(String start) {
+    return buckets.isEmpty() || start.indexOf('/') < 0 ? BucketSettings.NONE : ofBucket(top(start));
+  }
+
+  /** The settings of the bucket with this name. */
+  public BucketSettings ofBucket(String name) {
+    return buckets.getOrDefault(name, BucketSettings.NONE);
+  }
+
+  /** All public folders. Scans all buckets; requests for keys use {@link #of}. */
+  public PublicPrefixes open() {
+    return PublicPrefixes.from(
+        kind -> buckets.values().stream().flatMap(it -> kind.apply(it.open()).stream()).toList());
+  }
+
+  /**
+   * The lifecycle rules that delete keys. Rules with 0 days are left out, because earlier releases
+   * would take them for rules that delete.
+   */
+  public List<Expiry> expiries() {
+    return allRules().stream().filter(rule -> rule.days() > 0).toList();
+  }
+
+  /**
+   * The settings that {@link #open} and {@link #expiries} leave out, by bucket; earlier releases do
+   * not know them. The result has all lifecycle rules of a bucket, or none.
+   */
+  public Map<String, BucketSettings> further() {
+    Map<String, BucketSettings> rest =
+        new TreeMap<>(
+            Maps.transformValues(
+                buckets,
+                it ->
+                    it.with(
+                        PublicPrefixes.NONE,
+                        it.expiries().stream().allMatch(Expiry::onlyDeletes)
+                            ? List.of()
+                            : it.expiries())));
+    rest.values().removeIf(BucketSettings.NONE::equals);
+    return rest;
+  }
+
+  /** What each write must obey. */
+  public WriteRules writeRules() {
+    return new WriteRules(
+        writeVersion,
+        Maps.filterValues(
+            Maps.transformValues(buckets, BucketSettings::quota), it -> !it.equals(Quota.NONE)),
+        Maps.filterValues(
+            Maps.transformValues(buckets, BucketSettings::versioning), it -> it != Versioning.OFF),
+        Maps.filterValues(Maps.transformValues(buckets, BucketSettings::lock), LockRule::enabled),
+        Maps.transformValues(
+            Maps.filterValues(buckets, it -> !it.events().isEmpty()),
+            it -> it.events().stream().map(EventRule::filter).toList()));
+  }
+
+  /**
+   * The {@link #writeRules} as stores get them.
+   *
+   * @param queuesEvents whether the cluster has format 7. Before that, stores get no filters
+   */
+  public WriteRules forStores(boolean queuesEvents) {
+    WriteRules all = writeRules();
+    return all.withEvents(
+        storeVersion(queuesEvents), queuesEvents ? all.events() : new TreeMap<>());
+  }
+
+  /**
+   * The version of {@link #forStores}. It rises with the format, so that stores add the filters.
+   */
+  public long storeVersion(boolean queuesEvents) {
+    return queuesEvents && (writeVersion > 0 || haveEvents()) ? writeVersion + 1 : writeVersion;
+  }
+
+  /** Whether any bucket has a rule for events. */
+  public boolean haveEvents() {
+    return buckets.values().stream().anyMatch(it -> !it.events().isEmpty());
+  }
+
+  /** Whether any bucket has object lock. */
+  public boolean haveLocks() {
+    return buckets.values().stream().anyMatch(it -> it.lock().enabled());
+  }
+
+  /** The rules after a change in a store without tokens. */
+  public PrefixRules with(SettingsChange change, Instant now, Duration keepDeleted) {
+    return with(change, now, keepDeleted, Stream::empty);
+  }
+
+  /**
+   * The rules after a change; this instance if nothing changes.
+   *
+   * @param keepDeleted for how long undo keeps objects
+   * @param tokens as {@link FormerOwners#of} takes them
+   */
+  public PrefixRules with(
+      SettingsChange change,
+      Instant now,
+      Duration keepDeleted,
+      Supplier<Stream<AccessToken>> tokens) {
+    String scope = change.scope();
+    String bucket = change.needsBucket() ? BucketName.require(top(scope)) : top(scope);
+    NavigableMap<String, BucketSettings> next = new TreeMap<>(buckets);
+    if (scope.contains("/")) {
+      next.put(bucket, change.appliedTo(bucket, ofBucket(bucket)));
+    } else {
+      next.replaceAll((name, old) -> name.startsWith(scope) ? change.appliedTo(name, old) : old);
+    }
+    Map<String, Deletion> recent =
+        new TreeMap<>(Maps.filterValues(deletions, it -> it.keptUntil().isAfter(now)));
+    if (change.leavesHistory()) {
+      FormerOwners owners = FormerOwners.of(bucket, tokens.get());
+      int others = recent.values().stream().mapToInt(it -> it.owners().digests().size()).sum();
+      boolean hasRoom =
+          recent.containsKey(bucket) || others + owners.digests().size() <= MAX_FORMER_OWNERS;
+      recent.merge(
+          bucket,
+          new Deletion(
+              now, now.plus(keepDeleted).plus(REMOVAL_TIME), hasRoom ? owners : FormerOwners.NONE),
+          Deletion::and);
+    }
+    return with(next, recent, now);
+  }
+
+  /** The next version with these settings; this instance if they are unchanged. */
+  public PrefixRules with(NavigableMap<String, BucketSettings> others, Instant now) {
+    return with(others, deletions, now);
+  }
+
+  private PrefixRules with(
+      NavigableMap<String, BucketSettings> others, Map<String, Deletion> deleted, Instant now) {
+    // Rises by at least two, because storeVersion may add one.
+    long next = Math.max(version + 2, now.toEpochMilli());
+    PrefixRules after = new PrefixRules(next, writeVersion, others, changes, deleted, policies);
+    if (after.buckets.equals(buckets) && deleted.equals(deletions)) {
+      return this;
+    }
+    return new PrefixRules(
+        next,
+        after.writeRules().equals(writeRules()) ? writeVersion : next,
+        others,
+        changes.with(this, after, now),
+        deleted,
+        policies);
+  }
+
+  /** The next version with these policies; this instance if they are unchanged. */
+  public PrefixRules withPolicies(Map<String, String> others, Instant now) {
+    return others.equals(policies)
+        ? this
+        : new PrefixRules(
+            Math.max(version + 1, now.toEpochMilli()),
+            writeVersion,
+            buckets,
+            changes,
+            deletions,
+            others);
+  }
+}

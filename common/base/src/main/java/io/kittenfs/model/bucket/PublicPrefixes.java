@@ -1,0 +1,159 @@
+package io.kittenfs.model.bucket;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.annotation.Nulls;
+import com.google.common.base.CharMatcher;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.text.Stars;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The prefixes of keys that need no token. Immutable.
+ *
+ * @param read anybody may read the values below these prefixes. An entry with {@link Stars} is a
+ *     pattern for whole keys
+ * @param list anybody may list these
+ * @param put anybody may store objects below these through S3, on nodes with {@code --minio}
+ * @param delete as {@code put}, for deleting objects
+ */
+public record PublicPrefixes(
+    List<String> read, List<String> list, List<String> put, List<String> delete) {
+  /** Everything is private. */
+  public static final PublicPrefixes NONE = new PublicPrefixes(List.of(), List.of());
+
+  /**
+   * Sorts the lists. Throws a {@link KittenException} with INVALID_REQUEST for a prefix that cannot
+   * be public.
+   */
+  public PublicPrefixes {
+    read = checked(read, "?");
+    list = checked(list, "*?");
+    put = checked(put, "*?");
+    delete = checked(delete, "*?");
+  }
+
+  /** Prefixes that nobody may write. */
+  public PublicPrefixes(List<String> read, List<String> list) {
+    this(read, list, List.of(), List.of());
+  }
+
+  /** Builds each of the four lists with a function, which receives the accessor of that list. */
+  public static PublicPrefixes from(
+      Function<Function<PublicPrefixes, List<String>>, List<String>> each) {
+    return new PublicPrefixes(
+        each.apply(PublicPrefixes::read),
+        each.apply(PublicPrefixes::list),
+        each.apply(PublicPrefixes::put),
+        each.apply(PublicPrefixes::delete));
+  }
+
+  /** The prefixes of all kinds. */
+  public Stream<String> all() {
+    return Stream.of(read, list, put, delete).flatMap(List::stream);
+  }
+
+  /** Whether anybody may change something. */
+  public boolean allowWrites() {
+    return !put.isEmpty() || !delete.isEmpty();
+  }
+
+  /**
+   * The JSON form. Patterns have a separate member: earlier releases ignore it, and so keep the
+   * matching keys private.
+   */
+  record Json(
+      List<String> read,
+      List<String> list,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+          List<String> patterns,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+          List<String> put,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+          List<String> delete) {}
+
+  @JsonValue
+  Json json() {
+    return new Json(
+        read.stream().filter(it -> !it.contains("*")).toList(), list, patterns(), put, delete);
+  }
+
+  @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+  static PublicPrefixes of(Json json) {
+    return new PublicPrefixes(
+        Stream.concat(json.read().stream(), json.patterns().stream()).toList(),
+        json.list(),
+        json.put(),
+        json.delete());
+  }
+
+  /** The entries of {@code read} that contain a star. */
+  public List<String> patterns() {
+    return read.stream().filter(it -> it.contains("*")).toList();
+  }
+
+  private static List<String> checked(List<String> prefixes, String forbidden) {
+    for (String prefix : prefixes) {
+      if (!prefix.matches("(?s)[^*]*/.*") || prefix.startsWith(".s3/")) {
+        throw KittenException.invalid(
+            "A public prefix begins with a folder other than .s3/, such as photos/. Nothing was changed.");
+      }
+      // A bucket policy could not express these characters. With a pattern that ends in a slash,
+      // the page of a folder would show its index.html.
+      if (CharMatcher.anyOf(forbidden).matchesAnyOf(prefix)
+          || (prefix.contains("*") && prefix.endsWith("/"))
+          || prefix.contains("${")) {
+        throw KittenException.invalid("A public prefix has no *, ? or ${. Nothing was changed.");
+      }
+    }
+    return prefixes.stream().distinct().sorted().toList();
+  }
+
+  /** Whether anybody may read a key. */
+  public boolean mayRead(String key) {
+    return !read.isEmpty()
+        && read.stream()
+            .anyMatch(it -> it.contains("*") ? Stars.match(it, key) : key.startsWith(it));
+  }
+
+  /** Whether anybody may read all keys with a prefix. */
+  public boolean mayReadAll(String prefix) {
+    return read.stream().anyMatch(it -> !it.contains("*") && prefix.startsWith(it));
+  }
+
+  /** The innermost folder around a key of which anybody may read all keys. */
+  public Optional<String> folderOf(String key) {
+    return read.isEmpty()
+        ? Optional.empty()
+        : read.stream()
+            .filter(it -> it.endsWith("/") && key.startsWith(it))
+            .max(Comparator.comparing(String::length));
+  }
+
+  /** Whether a pattern that also reaches beyond a prefix may make keys with that prefix public. */
+  public boolean hasPatternAround(String prefix) {
+    return patterns().stream()
+        .anyMatch(
+            it -> !it.startsWith(prefix) && prefix.startsWith(it.substring(0, it.indexOf('*'))));
+  }
+
+  /** Whether anybody may list all keys with a prefix. */
+  public boolean mayList(String prefix) {
+    return list.stream().anyMatch(prefix::startsWith);
+  }
+
+  PublicPrefixes replacing(String scope, PublicPrefixes others) {
+    return from(kind -> replacing(kind.apply(this), scope, kind.apply(others)));
+  }
+
+  private static List<String> replacing(List<String> before, String scope, List<String> others) {
+    return Stream.concat(before.stream().filter(it -> !it.startsWith(scope)), others.stream())
+        .toList();
+  }
+}

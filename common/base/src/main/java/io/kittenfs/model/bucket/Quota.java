@@ -1,0 +1,220 @@
+package io.kittenfs.model.bucket;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.google.common.math.LongMath;
+import com.google.common.primitives.Longs;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.error.Refusal;
+import io.kittenfs.error.Remedies;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The most that a bucket may hold. Immutable.
+ *
+ * @param bytes null, and not written, for any number
+ * @param objects null, and not written, for any number
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record Quota(Long bytes, Long objects) {
+  /** Stands for a limit that is not set. */
+  public static final long UNLIMITED = Long.MAX_VALUE;
+
+  private static final long MIN_OVERHEAD = 1_000_000;
+
+  /** More than the longest key and headers take. */
+  private static final long OVERHEAD_OF_OBJECT = 8_000;
+
+  /** No limit at all. */
+  public static final Quota NONE = new Quota(null, null);
+
+  /** Takes {@link #UNLIMITED} as null, and checks what arrives from other nodes. */
+  public Quota {
+    bytes = checked(bytes);
+    objects = checked(objects);
+  }
+
+  private static Long checked(Long limit) {
+    if (limit != null && limit < 0) {
+      throw KittenException.invalid("A quota cannot be negative. Nothing was changed.");
+    }
+    return limit == null || limit == UNLIMITED ? null : limit;
+  }
+
+  /** The limit of bytes, which may be {@link #UNLIMITED}. */
+  public long maxBytes() {
+    return Objects.requireNonNullElse(bytes, UNLIMITED);
+  }
+
+  /** The limit of objects, which may be {@link #UNLIMITED}. */
+  public long maxObjects() {
+    return Objects.requireNonNullElse(objects, UNLIMITED);
+  }
+
+  /**
+   * The limit of {@link Usage#overheadBytes}. It is always enough for the number of objects that
+   * the quota allows.
+   */
+  public long maxOverhead() {
+    return Longs.max(
+        MIN_OVERHEAD,
+        maxBytes(),
+        objects == null ? 0 : LongMath.saturatedMultiply(objects, OVERHEAD_OF_OBJECT));
+  }
+
+  /** The limits of objects, bytes and overhead. */
+  public Usage limits() {
+    return Usage.of(maxObjects(), maxBytes()).withOverhead(maxOverhead());
+  }
+
+  /** Whether a bucket may change like this. It may always shrink, also above its limit. */
+  public boolean allows(Usage used, Usage growth) {
+    return fits(used.bytes(), growth.bytes(), maxBytes())
+        && fits(used.objects(), growth.objects(), maxObjects())
+        && fits(used.overheadBytes(), growth.overheadBytes(), maxOverhead());
+  }
+
+  private static boolean fits(long used, long growth, long limit) {
+    return growth <= 0 || LongMath.saturatedAdd(used, growth) <= limit;
+  }
+
+  /**
+   * Refuses a change that this quota does not allow.
+   *
+   * @throws Refusal QUOTA_EXCEEDED, with the bucket, its use and its limit
+   */
+  public void require(String bucket, Usage used, Usage growth) {
+    if (!fits(used.objects(), growth.objects(), maxObjects())) {
+      throw exceeded(
+          bucket,
+          used,
+          objectsText(used)
+              + ", so it takes no further one."
+              + (used.versions() > 0 ? " Old versions count, too." : ""),
+          "--quota-objects COUNT");
+    }
+    if (!fits(used.bytes(), growth.bytes(), maxBytes())) {
+      throw exceeded(
+          bucket,
+          used,
+          bytesText(used) + ", so " + number(growth.bytes()) + " more do not fit." + hidden(used),
+          "--quota SIZE");
+    }
+    if (!fits(used.overheadBytes(), growth.overheadBytes(), maxOverhead())) {
+      throw exceeded(
+          bucket,
+          used,
+          overheadText(used)
+              + ". Those of unfinished uploads, old versions and held values count, too.",
+          "--quota SIZE");
+    }
+  }
+
+  /**
+   * Whether undo may change a bucket like this: up to twice the limits. What a bucket had at some
+   * time and what was stored since each fit into its quota, so going back needs no more. Without a
+   * limit, deleting and undoing would store any amount.
+   */
+  public boolean allowsUndo(Usage used, Usage growth) {
+    return allows(used.minus(limits()), growth);
+  }
+
+  /**
+   * As {@link #require}, for a value that undo brings back. The message does not advise deleting
+   * anything.
+   */
+  public void requireForUndo(String bucket, Usage used, Usage growth) {
+    if (!allowsUndo(used, growth)) {
+      throw new Refusal(
+          ErrorCode.QUOTA_EXCEEDED,
+          "Undo would take the bucket %1$s beyond twice its quota, so this was not restored. Raise the quota with `kittenfs bucket set %1$s %2$s`."
+              .formatted(
+                  bucket,
+                  allowsUndo(used, Usage.of(growth.objects(), 0))
+                      ? "--quota SIZE"
+                      : "--quota-objects COUNT"));
+    }
+  }
+
+  private static Refusal exceeded(String bucket, Usage used, String use, String flag) {
+    return new Refusal(
+        ErrorCode.QUOTA_EXCEEDED,
+        "The bucket %s has %s Nothing was stored. %s"
+            .formatted(bucket, use, remedies(bucket, used, flag)));
+  }
+
+  /** What makes room in a bucket that is {@link #nearlyUsedUp}. */
+  public String remedies(String bucket, Usage used) {
+    return remedies(
+        bucket,
+        used,
+        isNearly(used.bytes(), bytes) || !isNearly(used.objects(), objects)
+            ? "--quota SIZE"
+            : "--quota-objects COUNT");
+  }
+
+  /**
+   * The remedies for a full bucket. Remedies that destroy data come last, and name what they
+   * destroy.
+   */
+  private static String remedies(String bucket, Usage used, String flag) {
+    return "Raise the quota with `kittenfs bucket set %s %s`".formatted(bucket, flag)
+        + (used.versions() > 0 ? "." : ", or delete objects.")
+        + (used.heldBytes() > 0 ? Remedies.removeHeld(bucket) : "")
+        + (used.versions() > 0 ? Remedies.removeOldVersions(bucket) : "");
+  }
+
+  /** Names the bytes that no list of the bucket shows. */
+  private static String hidden(Usage used) {
+    return (used.uploadBytes() > 0
+            ? " Unfinished uploads take " + number(used.uploadBytes()) + "."
+            : "")
+        + (used.heldBytes() > 0 ? " Held values take " + number(used.heldBytes()) + "." : "")
+        + (used.versionBytes() > 0
+            ? " Old versions take " + number(used.versionBytes()) + "."
+            : "");
+  }
+
+  /** The use in words, such as "9 of the 10 objects of its quota", if it is nine tenths or more. */
+  public Optional<String> nearlyUsedUp(Usage used) {
+    if (isNearly(used.bytes(), bytes)) {
+      return Optional.of(bytesText(used));
+    }
+    return isNearly(used.objects(), objects)
+        ? Optional.of(objectsText(used))
+        : Optional.of(overheadText(used))
+            .filter(any -> isNearly(used.overheadBytes(), maxOverhead()));
+  }
+
+  private String overheadText(Usage used) {
+    return number(used.overheadBytes())
+        + " of the "
+        + number(maxOverhead())
+        + " bytes that its quota allows for keys and headers";
+  }
+
+  private static boolean isNearly(long used, Long limit) {
+    return limit != null && used >= limit - limit / 10;
+  }
+
+  private String bytesText(Usage used) {
+    return number(used.bytes()) + " of the " + number(maxBytes()) + " bytes of its quota";
+  }
+
+  private String objectsText(Usage used) {
+    return number(used.objects()) + " of the " + number(maxObjects()) + " objects of its quota";
+  }
+
+  private static String number(long value) {
+    return String.format(Locale.ROOT, "%,d", value);
+  }
+
+  /** The given share of each limit, rounded down. */
+  public Usage share(long parts, long whole) {
+    return limits()
+        .combine(
+            Usage.ZERO, (limit, zero) -> limit / whole * parts + limit % whole * parts / whole);
+  }
+}

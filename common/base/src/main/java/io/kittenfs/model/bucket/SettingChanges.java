@@ -1,0 +1,62 @@
+package io.kittenfs.model.bucket;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * When each setting of each bucket was last changed, so that a recovery can name what a thief has
+ * touched. Immutable.
+ *
+ * @param times by bucket and by the name of the setting
+ */
+public record SettingChanges(@JsonValue Map<String, Map<String, Instant>> times) {
+  /** For a cluster in which no setting has changed. */
+  public static final SettingChanges NONE = new SettingChanges(Map.of());
+
+  /** So many buckets are remembered after their last setting is gone. */
+  private static final int MAX_WITHOUT_SETTINGS = 100;
+
+  /** Copies the maps. */
+  @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+  public SettingChanges {
+    times = ImmutableSortedMap.copyOf(Maps.transformValues(times, ImmutableSortedMap::copyOf));
+  }
+
+  /** The times of one bucket. */
+  public Map<String, Instant> of(String bucket) {
+    return times.getOrDefault(bucket, Map.of());
+  }
+
+  /** Adds the differences between two states of all buckets. */
+  SettingChanges with(PrefixRules before, PrefixRules after, Instant now) {
+    Map<String, Map<String, Instant>> next = new TreeMap<>(times);
+    for (String bucket : Sets.union(before.buckets().keySet(), after.buckets().keySet())) {
+      if (!before.ofBucket(bucket).equals(after.ofBucket(bucket))) {
+        Map<String, Instant> changed = new TreeMap<>(of(bucket));
+        before
+            .ofBucket(bucket)
+            .differences(after.ofBucket(bucket))
+            .forEach(name -> changed.put(name, now.truncatedTo(ChronoUnit.MILLIS)));
+        next.put(bucket, changed);
+      }
+    }
+    next.values().removeIf(Map::isEmpty);
+    Sets.difference(next.keySet(), after.buckets().keySet()).stream()
+        .sorted(
+            Comparator.comparing((String bucket) -> Collections.max(next.get(bucket).values()))
+                .reversed())
+        .skip(MAX_WITHOUT_SETTINGS)
+        .toList()
+        .forEach(next::remove);
+    return new SettingChanges(next);
+  }
+}

@@ -1,0 +1,212 @@
+package io.kittenfs.model.bucket;
+
+import static java.util.Objects.requireNonNullElse;
+
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.fasterxml.jackson.annotation.JsonAnySetter;
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.kittenfs.access.AccessToken;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * Replaces some settings of one bucket, and leaves the others. Nobody modifies it once it is built.
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+@JsonAutoDetect(
+    fieldVisibility = JsonAutoDetect.Visibility.ANY,
+    isGetterVisibility = JsonAutoDetect.Visibility.NONE)
+public final class SettingsChange {
+  private final String scope;
+
+  /** The new values. A quota changes limit by limit instead. */
+  @JsonIgnore private final Map<Setting<?>, Object> values = new LinkedHashMap<>();
+
+  // Null leaves a setting as it is.
+  private Long quotaBytes;
+  private Long quotaObjects;
+  private Integer versionDays;
+  private Boolean byWriter;
+  private Boolean leavesHistory;
+
+  /**
+   * @param scope a bucket with a slash, or any prefix for a change of the public folders alone
+   */
+  @JsonCreator
+  public SettingsChange(@JsonProperty("scope") String scope) {
+    this.scope = Objects.requireNonNull(scope, "scope");
+  }
+
+  /** An empty change of a bucket, to which settings can be added. */
+  public static SettingsChange of(String bucket) {
+    return new SettingsChange(bucket + "/");
+  }
+
+  @JsonAnyGetter
+  Map<String, Object> valuesInJson() {
+    Map<String, Object> json = new LinkedHashMap<>();
+    values.forEach((setting, value) -> json.put(setting.nameInChange(), value));
+    return json;
+  }
+
+  @JsonAnySetter
+  void read(String name, JsonNode json) throws IOException {
+    for (Setting<?> setting : Setting.CHANGEABLE) {
+      if (setting.nameInChange().equals(name) && json != null && !json.isNull()) {
+        values.put(setting, setting.read(json));
+      }
+    }
+  }
+
+  /** Removes the settings of a bucket. */
+  public static SettingsChange removing(String bucket, BucketSettings now) {
+    return of(bucket).setAll(BucketSettings.NONE, now);
+  }
+
+  /** Gives a new bucket the settings of another. */
+  public static SettingsChange copying(String from, BucketSettings settings, String bucket) {
+    if (settings.equals(BucketSettings.NONE)) {
+      return of(bucket);
+    }
+    UnaryOperator<String> moved = prefix -> bucket + prefix.substring(from.length());
+    return of(bucket)
+        .setAll(
+            settings.with(
+                PublicPrefixes.from(
+                    kind -> kind.apply(settings.open()).stream().map(moved).toList()),
+                settings.expiries().stream()
+                    .map(rule -> rule.below(moved.apply(rule.prefix())))
+                    .toList()),
+            settings);
+  }
+
+  /**
+   * Sets all changeable settings to their values in {@code next}. Leaves out settings that writes
+   * obey unless they are in use, because the change would then wait for all stores.
+   */
+  @CanIgnoreReturnValue
+  private SettingsChange setAll(BucketSettings next, BucketSettings inUse) {
+    for (Setting<?> setting : Setting.CHANGEABLE) {
+      if (setting.equals(Setting.QUOTA)) {
+        if (inUse.has(setting)) {
+          quota(next.quota().maxBytes(), next.quota().maxObjects());
+        }
+      } else if (inUse.has(setting) || !setting.is(Setting.Trait.OBEYED_BY_WRITES)) {
+        values.put(setting, next.get(setting));
+      }
+    }
+    return this;
+  }
+
+  /**
+   * Replaces a setting; null leaves it as it is. Of the public folders, it replaces those that
+   * begin with its scope.
+   */
+  @CanIgnoreReturnValue
+  public <T> SettingsChange set(Setting<T> setting, T value) {
+    values.compute(setting, (same, old) -> value);
+    return this;
+  }
+
+  /** Sets the quota. Each limit may be {@link Quota#UNLIMITED}, or null to leave it as it is. */
+  @CanIgnoreReturnValue
+  public SettingsChange quota(Long bytes, Long objects) {
+    quotaBytes = bytes;
+    quotaObjects = objects;
+    return this;
+  }
+
+  /** Sets for how long old versions stay; 0 for ever. */
+  @CanIgnoreReturnValue
+  public SettingsChange versionDays(Integer days) {
+    versionDays = days;
+    return this;
+  }
+
+  /** Sets the rule for locks, which need versions. */
+  @CanIgnoreReturnValue
+  public SettingsChange lock(LockRule rule) {
+    values.putIfAbsent(Setting.VERSIONING, Versioning.ENABLED);
+    return set(Setting.LOCK, rule);
+  }
+
+  /** Whether this change replaces a setting. */
+  public boolean concerns(Setting<?> setting) {
+    return values.containsKey(setting);
+  }
+
+  /** Notes the token that asks for this change; empty if the sender needs none. */
+  @CanIgnoreReturnValue
+  public SettingsChange by(Optional<AccessToken> token) {
+    byWriter = token.filter(it -> !it.has(AccessToken.Right.ADMIN)).isPresent();
+    return this;
+  }
+
+  /** Notes that the bucket is deleted while undo keeps objects of it. */
+  @CanIgnoreReturnValue
+  public SettingsChange leavingHistory(boolean leaves) {
+    leavesHistory = leaves;
+    return this;
+  }
+
+  /** The prefix to which this change applies. */
+  public String scope() {
+    return scope;
+  }
+
+  boolean leavesHistory() {
+    return Boolean.TRUE.equals(leavesHistory);
+  }
+
+  /** Whether its sender lacks the admin right. */
+  public boolean isByWriter() {
+    return Boolean.TRUE.equals(byWriter);
+  }
+
+  /** The rule for locks that this change sets. */
+  public Optional<LockRule> newLock() {
+    return Optional.ofNullable((LockRule) values.get(Setting.LOCK));
+  }
+
+  /** Whether this change concerns the {@link WriteRules}. */
+  public boolean concernsWrites() {
+    return concernsQuota()
+        || values.keySet().stream().anyMatch(it -> it.is(Setting.Trait.OBEYED_BY_WRITES));
+  }
+
+  /** Whether this change concerns a quota. */
+  public boolean concernsQuota() {
+    return quotaBytes != null || quotaObjects != null;
+  }
+
+  /** Whether this change has a setting that only a folder with the name of a bucket can have. */
+  public boolean needsBucket() {
+    return concernsQuota()
+        || versionDays != null
+        || !values.keySet().stream().allMatch(it -> it.is(Setting.Trait.OF_PREFIXES));
+  }
+
+  public BucketSettings appliedTo(String bucket, BucketSettings now) {
+    Map<Setting<?>, Object> changed = new HashMap<>(values);
+    changed.computeIfPresent(
+        Setting.PUBLIC_FOLDERS, (same, open) -> now.open().replacing(scope, (PublicPrefixes) open));
+    changed.put(
+        Setting.QUOTA,
+        new Quota(
+            requireNonNullElse(quotaBytes, now.quota().maxBytes()),
+            requireNonNullElse(quotaObjects, now.quota().maxObjects())));
+    BucketSettings next = now.withAll(changed);
+    return versionDays == null ? next : next.keepingVersions(bucket, versionDays);
+  }
+}

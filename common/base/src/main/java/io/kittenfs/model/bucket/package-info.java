@@ -1,0 +1,2 @@
+/** The settings of buckets, and what a write must obey. */
+package io.kittenfs.model.bucket;

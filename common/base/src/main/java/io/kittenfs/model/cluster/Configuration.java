@@ -1,0 +1,51 @@
+package io.kittenfs.model.cluster;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The voters of a replicated group, as defined by an entry of its log. Of two configurations that
+ * the group agreed on, the one with the higher index is right. Immutable.
+ *
+ * @param index of the entry, from 1 on; 0 before the log has one
+ * @param term of the entry; 0, and not written, when unknown
+ * @param peers the voters, in any order
+ */
+public record Configuration(
+    long index,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY) long term,
+    List<PeerId> peers) {
+  /** Checks what arrives from other nodes, and copies the list. */
+  public Configuration {
+    peers = List.copyOf(peers);
+    if (index < 0) {
+      throw new IllegalArgumentException("an index is never negative");
+    }
+  }
+
+  /** A configuration whose term is unknown. */
+  public Configuration(long index, List<PeerId> peers) {
+    this(index, 0, peers);
+  }
+
+  /**
+   * Whether a peer may be a voter according to this configuration, which must be newer than the one
+   * in {@code known}.
+   *
+   * @param agreed the term of an entry about the voters, up to the known one, that the group agreed
+   *     on; 0 when unknown. The group never agrees on a later entry of an earlier term, such as the
+   *     last ones of a leader that was cut off
+   */
+  public boolean mayCountSince(Group known, long agreed, PeerId vote) {
+    boolean isVoid = term > 0 && term < agreed;
+    return peers.contains(vote) && index > known.configuration() && !isVoid;
+  }
+
+  /** Whether these are exactly the voters. */
+  public boolean isOf(List<PeerId> others) {
+    return Set.copyOf(peers).equals(Set.copyOf(others));
+  }
+}

@@ -1,0 +1,61 @@
+package io.kittenfs.model.cluster;
+
+/**
+ * How many of a node's request threads may wait at a time, by reason. Nodes call each other, so
+ * some threads must always remain for the requests that others wait for: the package
+ * io.kittenfs.http.server has the proof, and {@code ThreadBudgetTest} checks these numbers.
+ */
+public final class ThreadBudget {
+  /**
+   * All request threads of a node. Each may hold a body's buffers; together they stay far below the
+   * smallest heap, 128 MB.
+   */
+  public static final int REQUESTS = 608;
+
+  /** Threads that receive large bodies from clients, which may be slow. */
+  public static final int CLIENT_BODIES = 64;
+
+  /** How many of the {@link #CLIENT_BODIES} threads may wait for the signature in a form. */
+  public static final int UNKNOWN_SENDERS = 16;
+
+  /** Threads that receive large bodies forwarded by other nodes. */
+  public static final int NODE_BODIES = 64;
+
+  /** Threads that wait for the owner of a key. */
+  public static final int FORWARDING = 96;
+
+  /** Threads that write a list over all workers. */
+  public static final int LISTS = 16;
+
+  /** Threads that wait for one of the {@link #LISTS} places. They hold no buffers. */
+  public static final int WAITING_LISTS = 192;
+
+  /** Threads that wait for slots in the last step of their move. On a worker only. */
+  public static final int FROZEN_SLOTS = 32;
+
+  /** Threads that wait to learn how much of a quota other groups have used. On a worker only. */
+  public static final int QUOTA_CHECKS = 64;
+
+  /** Threads that stream events or the state of the rebalance. On a master only. */
+  public static final int FEEDS = 32;
+
+  /** Threads that wait for the acting master. On a master only. */
+  public static final int ACTING_MASTER = 64;
+
+  /** Threads that read a page of a list for another node, which waits for it. */
+  public static final int PAGES = 32;
+
+  /** How many of the forwarding threads may wait for one worker that does not answer. */
+  public static final int UNREACHABLE_WORKER = 16;
+
+  /** How many of the forwarding threads may wait for all workers that do not answer. */
+  public static final int UNREACHABLE_WORKERS = 32;
+
+  /** Threads that wait until other members have copied or joined a large value. */
+  public static final int REPLICATION = 16;
+
+  /** Threads that wait for the file of a large value that this copy lacks. */
+  public static final int MISSING_FILES = 16;
+
+  private ThreadBudget() {}
+}

@@ -1,0 +1,48 @@
+package io.kittenfs.model.history;
+
+import java.util.Locale;
+
+/**
+ * How far a worker's wall clock is from the median of the workers' clocks. Immutable.
+ *
+ * @param millis above zero when it is ahead
+ */
+public record ClockSkew(long millis) {
+  /** The skew in milliseconds above which a clock is apart from the others. */
+  private static final long APART = 2_000;
+
+  /**
+   * A clock stays apart until its skew has fallen to this limit, so that a clock near {@link
+   * #APART} does not flap.
+   */
+  private static final long TOGETHER = 1_500;
+
+  /** A clock that is further off would store wrong times, and delete too early. */
+  private static final long FAR = 60_000;
+
+  /**
+   * Whether the clock is too far off for its worker to lead replicated groups.
+   *
+   * @param already whether it was too far off before; then a lower limit applies
+   */
+  public boolean isApart(boolean already) {
+    return Math.abs(millis) > (already ? TOGETHER : APART);
+  }
+
+  /** Whether the other clocks contradict this clock: see {@link CheckedTime}. */
+  public boolean isFar() {
+    return Math.abs(millis) > FAR;
+  }
+
+  /** Whether the clock is so far ahead that its time must not be stored. */
+  public boolean isFarAhead() {
+    return millis > FAR;
+  }
+
+  /** Human-readable, such as {@code 3.2 s ahead of}. */
+  @Override
+  public String toString() {
+    return String.format(
+        Locale.ROOT, "%.1f s %s", Math.abs(millis) / 1000.0, millis < 0 ? "behind" : "ahead of");
+  }
+}

@@ -1,0 +1,54 @@
+package io.kittenfs.model.history;
+
+import com.google.common.collect.Comparators;
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * What the background work of some stores has done. Immutable.
+ *
+ * @param verifiedAt by when each store has finished a verification of all its data; null if one
+ *     never has
+ * @param undoGivenUp the kept values that the whole worker has erased early; null if it has given
+ *     up nothing, and for a single store
+ * @param clockJump the last jump of the clock; null if there is none to report
+ */
+public record Housekeeping(Instant verifiedAt, GivenUp undoGivenUp, ClockJump clockJump) {
+  /** For a store that is closed. */
+  public static final Housekeeping UNKNOWN = new Housekeeping(null, null, null);
+
+  /** Combines this report with the report of further stores. */
+  public Housekeeping plus(Housekeeping other) {
+    return new Housekeeping(
+        verifiedAt == null || other.verifiedAt == null
+            ? null
+            : Comparators.min(verifiedAt, other.verifiedAt),
+        undoGivenUp,
+        clockJump == null
+            ? other.clockJump
+            : other.clockJump == null ? clockJump : clockJump.orWorse(other.clockJump));
+  }
+
+  /** A copy of this report with the values that its worker has given up, which may be null. */
+  public Housekeeping with(GivenUp ofWorker) {
+    return new Housekeeping(verifiedAt, ofWorker, clockJump);
+  }
+
+  /**
+   * A copy of this report with a forward jump of the clock that the operator has yet to confirm.
+   */
+  public Housekeeping withJumpAhead(Duration jump, Instant now) {
+    ClockJump ahead = new ClockJump(now.minus(jump), now, null);
+    return new Housekeeping(
+        verifiedAt, undoGivenUp, clockJump == null ? ahead : clockJump.orWorse(ahead));
+  }
+
+  /** Leaves out a jump of the clock that was settled before a time. */
+  public Housekeeping withoutJumpBefore(Instant time) {
+    return clockJump != null
+            && clockJump.settledAt() != null
+            && clockJump.settledAt().isBefore(time)
+        ? new Housekeeping(verifiedAt, undoGivenUp, null)
+        : this;
+  }
+}

@@ -1,0 +1,2 @@
+/** The past of objects, and the clocks that date it. */
+package io.kittenfs.model.history;

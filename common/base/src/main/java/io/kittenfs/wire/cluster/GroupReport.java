@@ -1,0 +1,144 @@
+package io.kittenfs.wire.cluster;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import io.kittenfs.model.cluster.Configuration;
+import io.kittenfs.model.cluster.Group;
+import java.util.UUID;
+
+/**
+ * The report of a worker to the master about its copy of a replicated group. Immutable.
+ *
+ * @param group the id of the group
+ * @param term the latest term that the copy knows
+ * @param slots the report about the group's slots, if the worker leads the group in this term and
+ *     can report them; null, and not written, otherwise
+ * @param applied the number of commands in the copy
+ * @param missingBlobs the number of values that the copy must still fetch from other members
+ * @param problem why the copy currently takes no part in the group, as a message; null, and not
+ *     written, when it does
+ * @param agreed the voting members of the group, by the last entry about them in this copy and all
+ *     before it; null, and not written, while that entry may still be undone
+ * @param dissolved whether the group refuses all slots, as far as the copy knows; not written when
+ *     false
+ * @param divergentSlots the number of slots that differed between copies in the leader's last
+ *     comparison; 0 from other members
+ * @param failed whether the problem is in the copy itself: it cannot be opened, or its log stopped;
+ *     not written when false
+ * @param renewing whether the copy is currently being replaced with the leader's; not written when
+ *     false
+ * @param uuid the name of the group, which changes when the group is recovered; null, and not
+ *     written, from workers that do not report it
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record GroupReport(
+    int group,
+    long term,
+    SlotReport slots,
+    long applied,
+    long missingBlobs,
+    String problem,
+    Configuration agreed,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        boolean dissolved,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        int divergentSlots,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        boolean failed,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        boolean renewing,
+    UUID uuid) {
+  /** A new leader that is behind by more log entries than this would delay writes. */
+  public static final long MAX_LAG = 1_000;
+
+  private static final String STALLED = "This copy is behind its leader and makes no progress.";
+
+  private static final String DIVERGED = "This copy has changes that its group lacks.";
+
+  /** Checks what arrives from other nodes. */
+  public GroupReport {
+    Group.requireId(group);
+  }
+
+  /** This report without the slots, for a worker that does not lead the group. */
+  public GroupReport withoutSlots() {
+    return new GroupReport(
+        group,
+        term,
+        null,
+        applied,
+        missingBlobs,
+        problem,
+        agreed,
+        dissolved,
+        divergentSlots,
+        failed,
+        renewing,
+        uuid);
+  }
+
+  /** This report about a copy that the master has found to make no progress. */
+  public GroupReport asStalled() {
+    return new GroupReport(
+        group,
+        term,
+        null,
+        applied,
+        missingBlobs,
+        STALLED,
+        agreed,
+        dissolved,
+        divergentSlots,
+        true,
+        renewing,
+        uuid);
+  }
+
+  /** Whether this report is from {@link #asStalled}. */
+  public boolean hasStalled() {
+    return STALLED.equals(problem);
+  }
+
+  /** This report about a copy that must be kept, because it has changes that its group lacks. */
+  public GroupReport asDiverged() {
+    return new GroupReport(
+        group,
+        term,
+        slots,
+        applied,
+        missingBlobs,
+        DIVERGED,
+        agreed,
+        dissolved,
+        divergentSlots,
+        false,
+        renewing,
+        uuid);
+  }
+
+  /** Whether this report is from {@link #asDiverged}. */
+  public boolean hasDiverged() {
+    return DIVERGED.equals(problem);
+  }
+
+  /** Whether the report is about this group, and not about another one with the same number. */
+  public boolean isOf(Group known) {
+    return group == known.id() && (uuid == null || uuid.equals(known.uuid()));
+  }
+
+  /** Whether the copy has applied the entry that gave the group these members, or a later one. */
+  public boolean hasMembersOf(Group known) {
+    return agreed != null && agreed.index() >= known.configuration();
+  }
+
+  /** Whether the copy takes part in the group now. */
+  public boolean takesPart() {
+    return problem == null;
+  }
+
+  /** Whether the worker leads the group. */
+  public boolean leads() {
+    return slots != null;
+  }
+}

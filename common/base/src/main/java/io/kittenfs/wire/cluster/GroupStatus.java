@@ -1,0 +1,43 @@
+package io.kittenfs.wire.cluster;
+
+/**
+ * The state of a worker's copy of a replicated group: the response to {@code GET
+ * /local/groups/{group}/status}. Immutable.
+ *
+ * @param group the id of the group
+ * @param role the role of the worker in the group's log: leader, waiting, follower or stopped; for
+ *     a closed copy the reason: {@link #CLOSED}, {@link #NO_SPACE} or {@link #FAILED}
+ * @param term the latest term that the copy knows
+ * @param leader the index of the worker that leads, as far as the copy knows; null otherwise
+ * @param applied the index of the last log entry in the copy
+ * @param committed the index of the last entry that the copy knows to be on a majority
+ * @param leaseMs how long the worker may still answer reads without asking the others, in
+ *     milliseconds
+ * @param missingBlobs the number of values that the copy must still fetch from other members
+ */
+public record GroupStatus(
+    int group,
+    String role,
+    long term,
+    Integer leader,
+    long applied,
+    long committed,
+    long leaseMs,
+    long missingBlobs) {
+  /** The role of a worker whose commands are applied. */
+  public static final String LEADER = "leader";
+
+  /** Instead of a role: the copy was closed by an operator, or is not opened yet. */
+  public static final String CLOSED = "closed";
+
+  /** Instead of a role: the disk has too little space for the copy. */
+  public static final String NO_SPACE = "no-space";
+
+  /** Instead of a role: the copy could not be opened. */
+  public static final String FAILED = "failed";
+
+  /** The last state of a copy that takes no part in the group, with the reason. */
+  public GroupStatus away(String why) {
+    return new GroupStatus(group, why, term, null, applied, committed, 0, missingBlobs);
+  }
+}

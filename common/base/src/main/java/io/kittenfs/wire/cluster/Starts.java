@@ -1,0 +1,47 @@
+package io.kittenfs.wire.cluster;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The starts of a worker's data directory since a master last accepted one. They show whether the
+ * directory has seen the start that the master knows; one from a backup has not, however often it
+ * is started. Immutable.
+ *
+ * @param accepted the incarnation of the last start that is known to be accepted
+ * @param later the process ids of the starts after it. A master may have accepted them, too, with a
+ *     reply that was lost
+ */
+public record Starts(long accepted, List<String> later) {
+  /** Why a worker that has started takes no part in its groups, and the remedies. */
+  public static final String WAITING_COPIES =
+      "The copies of a worker stay closed until a master has checked that its directory is not"
+          + " from a backup. Start a master or another machine; or, if the directory is not from a"
+          + " backup, restart with KITTEN_START_WITHOUT_MASTER=true.";
+
+  private static final int MAX_LATER = 100;
+
+  /** Copies the list. */
+  public Starts {
+    later = List.copyOf(later);
+  }
+
+  /** The starts of a directory whose last one was accepted. */
+  public static Starts upTo(long incarnation) {
+    return new Starts(incarnation, List.of());
+  }
+
+  /** These starts and one more. */
+  public Starts and(String process) {
+    return new Starts(
+        accepted,
+        Stream.concat(later.stream(), Stream.of(process))
+            .skip(Math.max(0, later.size() + 1 - MAX_LATER))
+            .toList());
+  }
+
+  /** Whether this start is part of the directory's history. */
+  public boolean include(long incarnation, String process) {
+    return incarnation <= accepted || later.contains(process);
+  }
+}

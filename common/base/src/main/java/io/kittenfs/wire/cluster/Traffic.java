@@ -1,0 +1,49 @@
+package io.kittenfs.wire.cluster;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The requests of clients for keys that a node answered. Immutable.
+ *
+ * @param reads the number of reads
+ * @param writes the number of writes
+ * @param failures how many of both failed because of this cluster, with a status from 500 on
+ * @param times how many of both took how long: a count for each bucket of the histogram of
+ *     durations in the metrics
+ */
+public record Traffic(long reads, long writes, long failures, List<Long> times) {
+  /** No requests. */
+  public static final Traffic NONE = new Traffic(0, 0, 0, List.of());
+
+  /** Copies the list. */
+  public Traffic {
+    times = times == null ? List.of() : List.copyOf(times);
+  }
+
+  /** These requests and others. */
+  public Traffic plus(Traffic other) {
+    return with(other, 1);
+  }
+
+  /** These requests without earlier ones, which they include. */
+  public Traffic since(Traffic earlier) {
+    return with(earlier, -1);
+  }
+
+  private Traffic with(Traffic other, int sign) {
+    List<Long> sums = new ArrayList<>();
+    for (int i = 0; i < Math.max(times.size(), other.times.size()); i++) {
+      sums.add(at(times, i) + sign * at(other.times, i));
+    }
+    return new Traffic(
+        reads + sign * other.reads,
+        writes + sign * other.writes,
+        failures + sign * other.failures,
+        sums);
+  }
+
+  private static long at(List<Long> counts, int bucket) {
+    return bucket < counts.size() ? counts.get(bucket) : 0;
+  }
+}

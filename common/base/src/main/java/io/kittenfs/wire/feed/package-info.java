@@ -1,0 +1,2 @@
+/** The messages that carry changes and events. */
+package io.kittenfs.wire.feed;
