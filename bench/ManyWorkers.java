@@ -1,4 +1,4 @@
-import io.kittenfs.cluster.LocalWorkers;
+import io.kittenfs.cluster.local.LocalWorkers;
 import io.kittenfs.transport.NodeClient;
 import io.kittenfs.cluster.Jitter;
 import io.kittenfs.machine.SystemMachine;

@@ -44,23 +44,26 @@ class LayersTest {
               error tasks text access files model.cluster model model.history model.event
                 model.bucket tls wire wire.feed wire.cluster access.policy wire.backup
               leveldb log
-              http metrics http.request transport access.http http.server
-              keys cluster feed
+              http metrics http.request transport access.http http.settings http.body http.jetty
+                http.server
+              keys cluster.local cluster.map cluster feed
               cli launch machine
-              store.record store.command store.database store.runtime store.blob store.feed
-                store.maintenance store.transfer store store.keys
+              store.value store.record store.command store.database store.runtime store.blob
+                store.feed store.maintenance store.transfer store store.keys
               raft raft.ratis
-              kv.watch kv.zip kv
+              kv.watch kv.zip kv.past kv.request kv
               s3.protocol s3.body s3.rules s3.signature access.admin access.signon s3.operations
                 s3.events s3.uploads s3
               worker.cache worker.moves worker.registration worker.groups.storage worker.groups
-                worker.groups.lifecycle worker.links worker.groups.scrub worker
-              master.plan master.registry master.membership master.rebalance master.standby
-                master.health master.events master.node access.routes master.notify master.routes
-                master
+                worker.groups.lifecycle worker.links worker.groups.scrub worker.disk worker.blobs
+                worker
+              master.plan master.registry master.registry.settings master.registry.placement
+                master.membership master.rebalance master.standby master.health master.events
+                master.node access.routes master.notify master.routes master
               commands commands.cluster commands.selection commands.objects commands.changes
                 commands.buckets commands.accounts commands.cp commands.backup commands.mirror
-              app.home app.background app.disks app.minio app.serve app
+              app.home app.background app.disks app.minio.drives app.minio app.minio.repair
+                app.serve app
               junit
               """);
 
@@ -88,7 +91,7 @@ class LayersTest {
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(
-            "io.kittenfs.transport", "io.kittenfs.cluster", "org.eclipse.jetty.client..")
+            "io.kittenfs.transport", "io.kittenfs.cluster..", "org.eclipse.jetty.client..")
         .check(CLASSES);
   }
 
@@ -97,7 +100,7 @@ class LayersTest {
     noClasses()
         .that()
         // It reads the files of another program.
-        .resideOutsideOfPackage("io.kittenfs.app.minio")
+        .resideOutsideOfPackage("io.kittenfs.app.minio..")
         .and()
         .resideInAnyPackage("io.kittenfs.app..", "io.kittenfs.commands..")
         .should()
@@ -157,6 +160,8 @@ class LayersTest {
             "io.kittenfs.commands..",
             "io.kittenfs.client",
             "io.kittenfs.http.server",
+            "io.kittenfs.http.body",
+            "io.kittenfs.http.jetty",
             "io.kittenfs.raft.ratis")
         .and()
         .haveNameNotMatching(".*\\.ClassArchiveWarmUp.*")

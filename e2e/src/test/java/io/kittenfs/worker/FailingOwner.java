@@ -2,7 +2,7 @@ package io.kittenfs.worker;
 
 import com.google.common.reflect.Reflection;
 import io.kittenfs.cluster.KeyCallsJson;
-import io.kittenfs.cluster.LocalWorker;
+import io.kittenfs.cluster.local.LocalWorker;
 import io.kittenfs.e2e.dev.OneProcess;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -19,8 +19,8 @@ import io.kittenfs.keys.KeyCall;
 import io.kittenfs.keys.KeyOperations;
 import io.kittenfs.keys.KeyOutcome;
 import io.kittenfs.kv.ForwardedPuts;
-import io.kittenfs.kv.ListQuery;
 import io.kittenfs.kv.ValueHandler;
+import io.kittenfs.kv.request.ListQuery;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.cluster.NodeIdentity;

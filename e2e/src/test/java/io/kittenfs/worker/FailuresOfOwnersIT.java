@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.cluster.ClusterClient;
 import io.kittenfs.cluster.Explanation;
-import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.cluster.RoutedKeys;
+import io.kittenfs.cluster.local.LocalWorkers;
 import io.kittenfs.e2e.dev.OneProcess;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.feed.Subscriptions;
@@ -14,7 +14,7 @@ import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
 import io.kittenfs.http.server.HttpService;
 import io.kittenfs.http.server.LoopbackSettings;
-import io.kittenfs.http.server.S3Settings;
+import io.kittenfs.http.settings.S3Settings;
 import io.kittenfs.keys.BucketDirectory;
 import io.kittenfs.kv.KvRoutes;
 import io.kittenfs.model.cluster.NodeIdentity;

@@ -18,6 +18,7 @@ import io.kittenfs.http.request.Conditions;
 import io.kittenfs.http.request.MediaTypes;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.KeyCall;
+import io.kittenfs.kv.request.TimeToLive;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.VersionId;

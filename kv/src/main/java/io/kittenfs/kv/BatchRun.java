@@ -10,6 +10,7 @@ import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.KeyCall;
 import io.kittenfs.keys.KeyOutcome;
+import io.kittenfs.kv.request.WriteHeaders;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;

@@ -16,6 +16,7 @@ import io.kittenfs.http.server.Route;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.BucketDirectory;
 import io.kittenfs.keys.DueRemovals;
+import io.kittenfs.kv.past.HistoryGaps;
 import io.kittenfs.model.BucketName;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.bucket.LockRule;

@@ -8,6 +8,7 @@ import io.kittenfs.http.JsonBodies;
 import io.kittenfs.keys.KeyOperations;
 import io.kittenfs.keys.PutOptions;
 import io.kittenfs.keys.ReplayableBody;
+import io.kittenfs.kv.request.ClientBody;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ValueSource;
 import io.kittenfs.wire.KvProtocol;

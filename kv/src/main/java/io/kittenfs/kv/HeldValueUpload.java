@@ -11,6 +11,7 @@ import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.DigestClaims;
 import io.kittenfs.keys.PutOptions;
 import io.kittenfs.keys.WriteResult;
+import io.kittenfs.kv.request.ClientBody;
 import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;

@@ -21,6 +21,8 @@ import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.keys.ReadSource;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.keys.WriteResult;
+import io.kittenfs.kv.request.TimeToLive;
+import io.kittenfs.kv.request.WriteHeaders;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.VersionId;

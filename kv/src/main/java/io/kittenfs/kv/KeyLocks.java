@@ -17,6 +17,7 @@ import io.kittenfs.keys.PutOptions;
 import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.keys.Value;
+import io.kittenfs.kv.request.WriteHeaders;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.wire.WireJson;

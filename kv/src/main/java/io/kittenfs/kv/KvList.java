@@ -9,6 +9,7 @@ import io.kittenfs.http.Json;
 import io.kittenfs.http.request.Accept;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.KeyListing;
+import io.kittenfs.kv.request.ListQuery;
 import io.kittenfs.wire.ListedKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

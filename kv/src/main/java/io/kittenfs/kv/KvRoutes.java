@@ -14,6 +14,8 @@ import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.ReadSource;
+import io.kittenfs.kv.request.ReadConsistency;
+import io.kittenfs.kv.request.WriteHeaders;
 import io.kittenfs.kv.watch.WatchRoutes;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.RequestId;

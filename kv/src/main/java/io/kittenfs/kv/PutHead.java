@@ -9,6 +9,8 @@ import io.kittenfs.http.request.MultipartValue;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.DigestClaims;
 import io.kittenfs.keys.PutOptions;
+import io.kittenfs.kv.request.TimeToLive;
+import io.kittenfs.kv.request.WriteHeaders;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.wire.KvProtocol;
 import java.util.ArrayList;

@@ -3,6 +3,7 @@ package io.kittenfs.kv;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Query;
+import io.kittenfs.kv.request.TimeToLive;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.history.GivenOrigin;
 import io.kittenfs.model.history.GivenTimes;

@@ -21,6 +21,8 @@ import io.kittenfs.http.request.FormField;
 import io.kittenfs.http.request.KeyPath;
 import io.kittenfs.http.request.MultipartValue;
 import io.kittenfs.keys.DigestClaims;
+import io.kittenfs.kv.request.ListQuery;
+import io.kittenfs.kv.request.TimeToLive;
 import io.kittenfs.model.Key;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -3,7 +3,7 @@ package io.kittenfs.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.access.ClusterSecret;
-import io.kittenfs.http.server.S3Settings;
+import io.kittenfs.http.settings.S3Settings;
 import io.kittenfs.master.health.SharedSettings;
 import io.kittenfs.master.standby.MasterReport;
 import io.kittenfs.wire.WireJson;

@@ -2,9 +2,9 @@ package io.kittenfs.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.http.server.HttpSettings;
-import io.kittenfs.http.server.ImportState;
-import io.kittenfs.http.server.S3Settings;
+import io.kittenfs.http.settings.HttpSettings;
+import io.kittenfs.http.settings.ImportState;
+import io.kittenfs.http.settings.S3Settings;
 import io.kittenfs.leveldb.TestEngine;
 import io.kittenfs.log.Fsync;
 import io.kittenfs.master.membership.MasterTimes;

@@ -3,7 +3,7 @@ package io.kittenfs.raft;
 import com.google.common.collect.ImmutableSortedSet;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.store.command.FormatCommand;
-import io.kittenfs.store.record.BlobId;
+import io.kittenfs.store.value.BlobId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

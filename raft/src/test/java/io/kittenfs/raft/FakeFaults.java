@@ -3,7 +3,7 @@ package io.kittenfs.raft;
 import io.kittenfs.leveldb.Database;
 import io.kittenfs.log.CommandCodec;
 import io.kittenfs.log.StateMachine;
-import io.kittenfs.store.record.BlobId;
+import io.kittenfs.store.value.BlobId;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.LongSupplier;

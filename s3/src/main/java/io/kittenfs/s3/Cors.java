@@ -6,7 +6,7 @@ import io.kittenfs.access.http.BrowserGuard;
 import io.kittenfs.access.http.CrossOrigin;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.http.server.HostNames;
+import io.kittenfs.http.settings.HostNames;
 import io.kittenfs.model.bucket.CorsRule;
 import io.kittenfs.model.bucket.PrefixRules;
 import io.kittenfs.model.bucket.Setting;

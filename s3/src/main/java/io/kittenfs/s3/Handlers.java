@@ -3,7 +3,7 @@ package io.kittenfs.s3;
 import io.kittenfs.access.admin.MinioAdmin;
 import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.http.server.Routes;
-import io.kittenfs.http.server.S3Settings;
+import io.kittenfs.http.settings.S3Settings;
 import io.kittenfs.keys.BucketDirectory;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.s3.operations.BucketList;

@@ -4,7 +4,7 @@ import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.Action;
 import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.access.http.CrossOrigin;
-import io.kittenfs.http.server.S3Settings;
+import io.kittenfs.http.settings.S3Settings;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.model.bucket.PublicPrefixes;
 import io.kittenfs.model.bucket.Setting;

@@ -2,7 +2,7 @@ package io.kittenfs.simulation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Maps;
-import io.kittenfs.http.server.S3Settings;
+import io.kittenfs.http.settings.S3Settings;
 import io.kittenfs.model.bucket.LockRule;
 import io.kittenfs.model.event.EventRule;
 import io.kittenfs.model.event.WebhookTarget;

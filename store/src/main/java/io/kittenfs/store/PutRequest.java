@@ -9,7 +9,7 @@ import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.event.EventType;
 import io.kittenfs.model.history.GivenTimes;
 import io.kittenfs.model.history.GivenVersion;
-import io.kittenfs.store.record.StagedValue;
+import io.kittenfs.store.value.StagedValue;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.common.hash.Hashing;
 import io.kittenfs.store.blob.BlobContent;
-import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.runtime.StoreOptions;
+import io.kittenfs.store.value.BlobId;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kittenfs.log.Command;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
-import io.kittenfs.store.record.InlineValue;
+import io.kittenfs.store.value.InlineValue;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 

@@ -4,7 +4,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
-import io.kittenfs.kv.NamedIds;
+import io.kittenfs.kv.request.NamedIds;
 import io.kittenfs.model.cluster.NodeAddress;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.keys.StoreAccess;

@@ -4,7 +4,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.server.Routes;
-import io.kittenfs.kv.NamedIds;
+import io.kittenfs.kv.request.NamedIds;
 import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.transport.Endpoints;
 import io.kittenfs.wire.cluster.RegistryLease;

@@ -3,7 +3,7 @@ package io.kittenfs.worker;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.server.Routes;
-import io.kittenfs.kv.NamedIds;
+import io.kittenfs.kv.request.NamedIds;
 import io.kittenfs.transport.Endpoints;
 import io.kittenfs.wire.cluster.ReplicaContents;
 import io.kittenfs.worker.groups.ReplicaReports;

@@ -1,8 +1,8 @@
 package io.kittenfs.worker;
 
 import com.google.common.hash.HashCode;
-import io.kittenfs.cluster.LocalWorker;
-import io.kittenfs.cluster.RelayedBody;
+import io.kittenfs.cluster.local.LocalWorker;
+import io.kittenfs.cluster.local.RelayedBody;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.NotOwnerException;
 import io.kittenfs.http.NonBlockingChannel;

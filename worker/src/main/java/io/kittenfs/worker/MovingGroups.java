@@ -1,6 +1,6 @@
 package io.kittenfs.worker;
 
-import io.kittenfs.cluster.MapCache;
+import io.kittenfs.cluster.map.MapCache;
 import io.kittenfs.model.cluster.Group;
 import io.kittenfs.model.cluster.Member;
 import io.kittenfs.model.cluster.SlotTable;

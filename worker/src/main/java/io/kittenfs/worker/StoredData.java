@@ -12,6 +12,7 @@ import io.kittenfs.wire.cluster.DiskFault;
 import io.kittenfs.wire.cluster.DiskLoad;
 import io.kittenfs.wire.cluster.DiskSpace;
 import io.kittenfs.worker.cache.FileCache;
+import io.kittenfs.worker.disk.WorkerDisk;
 import io.kittenfs.worker.groups.Replica;
 import io.kittenfs.worker.groups.ReplicaState;
 import io.kittenfs.worker.groups.Replicas;

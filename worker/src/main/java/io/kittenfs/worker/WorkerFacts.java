@@ -8,6 +8,7 @@ import io.kittenfs.text.WireName;
 import io.kittenfs.wire.EntriesPage;
 import io.kittenfs.wire.UsageStats;
 import io.kittenfs.wire.cluster.WorkerEntries;
+import io.kittenfs.worker.disk.WorkerDisk;
 import io.kittenfs.worker.groups.Replica;
 import io.kittenfs.worker.groups.lifecycle.ReplicaManager;
 import io.kittenfs.worker.groups.storage.OpenableStore;

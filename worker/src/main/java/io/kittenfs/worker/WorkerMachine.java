@@ -1,6 +1,6 @@
 package io.kittenfs.worker;
 
-import io.kittenfs.cluster.LocalWorkers;
+import io.kittenfs.cluster.local.LocalWorkers;
 import io.kittenfs.files.FileSystems;
 import io.kittenfs.machine.Machine;
 import io.kittenfs.machine.SystemMachine;

@@ -9,6 +9,8 @@ import io.kittenfs.files.Directories;
 import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.store.keys.BodyRules;
 import io.kittenfs.store.keys.ImportDirectory;
+import io.kittenfs.worker.disk.DataDirectory;
+import io.kittenfs.worker.disk.DirectoryPool;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;

@@ -1,10 +1,11 @@
 package io.kittenfs.worker;
 
-import io.kittenfs.http.server.HttpSettings;
+import io.kittenfs.http.settings.HttpSettings;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.log.Fsync;
 import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.store.keys.BodyRules;
+import io.kittenfs.worker.disk.DataDirectory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

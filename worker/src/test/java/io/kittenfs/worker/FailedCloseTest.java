@@ -2,10 +2,10 @@ package io.kittenfs.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.cluster.LocalWorkers;
+import io.kittenfs.cluster.local.LocalWorkers;
 import io.kittenfs.http.RawClient;
-import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.http.server.Port;
+import io.kittenfs.http.settings.HttpSettings;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.leveldb.EngineDatabase;

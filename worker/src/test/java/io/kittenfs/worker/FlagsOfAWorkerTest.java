@@ -8,6 +8,8 @@ import io.kittenfs.cli.NodeOptions;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.log.Fsync;
 import io.kittenfs.model.cluster.NodeUrl;
+import io.kittenfs.worker.disk.DataDirectory;
+import io.kittenfs.worker.disk.DirectoryPool;
 import io.kittenfs.worker.moves.MoveObserver;
 import java.nio.file.Path;
 import java.time.Duration;

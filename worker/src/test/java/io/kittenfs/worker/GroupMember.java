@@ -1,7 +1,7 @@
 package io.kittenfs.worker;
 
 import com.google.common.hash.Hashing;
-import io.kittenfs.cluster.LocalWorkers;
+import io.kittenfs.cluster.local.LocalWorkers;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.SpaceGuard;
@@ -20,8 +20,9 @@ import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.store.blob.BlobReader;
 import io.kittenfs.store.blob.OutgoingBlob;
 import io.kittenfs.store.keys.StoreAccess;
-import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.runtime.StoreOptions;
+import io.kittenfs.store.value.BlobId;
+import io.kittenfs.worker.blobs.GroupBlobRoutes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;

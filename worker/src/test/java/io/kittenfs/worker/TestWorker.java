@@ -12,6 +12,7 @@ import io.kittenfs.store.Store;
 import io.kittenfs.store.keys.BodyRules;
 import io.kittenfs.store.record.SlotRole;
 import io.kittenfs.tasks.Openable;
+import io.kittenfs.worker.disk.DataDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

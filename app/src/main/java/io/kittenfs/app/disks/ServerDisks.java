@@ -8,7 +8,7 @@ import io.kittenfs.files.Directories;
 import io.kittenfs.files.FileSystems;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.cluster.DiskFault;
-import io.kittenfs.worker.DiskHealth;
+import io.kittenfs.worker.disk.DiskHealth;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;

@@ -2,6 +2,10 @@ package io.kittenfs.app.minio;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Splitter;
+import io.kittenfs.app.minio.drives.Findings;
+import io.kittenfs.app.minio.drives.Loss;
+import io.kittenfs.app.minio.drives.MinioDrives;
+import io.kittenfs.app.minio.drives.MinioVersion;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.util.List;
@@ -11,7 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The documents in which MinIO keeps users, groups and policies. Some may be unreadable. */
-final class IamFiles {
+public final class IamFiles {
   private static final String FOLDER = MinioDrives.SYSTEM + "/config/iam/";
 
   /** The documents by their paths below the folder; empty for one that cannot be read. */
@@ -20,7 +24,7 @@ final class IamFiles {
   private final Findings findings;
 
   /** Reads all documents, and reports those that cannot be read. */
-  IamFiles(MinioDrives drives, Findings findings) throws IOException {
+  public IamFiles(MinioDrives drives, Findings findings) throws IOException {
     this.findings = findings;
     for (String folder : List.of("users", "service-accounts", "groups", "policies", "policydb")) {
       drives.walk(FOLDER + folder, this::load, this::lose);

@@ -1,6 +1,11 @@
 package io.kittenfs.app.minio;
 
 import com.google.common.collect.Maps;
+import io.kittenfs.app.minio.drives.Findings;
+import io.kittenfs.app.minio.drives.Loss;
+import io.kittenfs.app.minio.drives.MinioHeaders;
+import io.kittenfs.app.minio.drives.MinioVersion;
+import io.kittenfs.app.minio.drives.Proof;
 import io.kittenfs.client.Value;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.commands.CommandFailure;
@@ -27,13 +32,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A version of MinIO with its place in KittenFS. Storing it twice changes nothing. */
-record ImportedVersion(
+public record ImportedVersion(
     String key, MinioVersion source, RepresentationFields fields, GivenVersion place) {
   private static final int SMALL_BYTES = 64 << 10;
   private static final int NANOS_PER_MILLI = 1_000_000;
 
   /** The versions of a key that can be imported, the newest first. */
-  static List<ImportedVersion> allOf(
+  public static List<ImportedVersion> allOf(
       String key, List<MinioVersion> versions, Instant now, Findings findings) {
     List<ImportedVersion> all = new ArrayList<>();
     long id = Long.MAX_VALUE;
@@ -102,7 +107,7 @@ record ImportedVersion(
   }
 
   /** Stores this version unless the store has its bytes already. Replaces nothing. */
-  Proof store(RemoteKeys keys, BucketSettings bucket) throws IOException {
+  public Proof store(RemoteKeys keys, BucketSettings bucket) throws IOException {
     boolean hasVersions = bucket.versioning() != Versioning.OFF;
     if (source.size() > SMALL_BYTES) {
       Optional<String> there = storedDigest(keys, hasVersions);

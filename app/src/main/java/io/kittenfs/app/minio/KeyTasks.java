@@ -1,10 +1,11 @@
 package io.kittenfs.app.minio;
 
+import io.kittenfs.app.minio.drives.MinioVersion;
 import io.kittenfs.commands.BoundedPool;
 import java.util.List;
 
 /** Works on several keys of MinIO at once, within a small heap. Closing waits for all of them. */
-final class KeyTasks implements AutoCloseable {
+public final class KeyTasks implements AutoCloseable {
   /** Many at once, so that small objects share their syncs. */
   private static final int PARALLELISM = 32;
 
@@ -20,7 +21,7 @@ final class KeyTasks implements AutoCloseable {
   private final BoundedPool threads = new BoundedPool(PARALLELISM, PARALLELISM);
 
   /** Waits until there is room for a task that reads these versions, and starts it. */
-  void run(List<MinioVersion> versions, Runnable task) {
+  public void run(List<MinioVersion> versions, Runnable task) {
     long largest = versions.stream().mapToLong(MinioVersion::size).max().orElse(0);
     long weight = 1 + largest / BYTES_PER_WEIGHT + versions.size() / VERSIONS_PER_WEIGHT;
     threads.taking((int) Math.min(MAX_WEIGHT, weight)).execute(task);

@@ -4,6 +4,8 @@ import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Sets;
+import io.kittenfs.app.minio.drives.Findings;
+import io.kittenfs.app.minio.drives.Loss;
 import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.CommandFailure;
 import java.io.PrintWriter;

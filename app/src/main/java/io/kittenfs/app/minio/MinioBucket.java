@@ -2,6 +2,9 @@ package io.kittenfs.app.minio;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Iterables;
+import io.kittenfs.app.minio.drives.Findings;
+import io.kittenfs.app.minio.drives.Loss;
+import io.kittenfs.app.minio.drives.MinioDrives;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.bucket.BucketSettings;
 import io.kittenfs.model.bucket.LockRule;
@@ -34,10 +37,10 @@ import java.util.regex.Pattern;
  * Translates the settings of a bucket. MinIO keeps them as the documents of S3. Each rule or
  * statement that KittenFS cannot enforce is reported, and the others are imported.
  */
-record MinioBucket(String name, JsonNode stored, Findings findings) {
+public record MinioBucket(String name, JsonNode stored, Findings findings) {
   private static final Pattern RULE_ID = Pattern.compile("<I[Dd]>([^<]+)</I[Dd]>");
 
-  static BucketSettings settings(MinioDrives drives, String name, Findings findings)
+  public static BucketSettings settings(MinioDrives drives, String name, Findings findings)
       throws IOException {
     try {
       return new MinioBucket(

@@ -9,13 +9,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The groups of MinIO, and their members. */
-final class MinioGroups {
+public final class MinioGroups {
   private final Map<String, JsonNode> documents;
   private final ListMultimap<String, String> byMember =
       MultimapBuilder.treeKeys().arrayListValues().build();
   private final boolean isAnyUnknown;
 
-  MinioGroups(IamFiles files) {
+  public MinioGroups(IamFiles files) {
     this.documents = files.below("groups");
     this.isAnyUnknown = files.isUnknown("groups");
     documents.forEach(
@@ -27,7 +27,7 @@ final class MinioGroups {
     return documents.keySet();
   }
 
-  Set<String> members() {
+  public Set<String> members() {
     return byMember.keySet();
   }
 
@@ -38,7 +38,7 @@ final class MinioGroups {
   /**
    * A disabled group of a user. MinIO refuses all requests of such a user, whatever its policies.
    */
-  Optional<String> disabledOf(String member) {
+  public Optional<String> disabledOf(String member) {
     return of(member).stream()
         .filter(group -> documents.get(group).path("status").asText().equals("disabled"))
         .findFirst();

@@ -7,6 +7,8 @@ import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.Grants;
 import io.kittenfs.access.policy.PolicyStatement;
 import io.kittenfs.access.policy.UserPolicy;
+import io.kittenfs.app.minio.drives.Findings;
+import io.kittenfs.app.minio.drives.Loss;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.bucket.PrefixRules;
 import io.kittenfs.text.Stars;

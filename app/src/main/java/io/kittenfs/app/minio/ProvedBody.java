@@ -4,17 +4,19 @@ import com.google.common.hash.Funnels;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
+import io.kittenfs.app.minio.drives.MinioVersion;
+import io.kittenfs.app.minio.drives.Proof;
 import io.kittenfs.client.Body;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 
 /** The bytes of a version as the body of a request. Wrong bytes break the request off. */
-final class ProvedBody implements Body {
+public final class ProvedBody implements Body {
   private final MinioVersion source;
   private volatile Proof proof = Proof.NONE;
 
-  ProvedBody(MinioVersion source) {
+  public ProvedBody(MinioVersion source) {
     this.source = source;
   }
 
@@ -30,7 +32,7 @@ final class ProvedBody implements Body {
     return Body.of(all.toByteArray());
   }
 
-  HashCode readSha256() throws IOException {
+  public HashCode readSha256() throws IOException {
     Hasher hasher = Hashing.sha256().newHasher();
     writeTo(Funnels.asOutputStream(hasher));
     return hasher.hash();

@@ -1,5 +1,8 @@
 package io.kittenfs.app.minio;
 
+import io.kittenfs.app.minio.drives.Ellipses;
+import io.kittenfs.app.minio.drives.Loss;
+import io.kittenfs.app.minio.drives.MinioDrives;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.backup.Restore;
 import io.kittenfs.error.KittenException;

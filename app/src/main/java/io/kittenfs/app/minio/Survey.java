@@ -1,6 +1,10 @@
 package io.kittenfs.app.minio;
 
 import com.google.common.collect.Comparators;
+import io.kittenfs.app.minio.drives.DriveWalk;
+import io.kittenfs.app.minio.drives.Findings;
+import io.kittenfs.app.minio.drives.Loss;
+import io.kittenfs.app.minio.drives.MinioDrives;
 import io.kittenfs.commands.Display;
 import io.kittenfs.model.BucketName;
 import io.kittenfs.model.ObjectLock;

@@ -1,7 +1,7 @@
 package io.kittenfs.app.serve;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.kittenfs.app.minio.MinioDrives;
+import io.kittenfs.app.minio.drives.MinioDrives;
 import io.kittenfs.files.SyncedFile;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;

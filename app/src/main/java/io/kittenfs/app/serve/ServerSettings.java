@@ -1,8 +1,8 @@
 package io.kittenfs.app.serve;
 
 import io.kittenfs.app.disks.DiskSet;
-import io.kittenfs.http.server.HttpSettings;
-import io.kittenfs.http.server.ImportState;
+import io.kittenfs.http.settings.HttpSettings;
+import io.kittenfs.http.settings.ImportState;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.worker.WorkerSettings;

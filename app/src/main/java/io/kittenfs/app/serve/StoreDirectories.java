@@ -3,7 +3,7 @@ package io.kittenfs.app.serve;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import io.kittenfs.app.disks.ServerDisks;
-import io.kittenfs.app.minio.MinioDrives;
+import io.kittenfs.app.minio.drives.MinioDrives;
 import io.kittenfs.commands.NodeDirectories;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,8 +3,8 @@ package io.kittenfs.app.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.fixture.GenerousWaits;
-import io.kittenfs.http.server.HttpSettings;
-import io.kittenfs.http.server.ImportState;
+import io.kittenfs.http.settings.HttpSettings;
+import io.kittenfs.http.settings.ImportState;
 import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.worker.WorkerSettings;
 import java.io.IOException;

@@ -13,7 +13,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.fixture.Choices;
 import io.kittenfs.fixture.Effort;
 import io.kittenfs.fixture.Seeds;
-import io.kittenfs.http.server.HttpSettings;
+import io.kittenfs.http.settings.HttpSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.kittenfs.cli;
 import com.google.common.net.InternetDomainName;
 import io.kittenfs.access.ChosenKeys;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.http.server.S3Settings;
+import io.kittenfs.http.settings.S3Settings;
 import io.kittenfs.model.BucketName;
 import io.kittenfs.model.bucket.LockRule;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.kittenfs.machine;
 
-import io.kittenfs.http.server.HttpSettings;
 import io.kittenfs.http.server.ListeningPort;
 import io.kittenfs.http.server.Port;
+import io.kittenfs.http.settings.HttpSettings;
 import io.kittenfs.leveldb.Engine;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.leveldb.MappingRisks;

@@ -1,6 +1,7 @@
 package io.kittenfs.cluster;
 
 import com.google.common.collect.Maps;
+import io.kittenfs.cluster.local.LocalWorker;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.bucket.StoreGaps;

@@ -1,5 +1,10 @@
 package io.kittenfs.cluster;
 
+import io.kittenfs.cluster.local.LocalWorkers;
+import io.kittenfs.cluster.local.NearestBytes;
+import io.kittenfs.cluster.map.GroupMember;
+import io.kittenfs.cluster.map.MapCache;
+import io.kittenfs.cluster.map.UnreachableWorkers;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.keys.GroupFeeds;
 import io.kittenfs.keys.KeyOperations;

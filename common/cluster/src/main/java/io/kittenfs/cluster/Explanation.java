@@ -1,5 +1,7 @@
 package io.kittenfs.cluster;
 
+import io.kittenfs.cluster.local.LocalWorkers;
+import io.kittenfs.cluster.map.SlotRoute;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.cluster.Member;

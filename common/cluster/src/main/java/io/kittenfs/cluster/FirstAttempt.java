@@ -1,5 +1,7 @@
 package io.kittenfs.cluster;
 
+import io.kittenfs.cluster.map.AttemptResult;
+import io.kittenfs.cluster.map.SlotRoute;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.cluster.NodeIdentity;

@@ -1,6 +1,8 @@
 package io.kittenfs.cluster;
 
 import com.google.common.base.Ascii;
+import io.kittenfs.cluster.local.LocalWorker;
+import io.kittenfs.cluster.map.GroupMember;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.keys.NoIndexException;

@@ -1,5 +1,8 @@
 package io.kittenfs.cluster;
 
+import io.kittenfs.cluster.local.LocalWorkers;
+import io.kittenfs.cluster.map.MapCache;
+import io.kittenfs.cluster.map.UnreachableWorkers;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.cluster.NodeAddress;
 import io.kittenfs.tasks.Scheduler;

@@ -1,6 +1,7 @@
 package io.kittenfs.cluster;
 
 import com.google.common.base.Throwables;
+import io.kittenfs.cluster.map.MapCache;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.keys.ClusterKeys;

@@ -1,5 +1,6 @@
 package io.kittenfs.cluster;
 
+import io.kittenfs.cluster.map.AttemptResult;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.keys.ReplayableBody;

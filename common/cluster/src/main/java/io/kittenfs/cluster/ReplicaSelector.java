@@ -1,5 +1,7 @@
 package io.kittenfs.cluster;
 
+import io.kittenfs.cluster.map.AttemptResult;
+import io.kittenfs.cluster.map.GroupMember;
 import io.kittenfs.model.cluster.SlotTable;
 import java.time.Instant;
 import java.util.Comparator;

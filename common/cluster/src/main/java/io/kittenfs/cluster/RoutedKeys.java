@@ -1,5 +1,9 @@
 package io.kittenfs.cluster;
 
+import io.kittenfs.cluster.local.LocalWorker;
+import io.kittenfs.cluster.local.LocalWorkers;
+import io.kittenfs.cluster.local.RelayedBody;
+import io.kittenfs.cluster.map.MapCache;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.NotLeaderException;

@@ -1,5 +1,6 @@
 package io.kittenfs.cluster;
 
+import io.kittenfs.cluster.map.MapCache;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.cluster.Group;

@@ -3,6 +3,10 @@ package io.kittenfs.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kittenfs.cluster.local.LocalWorker;
+import io.kittenfs.cluster.local.LocalWorkers;
+import io.kittenfs.cluster.map.MapCache;
+import io.kittenfs.cluster.map.UnreachableWorkers;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.fixture.GenerousWaits;

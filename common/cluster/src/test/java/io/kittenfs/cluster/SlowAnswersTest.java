@@ -3,6 +3,7 @@ package io.kittenfs.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.kittenfs.cluster.map.AttemptResult;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.model.Key;

@@ -1,7 +1,7 @@
 package io.kittenfs.e2e.cluster;
 
-import io.kittenfs.cluster.LocalWorkers;
 import io.kittenfs.cluster.RoutedKeys;
+import io.kittenfs.cluster.local.LocalWorkers;
 import io.kittenfs.e2e.dev.OneProcess;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.ClusterKeysContract;

@@ -12,7 +12,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.server.Routes;
-import io.kittenfs.http.server.S3Settings;
+import io.kittenfs.http.settings.S3Settings;
 import io.kittenfs.tls.NodeTls;
 import java.io.IOException;
 import java.io.OutputStreamWriter;

@@ -5,7 +5,7 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.master.node.MasterNode;
 import io.kittenfs.master.node.MasterStore;
-import io.kittenfs.master.registry.RecordTokenUses;
+import io.kittenfs.master.registry.settings.RecordTokenUses;
 import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.transport.NodeHttp;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import com.google.common.collect.ImmutableSet;
 import io.kittenfs.access.ChosenKeys;
 import io.kittenfs.access.ClusterSecret;
 import io.kittenfs.access.http.OpenIdSettings;
-import io.kittenfs.http.server.S3Settings;
+import io.kittenfs.http.settings.S3Settings;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

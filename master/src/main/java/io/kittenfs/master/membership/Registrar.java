@@ -2,13 +2,13 @@ package io.kittenfs.master.membership;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.master.registry.Clear;
 import io.kittenfs.master.registry.Register;
 import io.kittenfs.master.registry.RegisterOutcome;
 import io.kittenfs.master.registry.RegistrationRefusedException;
 import io.kittenfs.master.registry.Registry;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.master.registry.ReserveIndex;
+import io.kittenfs.master.registry.placement.Clear;
 import io.kittenfs.model.cluster.Member;
 import io.kittenfs.wire.RejectionReason;
 import io.kittenfs.wire.cluster.Heartbeat;

@@ -1,6 +1,6 @@
 package io.kittenfs.master.node;
 
-import io.kittenfs.http.server.HttpSettings;
+import io.kittenfs.http.settings.HttpSettings;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.log.Fsync;
 import io.kittenfs.master.health.SharedSettings;

@@ -34,7 +34,7 @@ import io.kittenfs.master.registry.Registry;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.master.registry.RegistryStateMachine;
 import io.kittenfs.master.registry.SavedFigures;
-import io.kittenfs.master.registry.SetReplicas;
+import io.kittenfs.master.registry.placement.SetReplicas;
 import io.kittenfs.master.standby.Election;
 import io.kittenfs.master.standby.MasterReport;
 import io.kittenfs.master.standby.RegistryGroup;

@@ -2,7 +2,7 @@ package io.kittenfs.master.node;
 
 import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.AccountChange;
-import io.kittenfs.master.registry.ChangeAccounts;
+import io.kittenfs.master.registry.settings.ChangeAccounts;
 import io.kittenfs.tasks.Job;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;

@@ -1,6 +1,6 @@
 package io.kittenfs.master.node;
 
-import io.kittenfs.http.server.ImportState;
+import io.kittenfs.http.settings.ImportState;
 import io.kittenfs.master.events.EventHistory;
 import io.kittenfs.master.events.ProblemEvents;
 import io.kittenfs.master.health.BucketWatch;

@@ -8,7 +8,7 @@ import io.kittenfs.master.membership.MemberDirectory;
 import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.master.registry.Registry;
 import io.kittenfs.master.registry.RegistrySnapshot;
-import io.kittenfs.master.registry.Remove;
+import io.kittenfs.master.registry.placement.Remove;
 import io.kittenfs.model.cluster.Group;
 import io.kittenfs.model.cluster.MemberState;
 import io.kittenfs.wire.cluster.WorkerStatus;

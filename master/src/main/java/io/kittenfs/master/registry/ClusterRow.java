@@ -25,7 +25,7 @@ import java.util.UUID;
  * @param format as {@link io.kittenfs.wire.cluster.ClusterView#format}. Kept when the registry is
  *     cleared
  */
-record ClusterRow(
+public record ClusterRow(
     UUID cluster,
     boolean settled,
     long version,
@@ -54,12 +54,12 @@ record ClusterRow(
   }
 
   /** The id of the next replicated group. */
-  int firstFreeGroup() {
+  public int firstFreeGroup() {
     return nextGroup == null ? Member.MAX_INDEX + 1 : nextGroup;
   }
 
   /** The configured number of copies of each value. */
-  int copies() {
+  public int copies() {
     return replicas == null ? 1 : replicas;
   }
 
@@ -90,7 +90,7 @@ record ClusterRow(
         cluster, settled, version, nextIndex, highestEpoch, next, replicas, format);
   }
 
-  ClusterRow withCopies(int copies) {
+  public ClusterRow withCopies(int copies) {
     Integer other = copies == 1 ? null : copies;
     return new ClusterRow(
         cluster, settled, version, nextIndex, highestEpoch, nextGroup, other, format);

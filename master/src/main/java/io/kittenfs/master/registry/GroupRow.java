@@ -25,7 +25,7 @@ public record GroupRow(Group group, SortedSet<Integer> reportedBy) {
   }
 
   /** A new group, of which no worker has a copy yet. */
-  static GroupRow created(Group group) {
+  public static GroupRow created(Group group) {
     return new GroupRow(group, new TreeSet<>());
   }
 
@@ -62,7 +62,7 @@ public record GroupRow(Group group, SortedSet<Integer> reportedBy) {
   }
 
   /** The same row with another state of its group. */
-  GroupRow with(Group other) {
+  public GroupRow with(Group other) {
     return new GroupRow(other, reportedBy);
   }
 

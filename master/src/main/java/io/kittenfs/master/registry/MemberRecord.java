@@ -104,7 +104,7 @@ public record MemberRecord(
   }
 
   /** A copy with another state of draining. */
-  MemberRecord withDraining(boolean drains) {
+  public MemberRecord withDraining(boolean drains) {
     return new MemberRecord(
         index,
         url,
@@ -157,7 +157,7 @@ public record MemberRecord(
         member.uuid().equals(uuid) ? format : 0);
   }
 
-  MemberRecord tombstone() {
+  public MemberRecord tombstone() {
     return new MemberRecord(
         index,
         url,

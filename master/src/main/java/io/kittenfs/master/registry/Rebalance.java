@@ -95,7 +95,7 @@ public record Rebalance(
   }
 
   /** Returns this rebalance after the workers changed: a stopped one may start again. */
-  Rebalance reactivated() {
+  public Rebalance reactivated() {
     return state == State.STOPPED
         ? new Rebalance(State.IDLE, groups, moves, movesBefore, startedAt, endedAt, byRoom)
         : this;

@@ -26,7 +26,7 @@ import java.util.TreeMap;
  * index of a worker, and {@code A} url = index reserved for that address. Safe for use by many
  * threads.
  */
-final class RegistryRows {
+public final class RegistryRows {
   /** The families that make up a {@link RegistrySnapshot}. The database keeps them in memory. */
   private static final byte[] STATE = {'C', 'S', 'T', 'R', 'G', 'K', 'M', 'P'};
 
@@ -41,7 +41,7 @@ final class RegistryRows {
   }
 
   /** The registry in these rows of a database. */
-  RegistrySnapshot read(Map<byte[], byte[]> rows) {
+  public RegistrySnapshot read(Map<byte[], byte[]> rows) {
     SortedMap<Integer, MemberRecord> members = new TreeMap<>();
     SortedMap<Integer, GroupRow> groups = new TreeMap<>();
     rows.forEach(

@@ -97,24 +97,24 @@ public final class RegistrySnapshot {
   }
 
   /** The result of a command that leaves the registry in this state. */
-  <R> RegistryCommand.Applied<R> answer(R answer) {
+  public <R> RegistryCommand.Applied<R> answer(R answer) {
     return new RegistryCommand.Applied<>(this, answer);
   }
 
   /** Changes the facts about the cluster. */
-  RegistrySnapshot with(ClusterRow row) {
+  public RegistrySnapshot with(ClusterRow row) {
     return row.equals(cluster)
         ? this
         : new RegistrySnapshot(row, members, groups, slots, rebalance, tokens, masters, rules);
   }
 
   /** Marks the view as newer, after a change of the members, the groups or the slots. */
-  RegistrySnapshot changed() {
+  public RegistrySnapshot changed() {
     return with(cluster.changed());
   }
 
   /** Adds or replaces the record of an index, which is never given again. */
-  RegistrySnapshot with(MemberRecord member) {
+  public RegistrySnapshot with(MemberRecord member) {
     return member.equals(members.get(member.index()))
         ? this
         : withMembers(Map.of(member.index(), member));
@@ -133,7 +133,7 @@ public final class RegistrySnapshot {
   }
 
   /** Adds or replaces a replicated group, whose id is never given again. */
-  RegistrySnapshot with(GroupRow row) {
+  public RegistrySnapshot with(GroupRow row) {
     int id = row.group().id();
     if (row.equals(groups.get(id))) {
       return this;
@@ -145,7 +145,7 @@ public final class RegistrySnapshot {
   }
 
   /** Replaces the owners and claims of the slots. */
-  RegistrySnapshot with(SlotAssignments row) {
+  public RegistrySnapshot with(SlotAssignments row) {
     if (row.equals(slots)) {
       return this;
     }
@@ -155,25 +155,25 @@ public final class RegistrySnapshot {
   }
 
   /** Assigns slots to some of these groups, empty: their keys are lost. */
-  RegistrySnapshot reassigned(List<Integer> lost, SortedSet<Integer> successors) {
+  public RegistrySnapshot reassigned(List<Integer> lost, SortedSet<Integer> successors) {
     return with(
         slots.reassigned(Planner.spread(slots.table(), lost, successors), cluster.highestEpoch()));
   }
 
   /** Requests a new plan of the rebalance, after a change of its goal. */
-  RegistrySnapshot replanned(Instant now) {
+  public RegistrySnapshot replanned(Instant now) {
     return with(rebalance.requested(slots.table(), now)).changed();
   }
 
   /** Replaces the rebalance. */
-  RegistrySnapshot with(Rebalance row) {
+  public RegistrySnapshot with(Rebalance row) {
     return row.equals(rebalance)
         ? this
         : new RegistrySnapshot(cluster, members, groups, slots, row, tokens, masters, rules);
   }
 
   /** Replaces the tokens. A new version of the view brings them to the workers. */
-  RegistrySnapshot with(TokenRow row) {
+  public RegistrySnapshot with(TokenRow row) {
     if (row.equals(tokens)) {
       return this;
     }
@@ -182,7 +182,7 @@ public final class RegistrySnapshot {
   }
 
   /** Replaces the rules for prefixes, if these are later ones. */
-  RegistrySnapshot with(PrefixRules row) {
+  public RegistrySnapshot with(PrefixRules row) {
     if (row.version() <= rules.version()) {
       return this;
     }
@@ -203,12 +203,12 @@ public final class RegistrySnapshot {
         : cluster.withVersion(Decisions.versionAfter(cluster.version()));
   }
 
-  PrefixRules rules() {
+  public PrefixRules rules() {
     return rules;
   }
 
   /** Replaces the masters. */
-  RegistrySnapshot with(Masters others) {
+  public RegistrySnapshot with(Masters others) {
     return with(new MastersRow(others, masters.decided()));
   }
 
@@ -263,7 +263,7 @@ public final class RegistrySnapshot {
   }
 
   /** The properties of the cluster, without its members. */
-  ClusterRow cluster() {
+  public ClusterRow cluster() {
     return cluster;
   }
 
@@ -292,7 +292,7 @@ public final class RegistrySnapshot {
   }
 
   /** The tokens, tombstones included. */
-  TokenRow tokens() {
+  public TokenRow tokens() {
     return tokens;
   }
 
@@ -375,7 +375,7 @@ public final class RegistrySnapshot {
    *
    * @throws Refusal NOT_FOUND when there is none, or when it was removed
    */
-  MemberRecord requireWorker(int index) {
+  public MemberRecord requireWorker(int index) {
     return worker(index)
         .map(known -> members.get(index))
         .orElseThrow(
@@ -407,7 +407,7 @@ public final class RegistrySnapshot {
   }
 
   /** The id under which a worker votes in replicated groups; empty when it cannot vote. */
-  Optional<PeerId> voter(int worker) {
+  public Optional<PeerId> voter(int worker) {
     return worker(worker).flatMap(Member::voting).map(Member.Vote::peer);
   }
 
@@ -420,7 +420,7 @@ public final class RegistrySnapshot {
    * Whether this group can take slots of a worker: its leader is another worker, which is not being
    * drained.
    */
-  boolean takesSlotsFrom(int worker, int group) {
+  public boolean takesSlotsFrom(int worker, int group) {
     return leader(group)
         .filter(leader -> leader.index() != worker && !leader.draining())
         .isPresent();
@@ -470,7 +470,7 @@ public final class RegistrySnapshot {
   }
 
   /** The replicated group with this id; empty when there is none. */
-  Optional<GroupRow> groupRow(int id) {
+  public Optional<GroupRow> groupRow(int id) {
     return Optional.ofNullable(groups.get(id));
   }
 

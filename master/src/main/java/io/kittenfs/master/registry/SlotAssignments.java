@@ -145,7 +145,7 @@ public record SlotAssignments(SlotTable table, @JsonProperty("standings") ClaimS
    * Returns the assignments for a group that may have forgotten its slots, and must claim each of
    * them again.
    */
-  SlotAssignments unconfirmed(int group) {
+  public SlotAssignments unconfirmed(int group) {
     return with(
         table.slotsOf(group).filter(this::isClaimed).mapToObj(slot -> unconfirmed(slot, table)));
   }
@@ -168,7 +168,7 @@ public record SlotAssignments(SlotTable table, @JsonProperty("standings") ClaimS
    *
    * @param groups group by slot
    */
-  SlotAssignments bootstrapped(Map<Integer, Integer> groups) {
+  public SlotAssignments bootstrapped(Map<Integer, Integer> groups) {
     return assigned(groups, 1);
   }
 

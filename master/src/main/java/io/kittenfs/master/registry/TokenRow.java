@@ -23,7 +23,7 @@ import java.util.function.Predicate;
  * @param lastUsed the last day of use, by the id of a token that is not deleted; not written while
  *     it is empty
  */
-record TokenRow(
+public record TokenRow(
     List<AccessToken> tokens,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, LocalDate> lastUsed) {
   static final TokenRow NONE = new TokenRow(List.of(), Map.of());
@@ -44,9 +44,9 @@ record TokenRow(
   private static final Duration KEPT = Duration.ofDays(30);
 
   /** How long a tombstone is kept, at least. Restoring a backup needs it. */
-  static final Duration TOMBSTONE = Duration.ofDays(60);
+  public static final Duration TOMBSTONE = Duration.ofDays(60);
 
-  TokenRow {
+  public TokenRow {
     tokens =
         tokens.stream()
             .sorted(Comparator.comparing(AccessToken::createdAt).thenComparing(AccessToken::id))
@@ -60,8 +60,8 @@ record TokenRow(
     lastUsed = Collections.unmodifiableMap(ofLiving);
   }
 
-  /** Returns the row with later days of use. See {@link RecordTokenUses}. */
-  TokenRow usedOn(Map<String, LocalDate> days, LocalDate today) {
+  /** Returns the row with later days of use. See {@code RecordTokenUses}. */
+  public TokenRow usedOn(Map<String, LocalDate> days, LocalDate today) {
     Map<String, LocalDate> all = new TreeMap<>(lastUsed);
     days.forEach(
         (id, day) ->
@@ -77,7 +77,7 @@ record TokenRow(
    *
    * @throws Refusal CONFLICT when there are too many
    */
-  TokenRow with(AccessToken token) {
+  public TokenRow with(AccessToken token) {
     Map<String, AccessToken> all = byId();
     Instant horizon = horizonOf(token);
     all.values().removeIf(old -> old.isExpired(horizon) && !old.createdAt().isAfter(horizon));
@@ -127,7 +127,7 @@ record TokenRow(
    *
    * @throws Refusal NOT_FOUND when there is none with this id
    */
-  TokenRow without(String id, Instant now) {
+  public TokenRow without(String id, Instant now) {
     Map<String, AccessToken> all = byId();
     AccessToken token = all.get(id);
     if (token == null || token.wasDeleted()) {
@@ -142,7 +142,7 @@ record TokenRow(
    * As {@link #without}, but a person's tombstone also records the time, so that older logins are
    * refused.
    */
-  TokenRow removing(String id, Instant now) {
+  public TokenRow removing(String id, Instant now) {
     Map<String, AccessToken> all = byId();
     all.computeIfPresent(
         id,
@@ -160,17 +160,17 @@ record TokenRow(
     childrenOf(token.id()).forEach(child -> bury(child, all, now));
   }
 
-  List<AccessToken> childrenOf(String id) {
+  public List<AccessToken> childrenOf(String id) {
     return tokens.stream().filter(it -> id.equals(it.account().parent())).toList();
   }
 
   /** A token that is not deleted. */
-  Optional<AccessToken> find(Predicate<AccessToken> wanted) {
+  public Optional<AccessToken> find(Predicate<AccessToken> wanted) {
     return tokens.stream().filter(it -> !it.wasDeleted() && wanted.test(it)).findAny();
   }
 
   /** Whether only the last quarter of the room is left, which is for admins. */
-  boolean isCrowded(Instant now) {
+  public boolean isCrowded(Instant now) {
     return tokens.size() >= MAX_ROWS / 4 * 3 || living(tokens, now) >= MAX_TOKENS / 4 * 3;
   }
 
@@ -178,7 +178,7 @@ record TokenRow(
    * Merges the row with the tokens that another node knows. A token that either of them knows as
    * deleted is deleted; otherwise the later revision wins.
    */
-  TokenRow told(List<AccessToken> others) {
+  public TokenRow told(List<AccessToken> others) {
     if (others.isEmpty()) {
       return this;
     }

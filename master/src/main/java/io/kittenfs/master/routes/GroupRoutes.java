@@ -8,7 +8,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.server.Routes;
-import io.kittenfs.kv.NamedIds;
+import io.kittenfs.kv.request.NamedIds;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.GroupSummaries;
 import io.kittenfs.master.membership.MemberFacts;

@@ -9,7 +9,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.server.Routes;
-import io.kittenfs.kv.NamedIds;
+import io.kittenfs.kv.request.NamedIds;
 import io.kittenfs.master.events.ClusterEvents;
 import io.kittenfs.master.membership.Discarded;
 import io.kittenfs.master.node.MasterNode;

@@ -3,7 +3,7 @@ package io.kittenfs.master.routes;
 import static io.kittenfs.error.KittenException.invalid;
 
 import io.kittenfs.access.http.Access;
-import io.kittenfs.cluster.LocalWorkers;
+import io.kittenfs.cluster.local.LocalWorkers;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Bulkhead;
@@ -13,7 +13,7 @@ import io.kittenfs.http.JsonBodies;
 import io.kittenfs.http.Problem;
 import io.kittenfs.http.Query;
 import io.kittenfs.http.server.Routes;
-import io.kittenfs.kv.NamedIds;
+import io.kittenfs.kv.request.NamedIds;
 import io.kittenfs.master.events.StatsHistory;
 import io.kittenfs.master.node.Heartbeats;
 import io.kittenfs.master.node.MasterNode;

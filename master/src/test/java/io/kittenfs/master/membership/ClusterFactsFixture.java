@@ -1,14 +1,14 @@
 package io.kittenfs.master.membership;
 
 import io.kittenfs.fixture.Samples;
-import io.kittenfs.master.registry.BootstrapMap;
-import io.kittenfs.master.registry.CreateGroups;
 import io.kittenfs.master.registry.FakeMember;
 import io.kittenfs.master.registry.RegistryCommand;
 import io.kittenfs.master.registry.RegistryFixture;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.master.registry.SavedFigures;
-import io.kittenfs.master.registry.SetReplicas;
+import io.kittenfs.master.registry.placement.BootstrapMap;
+import io.kittenfs.master.registry.placement.CreateGroups;
+import io.kittenfs.master.registry.placement.SetReplicas;
 import io.kittenfs.model.cluster.Member;
 import io.kittenfs.model.cluster.MemberState;
 import io.kittenfs.model.cluster.PeerId;

@@ -2,7 +2,7 @@ package io.kittenfs.master.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.master.registry.Drain;
+import io.kittenfs.master.registry.placement.Drain;
 import io.kittenfs.model.cluster.MemberState;
 import io.kittenfs.wire.cluster.MoveProgress;
 import java.time.Instant;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kittenfs.master.membership.ClusterFactsFixture;
-import io.kittenfs.master.registry.RecoverGroup;
+import io.kittenfs.master.registry.placement.RecoverGroup;
 import io.kittenfs.model.cluster.Configuration;
 import io.kittenfs.model.cluster.Group;
 import io.kittenfs.wire.cluster.GroupRecovery;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.master.membership.ClusterFactsFixture;
 import io.kittenfs.master.membership.MasterTimes;
-import io.kittenfs.master.registry.ChangeReplicas;
-import io.kittenfs.master.registry.CreateGroups;
+import io.kittenfs.master.registry.placement.ChangeReplicas;
+import io.kittenfs.master.registry.placement.CreateGroups;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.fixture.Samples;
 import io.kittenfs.master.membership.ClusterFactsFixture;
-import io.kittenfs.master.registry.ChangeMembers;
-import io.kittenfs.master.registry.ChangeRebalance;
-import io.kittenfs.master.registry.Drain;
 import io.kittenfs.master.registry.Rebalance;
+import io.kittenfs.master.registry.placement.ChangeMembers;
+import io.kittenfs.master.registry.placement.ChangeRebalance;
+import io.kittenfs.master.registry.placement.Drain;
 import io.kittenfs.model.cluster.Configuration;
 import io.kittenfs.model.cluster.Group;
 import io.kittenfs.model.cluster.PeerId;

@@ -4,7 +4,7 @@ import static io.kittenfs.master.membership.ClusterFactsFixture.FIRST_GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.master.membership.ClusterFactsFixture;
-import io.kittenfs.master.registry.RecoverGroup;
+import io.kittenfs.master.registry.placement.RecoverGroup;
 import io.kittenfs.model.cluster.Group;
 import io.kittenfs.model.cluster.SlotRange;
 import io.kittenfs.wire.cluster.GroupOrder;

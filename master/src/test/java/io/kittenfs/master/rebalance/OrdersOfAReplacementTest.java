@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kittenfs.fixture.Samples;
 import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.ClusterFactsFixture;
-import io.kittenfs.master.registry.ChangeMembers;
+import io.kittenfs.master.registry.placement.ChangeMembers;
 import io.kittenfs.model.cluster.Configuration;
 import io.kittenfs.model.cluster.Group;
 import io.kittenfs.model.cluster.PeerId;

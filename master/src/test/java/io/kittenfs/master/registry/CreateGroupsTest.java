@@ -3,6 +3,11 @@ package io.kittenfs.master.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kittenfs.master.registry.placement.BootstrapMap;
+import io.kittenfs.master.registry.placement.Clear;
+import io.kittenfs.master.registry.placement.CreateGroups;
+import io.kittenfs.master.registry.placement.Drain;
+import io.kittenfs.master.registry.placement.SetReplicas;
 import io.kittenfs.model.cluster.Group;
 import io.kittenfs.model.cluster.Member;
 import io.kittenfs.model.cluster.PeerId;

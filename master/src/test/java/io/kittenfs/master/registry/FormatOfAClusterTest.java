@@ -3,6 +3,8 @@ package io.kittenfs.master.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kittenfs.master.registry.placement.Clear;
+import io.kittenfs.master.registry.placement.Remove;
 import io.kittenfs.wire.Releases;
 import java.util.List;
 import java.util.TreeSet;

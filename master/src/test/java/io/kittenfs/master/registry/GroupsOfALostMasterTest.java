@@ -2,6 +2,9 @@ package io.kittenfs.master.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.master.registry.placement.Clear;
+import io.kittenfs.master.registry.placement.PreferLeader;
+import io.kittenfs.master.registry.placement.SetReplicas;
 import io.kittenfs.model.cluster.Group;
 import io.kittenfs.model.cluster.SlotTable;
 import io.kittenfs.wire.cluster.ClusterView;

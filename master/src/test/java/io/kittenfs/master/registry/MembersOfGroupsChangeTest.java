@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kittenfs.error.Refusal;
 import io.kittenfs.fixture.Samples;
+import io.kittenfs.master.registry.placement.ChangeMembers;
+import io.kittenfs.master.registry.placement.Remove;
 import io.kittenfs.model.cluster.Configuration;
 import io.kittenfs.model.cluster.Group;
 import io.kittenfs.model.cluster.PeerId;

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.master.registry.placement.AcceptLoss;
+import io.kittenfs.master.registry.placement.Drain;
+import io.kittenfs.master.registry.placement.Remove;
 import java.time.Instant;
 import java.util.List;
 import java.util.SortedSet;

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kittenfs.error.Refusal;
+import io.kittenfs.master.registry.placement.AcceptLoss;
+import io.kittenfs.master.registry.placement.Clear;
+import io.kittenfs.master.registry.placement.RecoverGroup;
 import io.kittenfs.model.cluster.Group;
 import io.kittenfs.model.cluster.PeerId;
 import io.kittenfs.model.cluster.SlotRange;

@@ -7,6 +7,7 @@ import io.kittenfs.fixture.Samples;
 import io.kittenfs.master.registry.RegisterOutcome.Probe;
 import io.kittenfs.master.registry.RegisterOutcome.Registered;
 import io.kittenfs.master.registry.RegisterOutcome.Wait;
+import io.kittenfs.master.registry.placement.Clear;
 import io.kittenfs.model.cluster.Member;
 import io.kittenfs.wire.RejectionReason;
 import io.kittenfs.wire.UsageStats;

@@ -45,7 +45,7 @@ public final class RegistryFixture {
     return new String(bytes, StandardCharsets.UTF_8);
   }
 
-  ClusterView view() {
+  public ClusterView view() {
     return snapshot().view();
   }
 

@@ -3,6 +3,7 @@ package io.kittenfs.master.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.fixture.Seeds;
+import io.kittenfs.master.registry.placement.Clear;
 import io.kittenfs.model.cluster.Member;
 import java.util.ArrayList;
 import java.util.HashMap;

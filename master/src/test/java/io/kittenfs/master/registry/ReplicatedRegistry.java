@@ -1,6 +1,9 @@
 package io.kittenfs.master.registry;
 
 import io.kittenfs.fixture.Samples;
+import io.kittenfs.master.registry.placement.BootstrapMap;
+import io.kittenfs.master.registry.placement.CreateGroups;
+import io.kittenfs.master.registry.placement.SetReplicas;
 import io.kittenfs.model.cluster.Group;
 import io.kittenfs.model.cluster.Member;
 import io.kittenfs.model.cluster.PeerId;
@@ -15,10 +18,10 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /** The registry of a cluster with three copies, and its workers. */
-final class ReplicatedRegistry {
-  static final int FIRST = 65_536;
+public final class ReplicatedRegistry {
+  public static final int FIRST = 65_536;
 
-  final RegistryFixture master = new RegistryFixture();
+  public final RegistryFixture master = new RegistryFixture();
   final List<FakeMember> workers = new ArrayList<>();
 
   ReplicatedRegistry() {
@@ -32,7 +35,7 @@ final class ReplicatedRegistry {
   /**
    * Creates three workers and three groups. Each group's leader has claimed a third of the slots.
    */
-  static ReplicatedRegistry withSlots() {
+  public static ReplicatedRegistry withSlots() {
     ReplicatedRegistry cluster = new ReplicatedRegistry();
     cluster.join(3);
     require(cluster.create(List.of(0, 1, 2)));
@@ -57,7 +60,7 @@ final class ReplicatedRegistry {
   }
 
   /** Adds workers that can vote. */
-  void join(int count) {
+  public void join(int count) {
     for (int each = 0; each < count; each++) {
       FakeMember worker = new FakeMember("http://worker-" + workers.size() + ":1");
       worker.register(master);
@@ -85,7 +88,7 @@ final class ReplicatedRegistry {
     return master.slots().table().rangesOf(group);
   }
 
-  Group group(int id) {
+  public Group group(int id) {
     return master.view().group(id).orElseThrow();
   }
 

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kittenfs.fixture.Samples;
+import io.kittenfs.master.registry.placement.AcceptLoss;
+import io.kittenfs.master.registry.placement.BootstrapMap;
+import io.kittenfs.master.registry.placement.Drain;
+import io.kittenfs.master.registry.placement.Remove;
 import io.kittenfs.model.cluster.Group;
 import io.kittenfs.model.cluster.SlotRange;
 import io.kittenfs.wire.cluster.ClusterView;

@@ -7,6 +7,7 @@ import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.Account;
 import io.kittenfs.access.AccountChange;
 import io.kittenfs.access.Person;
+import io.kittenfs.master.registry.settings.ChangeAccounts;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;

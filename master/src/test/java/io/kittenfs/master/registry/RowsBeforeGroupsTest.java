@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kittenfs.master.plan.Move;
+import io.kittenfs.master.registry.placement.Remove;
 import io.kittenfs.model.cluster.Group;
 import io.kittenfs.model.cluster.Member;
 import io.kittenfs.model.cluster.PeerId;

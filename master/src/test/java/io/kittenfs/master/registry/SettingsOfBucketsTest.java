@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kittenfs.master.registry.settings.ChangeRules;
+import io.kittenfs.master.registry.settings.RestoreSettings;
 import io.kittenfs.model.Span;
 import io.kittenfs.model.bucket.BucketSettings;
 import io.kittenfs.model.bucket.CorsRule;

@@ -5,6 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kittenfs.error.KittenException;
 import io.kittenfs.master.plan.Move;
+import io.kittenfs.master.registry.placement.AcceptLoss;
+import io.kittenfs.master.registry.placement.BootstrapMap;
+import io.kittenfs.master.registry.placement.ChangeRebalance;
+import io.kittenfs.master.registry.placement.Clear;
+import io.kittenfs.master.registry.placement.Drain;
+import io.kittenfs.master.registry.placement.Remove;
 import io.kittenfs.model.cluster.SlotRange;
 import io.kittenfs.model.cluster.SlotTable;
 import io.kittenfs.wire.RejectionReason;

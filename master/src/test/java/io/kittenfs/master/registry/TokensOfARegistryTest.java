@@ -8,6 +8,8 @@ import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.AccessToken.Right;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.fixture.Effort;
+import io.kittenfs.master.registry.settings.CreateToken;
+import io.kittenfs.master.registry.settings.DeleteToken;
 import io.kittenfs.wire.cluster.ClusterView;
 import java.time.Duration;
 import java.time.Instant;

@@ -14,7 +14,7 @@ import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Documents;
 import io.kittenfs.http.Query;
 import io.kittenfs.http.server.Routes;
-import io.kittenfs.http.server.S3Settings;
+import io.kittenfs.http.settings.S3Settings;
 import io.kittenfs.keys.RuleChanges;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.S3Request;

@@ -2,7 +2,7 @@ package io.kittenfs.s3.operations;
 
 import com.google.common.base.Splitter;
 import io.kittenfs.http.request.Conditions;
-import io.kittenfs.http.server.S3Settings;
+import io.kittenfs.http.settings.S3Settings;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.keys.ValueInfo;

@@ -5,7 +5,7 @@ import io.kittenfs.access.Action;
 import io.kittenfs.http.AsyncExchange;
 import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.request.ByteRange;
-import io.kittenfs.http.server.S3Settings;
+import io.kittenfs.http.settings.S3Settings;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.NotModifiedException;
 import io.kittenfs.keys.ReadOptions;

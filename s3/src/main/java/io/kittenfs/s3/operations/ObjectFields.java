@@ -11,7 +11,7 @@ import io.kittenfs.http.RequestHeaders;
 import io.kittenfs.http.request.ByteRange;
 import io.kittenfs.http.request.Conditions;
 import io.kittenfs.http.request.MediaTypes;
-import io.kittenfs.http.server.S3Settings;
+import io.kittenfs.http.settings.S3Settings;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.PutOptions;
 import io.kittenfs.keys.ReadOptions;

@@ -3,7 +3,7 @@ package io.kittenfs.s3.operations;
 import io.kittenfs.access.Action;
 import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.http.server.S3Settings;
+import io.kittenfs.http.settings.S3Settings;
 import io.kittenfs.keys.KeyOperations;
 import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.keys.ReadSource;

@@ -2,8 +2,8 @@ package io.kittenfs.s3.protocol;
 
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.PercentDecoding;
-import io.kittenfs.http.server.HostNames;
 import io.kittenfs.http.server.Routes;
+import io.kittenfs.http.settings.HostNames;
 import io.kittenfs.model.BucketName;
 import io.kittenfs.model.Key;
 import io.kittenfs.text.PercentEncoding;

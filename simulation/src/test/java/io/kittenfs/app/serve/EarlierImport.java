@@ -1,7 +1,7 @@
 package io.kittenfs.app.serve;
 
-import io.kittenfs.app.minio.MinioDrives;
-import io.kittenfs.http.server.ImportState;
+import io.kittenfs.app.minio.drives.MinioDrives;
+import io.kittenfs.http.settings.ImportState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

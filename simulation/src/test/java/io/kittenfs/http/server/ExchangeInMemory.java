@@ -3,6 +3,8 @@ package io.kittenfs.http.server;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Query;
 import io.kittenfs.http.RequestNotes;
+import io.kittenfs.http.body.ClientStream;
+import io.kittenfs.http.jetty.LastingFields;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

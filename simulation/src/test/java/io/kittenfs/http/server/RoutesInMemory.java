@@ -6,6 +6,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Failures;
+import io.kittenfs.http.settings.HostNames;
 import io.kittenfs.model.cluster.NodeIdentity;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -4,11 +4,11 @@ import com.google.common.hash.HashCode;
 import io.kittenfs.leveldb.Cursor;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.ValueSource;
-import io.kittenfs.store.record.BlobId;
-import io.kittenfs.store.record.BlobValue;
 import io.kittenfs.store.record.Formats;
 import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.store.record.StoredRecord;
+import io.kittenfs.store.value.BlobId;
+import io.kittenfs.store.value.BlobValue;
 import java.util.Optional;
 import java.util.function.Consumer;
 

@@ -2,9 +2,9 @@ package io.kittenfs.store.blob;
 
 import io.kittenfs.files.IoAction;
 import io.kittenfs.leveldb.Database;
-import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.store.runtime.Upkeep;
+import io.kittenfs.store.value.BlobId;
 import io.kittenfs.tasks.Job;
 import java.io.IOException;
 import java.time.Duration;

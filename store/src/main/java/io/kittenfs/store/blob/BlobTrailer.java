@@ -2,7 +2,7 @@ package io.kittenfs.store.blob;
 
 import com.google.common.io.ByteArrayDataOutput;
 import com.google.common.io.ByteStreams;
-import io.kittenfs.store.record.BlobId;
+import io.kittenfs.store.value.BlobId;
 import java.nio.ByteBuffer;
 import java.util.OptionalLong;
 import java.util.zip.CRC32C;

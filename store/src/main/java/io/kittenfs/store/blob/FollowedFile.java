@@ -1,7 +1,7 @@
 package io.kittenfs.store.blob;
 
 import io.kittenfs.model.ValueSource;
-import io.kittenfs.store.record.BlobId;
+import io.kittenfs.store.value.BlobId;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.Signal;
 import java.io.EOFException;

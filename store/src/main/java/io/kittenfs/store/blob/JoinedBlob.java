@@ -1,7 +1,7 @@
 package io.kittenfs.store.blob;
 
 import io.kittenfs.files.SyncedFile;
-import io.kittenfs.store.record.BlobId;
+import io.kittenfs.store.value.BlobId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

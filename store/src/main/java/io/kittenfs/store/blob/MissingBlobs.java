@@ -1,6 +1,6 @@
 package io.kittenfs.store.blob;
 
-import io.kittenfs.store.record.BlobId;
+import io.kittenfs.store.value.BlobId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

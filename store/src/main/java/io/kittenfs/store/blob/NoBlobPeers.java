@@ -3,7 +3,7 @@ package io.kittenfs.store.blob;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.log.LogPosition;
-import io.kittenfs.store.record.BlobId;
+import io.kittenfs.store.value.BlobId;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 

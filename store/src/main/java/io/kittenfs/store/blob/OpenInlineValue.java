@@ -1,7 +1,7 @@
 package io.kittenfs.store.blob;
 
 import io.kittenfs.model.Metadata;
-import io.kittenfs.store.record.InlineValue;
+import io.kittenfs.store.value.InlineValue;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -2,7 +2,7 @@ package io.kittenfs.store.blob;
 
 import io.kittenfs.model.ValueDigests;
 import io.kittenfs.model.ValueSource;
-import io.kittenfs.store.record.BlobId;
+import io.kittenfs.store.value.BlobId;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;

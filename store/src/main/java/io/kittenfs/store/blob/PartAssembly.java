@@ -3,7 +3,7 @@ package io.kittenfs.store.blob;
 import com.google.common.collect.Lists;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.store.record.BlobId;
+import io.kittenfs.store.value.BlobId;
 import io.kittenfs.tasks.Scheduler;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.kittenfs.store.blob;
 
 import com.google.common.hash.HashCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.store.record.BlobId;
+import io.kittenfs.store.value.BlobId;
 import io.kittenfs.tasks.Mutex;
 import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.kittenfs.store.blob;
 
-import io.kittenfs.store.record.BlobId;
+import io.kittenfs.store.value.BlobId;
 import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -3,7 +3,6 @@ package io.kittenfs.store.command;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.model.Origin;
-import io.kittenfs.store.record.BlobValue;
 import io.kittenfs.store.record.Counters;
 import io.kittenfs.store.record.GenerationState;
 import io.kittenfs.store.record.Layer;
@@ -11,6 +10,7 @@ import io.kittenfs.store.record.SlotRole;
 import io.kittenfs.store.record.SlotState;
 import io.kittenfs.store.record.StoredRecord;
 import io.kittenfs.store.record.TransferFormat;
+import io.kittenfs.store.value.BlobValue;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,9 +1,9 @@
 package io.kittenfs.store.command;
 
 import io.kittenfs.model.KeyHash;
-import io.kittenfs.store.record.BlobValue;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.StoredRecord;
+import io.kittenfs.store.value.BlobValue;
 import java.util.Optional;
 
 /**

@@ -4,11 +4,11 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.cluster.SlotDigest;
-import io.kittenfs.store.record.BlobValue;
 import io.kittenfs.store.record.GenerationState;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.SlotRole;
 import io.kittenfs.store.record.SlotState;
+import io.kittenfs.store.value.BlobValue;
 import java.util.List;
 import java.util.stream.Stream;
 

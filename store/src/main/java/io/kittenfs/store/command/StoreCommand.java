@@ -5,7 +5,7 @@ import io.kittenfs.store.command.Format4Commands.DeleteCommand;
 import io.kittenfs.store.command.Format4Commands.HoldingCommand;
 import io.kittenfs.store.command.Format4Commands.KeepingCommand;
 import io.kittenfs.store.command.Format4Commands.UndoCommand;
-import io.kittenfs.store.record.BlobValue;
+import io.kittenfs.store.value.BlobValue;
 import java.util.Optional;
 import java.util.stream.Stream;
 

@@ -5,9 +5,9 @@ import io.kittenfs.error.Refusal;
 import io.kittenfs.log.Command;
 import io.kittenfs.log.StateMachine;
 import io.kittenfs.log.Transaction;
-import io.kittenfs.store.record.BlobId;
-import io.kittenfs.store.record.BlobValue;
 import io.kittenfs.store.record.Checkpoint;
+import io.kittenfs.store.value.BlobId;
+import io.kittenfs.store.value.BlobValue;
 import java.util.List;
 import java.util.function.Consumer;
 

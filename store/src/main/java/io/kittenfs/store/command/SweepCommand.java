@@ -1,11 +1,11 @@
 package io.kittenfs.store.command;
 
 import io.kittenfs.model.KeyHash;
-import io.kittenfs.store.record.BlobId;
 import io.kittenfs.store.record.GenerationState;
 import io.kittenfs.store.record.SlotRole;
 import io.kittenfs.store.record.SlotState;
 import io.kittenfs.store.record.StoredRecord;
+import io.kittenfs.store.value.BlobId;
 import java.util.List;
 import java.util.Optional;
 

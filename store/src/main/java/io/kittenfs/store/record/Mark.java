@@ -5,6 +5,7 @@ import com.google.common.hash.Hashing;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.store.value.InlineValue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

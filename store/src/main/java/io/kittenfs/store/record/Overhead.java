@@ -5,6 +5,8 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.UploadName;
 import io.kittenfs.model.bucket.Usage;
+import io.kittenfs.store.value.InlineValue;
+import io.kittenfs.store.value.StagedValue;
 import java.nio.charset.StandardCharsets;
 
 /** What a record takes beside its value, and the bucket that this counts towards. */

@@ -2,6 +2,7 @@ package io.kittenfs.store.record;
 
 import com.google.common.primitives.Bytes;
 import io.kittenfs.model.KeyHash;
+import io.kittenfs.store.value.BlobId;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

@@ -11,7 +11,7 @@ import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.model.Digests;
 import io.kittenfs.store.blob.BlobReader;
 import io.kittenfs.store.blob.GrowingBlob;
-import io.kittenfs.store.record.BlobId;
+import io.kittenfs.store.value.BlobId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -11,7 +11,7 @@ import io.kittenfs.http.request.ByteRange;
 import io.kittenfs.keys.KeyOperations;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.model.Key;
-import io.kittenfs.store.record.BlobId;
+import io.kittenfs.store.value.BlobId;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.cluster.CacheStats;
 import java.io.Closeable;
@@ -125,8 +125,8 @@ public final class FileCache implements Closeable {
   }
 
   /**
-   * As {@link io.kittenfs.cluster.LocalWorker#openBytes}. Begins to fetch the value if that is
-   * worth it.
+   * As {@link io.kittenfs.cluster.local.LocalWorker#openBytes}. Begins to fetch the value if that
+   * is worth it.
    */
   public CompletableFuture<Optional<NonBlockingChannel>> open(
       Key key, ValueInfo version, ByteRange.Part part) {

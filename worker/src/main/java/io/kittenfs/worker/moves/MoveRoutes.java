@@ -13,7 +13,7 @@ import static io.kittenfs.worker.moves.HttpDestination.RULES_VERSION;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.server.Routes;
-import io.kittenfs.kv.NamedIds;
+import io.kittenfs.kv.request.NamedIds;
 import io.kittenfs.model.bucket.StoreGaps;
 import io.kittenfs.model.bucket.WriteRules;
 import io.kittenfs.model.cluster.Group;

@@ -1,6 +1,6 @@
 package io.kittenfs.worker.registration;
 
-import io.kittenfs.cluster.LocalWorkers;
+import io.kittenfs.cluster.local.LocalWorkers;
 import io.kittenfs.model.cluster.NodeAddress;
 import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.transport.NodeClient;

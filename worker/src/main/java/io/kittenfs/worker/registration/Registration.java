@@ -1,7 +1,7 @@
 package io.kittenfs.worker.registration;
 
 import io.kittenfs.cluster.Jitter;
-import io.kittenfs.cluster.LocalWorkers;
+import io.kittenfs.cluster.local.LocalWorkers;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.cluster.NodeAddress;
 import io.kittenfs.model.cluster.NodeUrl;

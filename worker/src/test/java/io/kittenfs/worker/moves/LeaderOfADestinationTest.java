@@ -3,7 +3,7 @@ package io.kittenfs.worker.moves;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.kittenfs.cluster.MapCache;
+import io.kittenfs.cluster.map.MapCache;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.NotLeaderException;
 import io.kittenfs.http.Problem;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.kittenfs.cluster.Jitter;
-import io.kittenfs.cluster.LocalWorkers;
+import io.kittenfs.cluster.local.LocalWorkers;
 import io.kittenfs.fixture.Samples;
 import io.kittenfs.model.cluster.Member;
 import io.kittenfs.model.cluster.NodeUrl;

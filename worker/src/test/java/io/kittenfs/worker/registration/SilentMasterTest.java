@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.cluster.Jitter;
-import io.kittenfs.cluster.LocalWorkers;
+import io.kittenfs.cluster.local.LocalWorkers;
 import io.kittenfs.fixture.Samples;
 import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.tasks.SystemScheduler;

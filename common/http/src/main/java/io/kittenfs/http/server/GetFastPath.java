@@ -1,6 +1,7 @@
 package io.kittenfs.http.server;
 
 import io.kittenfs.http.RequestNotes;
+import io.kittenfs.http.jetty.FieldParser;
 import io.kittenfs.model.cluster.NodeIdentity;
 import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;

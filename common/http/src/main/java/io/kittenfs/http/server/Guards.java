@@ -7,6 +7,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.request.TransferCodings;
+import io.kittenfs.http.settings.HostNames;
 import io.kittenfs.model.cluster.NodeIdentity;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -1,5 +1,6 @@
 package io.kittenfs.http.server;
 
+import io.kittenfs.http.jetty.InputWatch;
 import io.kittenfs.tasks.RequestThread;
 import java.nio.ByteBuffer;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package io.kittenfs.http.server;
 
 import com.google.common.base.Strings;
 import io.kittenfs.access.AccessToken;
+import io.kittenfs.http.settings.HttpSettings;
 import java.util.Set;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Handler;

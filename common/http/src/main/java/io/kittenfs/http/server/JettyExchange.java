@@ -2,6 +2,14 @@ package io.kittenfs.http.server;
 
 import io.kittenfs.http.Query;
 import io.kittenfs.http.RequestNotes;
+import io.kittenfs.http.body.BodyAwaitedException;
+import io.kittenfs.http.body.BrokenResponses;
+import io.kittenfs.http.body.ClientStream;
+import io.kittenfs.http.body.ResponseStream;
+import io.kittenfs.http.body.SmallBodies;
+import io.kittenfs.http.body.UnreadBody;
+import io.kittenfs.http.body.ValueStreams;
+import io.kittenfs.http.jetty.LastingFields;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,6 +2,10 @@ package io.kittenfs.http.server;
 
 import io.javalin.config.JavalinConfig;
 import io.kittenfs.files.OpenFiles;
+import io.kittenfs.http.jetty.GracefulStop;
+import io.kittenfs.http.jetty.RequestThreads;
+import io.kittenfs.http.jetty.SocketLimit;
+import io.kittenfs.http.settings.HttpSettings;
 import io.kittenfs.tls.NodeTls;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,5 +1,9 @@
 package io.kittenfs.http.server;
 
+import io.kittenfs.http.body.SmallBodies;
+import io.kittenfs.http.body.UnreadBody;
+import io.kittenfs.http.body.ValueStreams;
+import io.kittenfs.http.jetty.LastingFields;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.eclipse.jetty.server.Handler;

@@ -10,6 +10,7 @@ import io.kittenfs.http.KeyRoute;
 import io.kittenfs.http.MemoryRead;
 import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.Problem;
+import io.kittenfs.http.body.BodyAwaitedException;
 import io.kittenfs.http.request.KeyPath;
 import io.kittenfs.model.cluster.ThreadBudget;
 import io.kittenfs.tasks.RequestThread;

@@ -3,6 +3,7 @@ package io.kittenfs.http.server;
 import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.http.settings.HttpSettings;
 import io.kittenfs.model.cluster.NodeIdentity;
 import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.tls.NodeTls;

@@ -3,6 +3,7 @@ package io.kittenfs.http.server;
 import com.google.common.base.Strings;
 import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.http.RequestNotes;
+import io.kittenfs.http.jetty.LastingFields;
 import io.kittenfs.model.cluster.NodeIdentity;
 import io.kittenfs.tasks.SystemScheduler;
 import java.nio.file.Path;

@@ -4,6 +4,7 @@ import io.kittenfs.http.Failures;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.Problem;
 import io.kittenfs.http.Query;
+import io.kittenfs.http.jetty.LastingFields;
 import io.kittenfs.model.Key;
 import java.nio.ByteBuffer;
 import org.eclipse.jetty.http.HttpFields;

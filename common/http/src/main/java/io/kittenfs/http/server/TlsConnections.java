@@ -1,5 +1,6 @@
 package io.kittenfs.http.server;
 
+import io.kittenfs.http.jetty.Http2Connections;
 import io.kittenfs.tls.NodeTls;
 import javax.net.ssl.SSLContext;
 import org.eclipse.jetty.alpn.server.ALPNServerConnectionFactory;

@@ -1,5 +1,6 @@
 package io.kittenfs.http.server;
 
+import io.kittenfs.http.jetty.GracefulStop;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import org.eclipse.jetty.io.Connection;

@@ -19,6 +19,7 @@ import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.OneConnection;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
+import io.kittenfs.http.settings.HttpSettings;
 import io.kittenfs.model.cluster.NodeIdentity;
 import io.kittenfs.text.PercentEncoding;
 import io.kittenfs.tls.NodeTls;

@@ -11,6 +11,7 @@ import io.kittenfs.fixture.Seeds;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.OneConnection;
+import io.kittenfs.http.settings.HttpSettings;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.cluster.NodeIdentity;
 import io.kittenfs.tls.NodeTls;

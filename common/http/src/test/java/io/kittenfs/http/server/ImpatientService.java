@@ -1,5 +1,8 @@
 package io.kittenfs.http.server;
 
+import io.kittenfs.http.settings.HttpSettings;
+import io.kittenfs.http.settings.ImportState;
+import io.kittenfs.http.settings.S3Settings;
 import io.kittenfs.model.cluster.NodeIdentity;
 import io.kittenfs.tls.TlsFiles;
 import java.time.Duration;
@@ -8,7 +11,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** A service on loopback that waits for its clients for a short time only. */
-final class ImpatientService {
+public final class ImpatientService {
   private ImpatientService() {}
 
   /**
@@ -16,7 +19,7 @@ final class ImpatientService {
    *
    * @param idle how long it waits
    */
-  static HttpService start(Duration idle, TlsFiles tls, Consumer<Routes> routes) {
+  public static HttpService start(Duration idle, TlsFiles tls, Consumer<Routes> routes) {
     return HttpService.start(
         new HttpSettings(
             "127.0.0.1",

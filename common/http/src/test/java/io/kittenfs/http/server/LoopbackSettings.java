@@ -1,6 +1,9 @@
 package io.kittenfs.http.server;
 
 import io.kittenfs.fixture.GenerousWaits;
+import io.kittenfs.http.settings.HttpSettings;
+import io.kittenfs.http.settings.ImportState;
+import io.kittenfs.http.settings.S3Settings;
 import io.kittenfs.tls.TlsFiles;
 import java.time.Duration;
 import java.util.Optional;

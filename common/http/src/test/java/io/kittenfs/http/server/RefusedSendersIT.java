@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.access.http.Access;
 import io.kittenfs.http.RawClient;
+import io.kittenfs.http.settings.HttpSettings;
+import io.kittenfs.http.settings.ImportState;
+import io.kittenfs.http.settings.S3Settings;
 import io.kittenfs.model.cluster.NodeIdentity;
 import io.kittenfs.model.cluster.ThreadBudget;
 import io.kittenfs.tls.TlsFiles;

@@ -9,6 +9,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
+import io.kittenfs.http.settings.HttpSettings;
 import io.kittenfs.model.cluster.NodeIdentity;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.tls.TlsFiles;

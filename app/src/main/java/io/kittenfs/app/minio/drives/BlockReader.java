@@ -1,0 +1,176 @@
+package io.kittenfs.app.minio.drives;
+
+import com.google.common.collect.ListMultimap;
+import com.google.common.io.ByteStreams;
+import com.google.common.math.IntMath;
+import io.kittenfs.app.minio.drives.XlMeta.Layout;
+import io.kittenfs.app.minio.drives.XlMeta.Shard;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.math.RoundingMode;
+import java.nio.channels.Channels;
+import java.nio.channels.SeekableByteChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/**
+ * Reads the blocks of one version in order, and rebuilds lost data shards from the parity. It holds
+ * one block at a time. Not thread-safe.
+ */
+final class BlockReader {
+  private final Layout layout;
+  private final ListMultimap<Integer, Shard> shards;
+  private final int bufferBytes;
+
+  /** The buffers by shard number. Buffer 0 receives a computed shard. */
+  private final Map<Integer, byte[]> buffers = new HashMap<>();
+
+  /** The shards from which the present block was read, by their numbers. */
+  private final NavigableMap<Integer, byte[]> good = new TreeMap<>();
+
+  private final Iterator<Map.Entry<Long, Long>> parts;
+  private long leftOfVersion;
+  private long leftOfPart;
+  private long part;
+  private long position;
+  private int blockBytes;
+  private String lastFault = "a drive lacks its shard.";
+
+  /**
+   * @param shards by their numbers
+   */
+  BlockReader(Layout layout, ListMultimap<Integer, Shard> shards, long size) {
+    this.layout = layout;
+    this.shards = shards;
+    this.parts = layout.parts().entrySet().iterator();
+    this.leftOfVersion = size;
+    this.bufferBytes = shardBytes((int) Math.min(layout.blockBytes(), size));
+  }
+
+  /** The loss of a version that has too few shards. */
+  static Loss.Found tooFewShards(Layout layout, String why) {
+    return layout.dataShards() < layout.distribution().size()
+        ? Loss.PARITY.because("more shards are lost than the parity can replace: " + why)
+        : Loss.DAMAGED.because(why);
+  }
+
+  boolean hasNext() {
+    return leftOfVersion > 0;
+  }
+
+  /** Reads the next block. Returns false if there is none; the last block then stays available. */
+  boolean next() throws Loss.Found {
+    if (!hasNext()) {
+      return false;
+    }
+    position += HighwayHash.BYTES + shardBytes(blockBytes);
+    while (leftOfPart == 0) {
+      Map.Entry<Long, Long> following = parts.next();
+      part = following.getKey();
+      leftOfPart = following.getValue();
+      position = 0;
+    }
+    blockBytes = (int) Math.min(layout.blockBytes(), leftOfPart);
+    leftOfPart -= blockBytes;
+    leftOfVersion -= blockBytes;
+    readShards();
+    return true;
+  }
+
+  private void readShards() throws Loss.Found {
+    good.clear();
+    for (int number = 1; good.size() < layout.dataShards(); number++) {
+      if (number > layout.distribution().size()) {
+        throw tooFewShards(layout, lastFault);
+      }
+      if (read(number)) {
+        good.put(number, buffer(number));
+      }
+    }
+    for (int number = 1; number <= layout.dataShards(); number++) {
+      if (!good.containsKey(number)) {
+        ReedSolomon.compute(number, good, buffer(number), shardBytes(blockBytes));
+      }
+    }
+  }
+
+  /**
+   * Compares the block with the shards that were not needed to read it.
+   *
+   * @return false if there is no such shard
+   * @throws Loss.Found if one does not fit
+   */
+  boolean compareWithParity() throws Loss.Found {
+    int length = shardBytes(blockBytes);
+    boolean hasWitness = false;
+    for (int number = good.lastKey() + 1; number <= layout.distribution().size(); number++) {
+      if (read(number)) {
+        ReedSolomon.compute(number, good, buffer(0), length);
+        if (!Arrays.equals(buffer(0), 0, length, buffer(number), 0, length)) {
+          throw Loss.DAMAGED.because("its shards do not match their parity.");
+        }
+        hasWitness = true;
+      }
+    }
+    return hasWitness;
+  }
+
+  /** Writes the bytes of the block, without the padding of its last shards. */
+  void writeTo(OutputStream out) throws IOException {
+    int length = shardBytes(blockBytes);
+    for (int number = 1, left = blockBytes; left > 0; number++, left -= length) {
+      out.write(buffer(number), 0, Math.min(length, left));
+    }
+  }
+
+  /** Writes what the block would be if these were the numbers of its data shards. */
+  void writeTo(OutputStream out, List<Integer> order) throws IOException {
+    int length = shardBytes(blockBytes);
+    for (int i = 0, left = blockBytes; left > 0; i++, left -= length) {
+      ReedSolomon.compute(order.get(i), good, buffer(0), length);
+      out.write(buffer(0), 0, Math.min(length, left));
+    }
+  }
+
+  private int shardBytes(int ofBlock) {
+    return IntMath.divide(ofBlock, layout.dataShards(), RoundingMode.CEILING);
+  }
+
+  private byte[] buffer(int number) {
+    return buffers.computeIfAbsent(number, any -> new byte[bufferBytes]);
+  }
+
+  /**
+   * Reads a shard of the present block into its buffer, and returns whether a drive had it with the
+   * right hash.
+   */
+  private boolean read(int number) {
+    int length = shardBytes(blockBytes);
+    byte[] hash = new byte[HighwayHash.BYTES];
+    for (Shard shard : shards.get(number)) {
+      Path file = shard.fileOf(part);
+      try (SeekableByteChannel channel = Files.newByteChannel(file, LinkOption.NOFOLLOW_LINKS)) {
+        InputStream in =
+            Channels.newInputStream(channel.position(shard.inlineAt().orElse(0L) + position));
+        ByteStreams.readFully(in, hash);
+        ByteStreams.readFully(in, buffer(number), 0, length);
+        if (Arrays.equals(hash, HighwayHash.of(buffer(number), length))) {
+          return true;
+        }
+        lastFault = file + " has a wrong checksum.";
+      } catch (IOException e) {
+        lastFault = file + " cannot be read to its end.";
+      }
+    }
+    return false;
+  }
+}

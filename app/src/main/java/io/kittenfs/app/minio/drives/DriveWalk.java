@@ -1,0 +1,264 @@
+package io.kittenfs.app.minio.drives;
+
+import com.google.common.base.CharMatcher;
+import com.google.common.base.Splitter;
+import com.google.common.base.Utf8;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Multimaps;
+import io.kittenfs.app.minio.drives.XlMeta.Shard;
+import io.kittenfs.commands.CommandFailure;
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Walks the same directory on all drives as one tree of keys. It follows no link, and keeps no list
+ * of a directory. A drive that cannot be read counts as unknown for the {@link Quorum}.
+ */
+public record DriveWalk(List<Drive> drives, Visitor visitor, Findings findings) {
+  private static final String FOLDER = "__XLDIR__";
+
+  /** The note for what MinIO has deleted or never acknowledged. */
+  public static final String REMNANT =
+      "not imported, because too few drives have it for MinIO to show it.";
+
+  /** Receives each key with its versions, the newest first. */
+  public interface Visitor {
+    void visit(String key, List<MinioVersion> versions) throws IOException;
+  }
+
+  private record Place(Drive drive, Path path) {
+    Place resolve(Path name) {
+      return new Place(drive, path.resolve(name));
+    }
+  }
+
+  /** Visits a key and all below it, in any order. */
+  void from(String key) throws IOException {
+    enter(
+        key,
+        drives.stream().map(drive -> new Place(drive, drive.path().resolve(key))).toList(),
+        Map.of(),
+        false);
+  }
+
+  /**
+   * The name of a file; empty if it is not UTF-8. Without a locale, only the file's URI has the
+   * original bytes.
+   */
+  private static Optional<String> nameOf(Path entry) {
+    String name = entry.getFileName().toString();
+    if (CharMatcher.inRange(' ', '~').matchesAllOf(name) && !name.contains("?")) {
+      return Optional.of(name);
+    }
+    String escaped =
+        Iterables.getLast(Splitter.on('/').omitEmptyStrings().split(entry.toUri().toASCIIString()));
+    byte[] bytes =
+        URLDecoder.decode(escaped.replace("+", "%2B"), StandardCharsets.ISO_8859_1)
+            .getBytes(StandardCharsets.ISO_8859_1);
+    return Optional.of(bytes)
+        .filter(Utf8::isWellFormed)
+        .map(it -> new String(it, StandardCharsets.UTF_8));
+  }
+
+  /**
+   * @param failedAbove the drives on which a parent directory cannot be read
+   * @param isInObject whether the parent has an {@code xl.meta}, so that this may have its parts
+   */
+  private void enter(
+      String key, List<Place> places, Map<Drive, Loss.Found> failedAbove, boolean isInObject)
+      throws IOException {
+    Map<Drive, Loss.Found> failed = new HashMap<>(failedAbove);
+    List<Place> directories = new ArrayList<>();
+    List<Place> files = new ArrayList<>();
+    List<Place> lists = new ArrayList<>();
+    for (Place place : places) {
+      try {
+        Optional<BasicFileAttributes> found = attributes(place.path());
+        if (found.filter(BasicFileAttributes::isDirectory).isPresent()) {
+          Place list = place.resolve(Path.of(XlMeta.NAME));
+          attributes(list.path())
+              .filter(BasicFileAttributes::isRegularFile)
+              .ifPresent(any -> lists.add(list));
+          directories.add(place);
+        } else if (found.isPresent()) {
+          files.add(place);
+        }
+      } catch (IOException e) {
+        failed.put(place.drive(), unreadable(e));
+      }
+    }
+    reportFiles(key, files, failed.keySet());
+    Map<Drive, Loss.Found> failedForKey = new HashMap<>(failed);
+    List<Shard> shards = read(lists, failedForKey);
+    String name = key.endsWith(FOLDER) ? key.substring(0, key.lastIndexOf(FOLDER)) + "/" : key;
+    reportIfHidden(name, failedAbove, failedForKey);
+    visit(name, shards, lists, failedForKey.keySet());
+    Map<Drive, Loss.Found> failedBelow = new HashMap<>(failed);
+    enterChildren(key, directories, lists, failedBelow, isInObject);
+    reportIfHidden(key + "/", failed, failedBelow);
+  }
+
+  /** Enters each name once, with the first drive that has it. */
+  private void enterChildren(
+      String key,
+      List<Place> directories,
+      List<Place> lists,
+      Map<Drive, Loss.Found> failed,
+      boolean isInObject)
+      throws IOException {
+    List<Place> done = new ArrayList<>();
+    for (Place directory : directories) {
+      try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory.path())) {
+        for (Path entry : entries) {
+          Path name = entry.getFileName();
+          boolean isOwnFile =
+              lists.contains(directory.resolve(name))
+                  || (isInObject
+                      && name.toString().startsWith("part.")
+                      && !Files.isDirectory(entry));
+          if (!isOwnFile
+              && done.stream()
+                  .noneMatch(
+                      it -> Files.exists(it.path().resolve(name), LinkOption.NOFOLLOW_LINKS))) {
+            enterChild(key, entry, directories, failed, !lists.isEmpty());
+          }
+        }
+        done.add(directory);
+      } catch (FileSystemException e) {
+        failed.put(directory.drive(), unreadable(e));
+      } catch (DirectoryIteratorException e) {
+        failed.put(directory.drive(), unreadable(e.getCause()));
+      }
+    }
+  }
+
+  private void enterChild(
+      String parent,
+      Path entry,
+      List<Place> directories,
+      Map<Drive, Loss.Found> failed,
+      boolean isInObject)
+      throws IOException {
+    Optional<String> name = nameOf(entry);
+    if (name.isEmpty()) {
+      findings.lose(
+          parent + "/" + entry.getFileName(), Loss.UNSUPPORTED.because("its name is no UTF-8."));
+      return;
+    }
+    enter(
+        parent + "/" + name.get(),
+        directories.stream()
+            .filter(it -> !failed.containsKey(it.drive()))
+            .map(it -> it.resolve(entry.getFileName()))
+            .toList(),
+        failed,
+        isInObject);
+  }
+
+  private static Loss.Found unreadable(IOException failure) {
+    return Loss.DAMAGED.because(CommandFailure.of(failure).getMessage(), failure);
+  }
+
+  private static Optional<BasicFileAttributes> attributes(Path place) throws IOException {
+    try {
+      return Optional.of(
+          Files.readAttributes(place, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS));
+    } catch (NoSuchFileException e) {
+      return Optional.empty();
+    }
+  }
+
+  private void reportFiles(String key, List<Place> files, Set<Drive> failed) {
+    String name = key.substring(key.lastIndexOf('/') + 1);
+    if (files.isEmpty() || name.matches("\\..*|xl\\.meta\\.bkp")) {
+      return;
+    }
+    if (!name.matches("part\\.[0-9]+")) {
+      findings.lose(
+          key,
+          Loss.FILES.because(files.get(0).path() + " is a link, or a file that is no object."));
+    } else if (quorum(files.get(0).drive().set(), failed, files).isRemnant(files.size())) {
+      findings.count(key, REMNANT);
+    } else {
+      findings.lose(key, Loss.DAMAGED.because("no " + XlMeta.NAME + " describes it."));
+    }
+  }
+
+  /**
+   * The quorum for one key. A drive that is still being healed counts as unknown if it lacks the
+   * key.
+   */
+  private Quorum quorum(List<String> set, Set<Drive> failed, List<Place> having) {
+    long known =
+        drives.stream()
+            .filter(drive -> drive.set().equals(set) && !failed.contains(drive))
+            .filter(
+                drive ->
+                    !drive.isHealing() || having.stream().anyMatch(it -> it.drive().equals(drive)))
+            .count();
+    return new Quorum(set.size(), set.size() - (int) known);
+  }
+
+  /** Reports a key for which so many drives have failed that it may have unknown versions. */
+  private void reportIfHidden(
+      String key, Map<Drive, Loss.Found> failedBefore, Map<Drive, Loss.Found> failed) {
+    failed.entrySet().stream()
+        .filter(it -> !failedBefore.containsKey(it.getKey()))
+        .filter(it -> quorum(it.getKey().set(), failed.keySet(), List.of()).mayHide())
+        .findFirst()
+        .ifPresent(it -> findings.lose(key, it.getValue()));
+  }
+
+  private static List<Shard> read(List<Place> lists, Map<Drive, Loss.Found> failed) {
+    List<Shard> shards = new ArrayList<>();
+    for (Place list : lists) {
+      try {
+        shards.addAll(new XlMeta(list.drive(), list.path()).read());
+      } catch (Loss.Found e) {
+        failed.put(list.drive(), e);
+      }
+    }
+    return shards;
+  }
+
+  private void visit(String key, List<Shard> shards, List<Place> lists, Set<Drive> failed)
+      throws IOException {
+    List<MinioVersion> versions = new ArrayList<>();
+    Multimaps.asMap(Multimaps.index(shards, shard -> shard.meta().drive().set()))
+        .forEach((set, ofSet) -> versions.addAll(quorum(set, failed, lists).versions(ofSet)));
+    // As in MinIO, a marker is below an object of the same time.
+    versions.sort(
+        Comparator.comparingLong((MinioVersion it) -> -it.facts().nanos())
+            .thenComparing(MinioVersion::isMarker));
+    List<MinioVersion> shown = new ArrayList<>();
+    // A version that MinIO was moving is in two pools.
+    Set<String> ids = new HashSet<>();
+    for (MinioVersion version : versions) {
+      if (version.state() == MinioVersion.State.REMNANT) {
+        findings.count(version.name(key), REMNANT);
+      } else if (ids.add(version.facts().id())) {
+        shown.add(version);
+      }
+    }
+    if (!shown.isEmpty()) {
+      visitor.visit(key, shown);
+    }
+  }
+}

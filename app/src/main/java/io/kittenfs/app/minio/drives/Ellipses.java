@@ -1,0 +1,80 @@
+package io.kittenfs.app.minio.drives;
+
+import com.google.common.base.Strings;
+import io.kittenfs.error.KittenException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Expands the ranges by which MinIO's command names its disks, such as {@code data{1...4}}. */
+public final class Ellipses {
+  private static final Pattern RANGE =
+      Pattern.compile("\\{(\\p{XDigit}{1,6})\\.\\.\\.(\\p{XDigit}{1,6})}");
+  private static final Pattern ANY = Pattern.compile("\\{[^{}]*\\.\\.[^{}]*}");
+  private static final int MAX_DISKS = 256;
+
+  private Ellipses() {}
+
+  /**
+   * The directories that a name stands for. That of an existing store stands for itself.
+   *
+   * @throws KittenException if it has a range that cannot be used
+   */
+  static List<Path> expand(Path name) {
+    if (!ANY.matcher(name.toString()).find() || Files.exists(name.resolve("worker"))) {
+      return List.of(name);
+    }
+    if (name.toString().matches("(?i)https?:.*")) {
+      throw KittenException.invalid(
+          name
+              + " names several machines. Give each its own directories, and list the machines in --join.");
+    }
+    List<Path> all = new ArrayList<>();
+    expand(name.toString(), all);
+    return all;
+  }
+
+  private static void expand(String name, List<Path> all) {
+    Matcher range = RANGE.matcher(name);
+    if (!range.find()) {
+      if (ANY.matcher(name).find() || all.size() == MAX_DISKS) {
+        throw unusable(name);
+      }
+      all.add(Path.of(name));
+      return;
+    }
+    String first = range.group(1);
+    String last = range.group(2);
+    int radix = (first + last).matches("[0-9]+") ? 10 : 16;
+    int width =
+        (first.length() > 1 && first.startsWith("0")) || last.startsWith("0") ? last.length() : 0;
+    if (Integer.parseInt(first, radix) > Integer.parseInt(last, radix)) {
+      throw unusable(name);
+    }
+    for (int number = Integer.parseInt(first, radix);
+        number <= Integer.parseInt(last, radix);
+        number++) {
+      expand(
+          name.substring(0, range.start())
+              + Strings.padStart(Integer.toString(number, radix), width, '0')
+              + name.substring(range.end()),
+          all);
+    }
+  }
+
+  private static KittenException unusable(String name) {
+    return KittenException.invalid(
+        name
+            + " needs a rising range with three dots, such as data{1...4}, of at most "
+            + MAX_DISKS
+            + " disks.");
+  }
+
+  /** The directories that some names stand for. */
+  public static List<Path> expandAll(List<Path> names) {
+    return names.stream().flatMap(name -> expand(name).stream()).toList();
+  }
+}

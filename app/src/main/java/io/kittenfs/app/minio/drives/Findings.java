@@ -1,0 +1,17 @@
+package io.kittenfs.app.minio.drives;
+
+/** Receives what an import cannot transfer unchanged. By default it ignores the notes. */
+@FunctionalInterface
+public interface Findings {
+  /** Ignores everything, for a further walk over drives whose findings were already reported. */
+  Findings IGNORED = (name, loss) -> {};
+
+  /** Reports a loss that stops the import unless the operator has accepted its kind. */
+  void lose(String name, Loss.Found loss);
+
+  /** Reports a change that does not stop the import. */
+  default void note(String name, String text) {}
+
+  /** As {@link #note}, for a text that may apply to many objects. They share one line. */
+  default void count(String name, String text) {}
+}

@@ -1,0 +1,129 @@
+package io.kittenfs.app.minio.drives;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.Arrays;
+import java.util.HexFormat;
+
+/** The hash of 256 bits by Alakuijala, Cox and Wassenberg, with the key that MinIO uses. */
+final class HighwayHash {
+  static final int BYTES = 32;
+  private static final String KEY =
+      "4be734fa8e238acd263e83e6bb968552040f935da39f441497e09d1322de36a0";
+  private static final int LANES = 4;
+  private static final int FINAL_ROUNDS = 10;
+  private static final long LOW = 0xffffffffL;
+
+  private final long[] v0 = new long[LANES];
+  private final long[] v1 = new long[LANES];
+  private final long[] mul0 = {
+    0xdbe6d5d5fe4cce2fL, 0xa4093822299f31d0L, 0x13198a2e03707344L, 0x243f6a8885a308d3L
+  };
+  private final long[] mul1 = {
+    0x3bd39e10cb0ef593L, 0xc0acf169b5f18a8cL, 0xbe5466cf34e90c6cL, 0x452821e638d01377L
+  };
+
+  private HighwayHash() {
+    ByteBuffer key = wrap(HexFormat.of().parseHex(KEY));
+    for (int i = 0; i < LANES; i++) {
+      long lane = key.getLong();
+      v0[i] = mul0[i] ^ lane;
+      v1[i] = mul1[i] ^ Long.rotateLeft(lane, 32);
+    }
+  }
+
+  private static ByteBuffer wrap(byte[] bytes) {
+    return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+  }
+
+  static byte[] of(byte[] bytes, int length) {
+    HighwayHash hash = new HighwayHash();
+    ByteBuffer all = wrap(bytes).limit(length);
+    while (all.remaining() >= BYTES) {
+      hash.update(all);
+    }
+    if (all.hasRemaining()) {
+      hash.updateLast(Arrays.copyOfRange(bytes, all.position(), length));
+    }
+    return hash.finish();
+  }
+
+  private void update(ByteBuffer packet) {
+    for (int i = 0; i < LANES; i++) {
+      v1[i] += mul0[i] + packet.getLong();
+      mul0[i] ^= (v1[i] & LOW) * (v0[i] >>> 32);
+      v0[i] += mul1[i];
+      mul1[i] ^= (v0[i] & LOW) * (v1[i] >>> 32);
+    }
+    addShuffled(v1, v0);
+    addShuffled(v0, v1);
+  }
+
+  private static void addShuffled(long[] from, long[] to) {
+    for (int i = 0; i < LANES; i += 2) {
+      long a = from[i];
+      long b = from[i + 1];
+      to[i] +=
+          move(a, 3, 0)
+              | move(b, 4, 1)
+              | move(a, 2, 2)
+              | move(a, 5, 3)
+              | move(b, 6, 4)
+              | move(a, 1, 5)
+              | move(b, 7, 6)
+              | move(a, 0, 7);
+      to[i + 1] +=
+          move(b, 3, 0)
+              | move(a, 4, 1)
+              | move(b, 2, 2)
+              | move(b, 5, 3)
+              | move(b, 1, 4)
+              | move(a, 6, 5)
+              | move(b, 0, 6)
+              | move(a, 7, 7);
+    }
+  }
+
+  /** One byte of a lane, moved to another byte position. */
+  private static long move(long lane, int from, int to) {
+    return ((lane >>> (8 * from)) & 0xff) << (8 * to);
+  }
+
+  private void updateLast(byte[] rest) {
+    int size = rest.length;
+    for (int i = 0; i < LANES; i++) {
+      v0[i] += ((long) size << 32) + size;
+      v1[i] =
+          ((long) Integer.rotateLeft((int) (v1[i] >>> 32), size) << 32)
+              | (Integer.rotateLeft((int) v1[i], size) & LOW);
+    }
+    int whole = size - size % Integer.BYTES;
+    ByteBuffer packet = wrap(new byte[BYTES]).put(0, rest, 0, whole);
+    if (size >= BYTES / 2) {
+      packet.put(BYTES - Integer.BYTES, rest, size - Integer.BYTES, Integer.BYTES);
+    } else if (size > whole) {
+      packet.put(BYTES / 2, new byte[] {rest[whole], rest[(whole + size) / 2], rest[size - 1]});
+    }
+    update(packet);
+  }
+
+  private byte[] finish() {
+    ByteBuffer packet = wrap(new byte[BYTES]);
+    for (int round = 0; round < FINAL_ROUNDS; round++) {
+      for (int i = 0; i < LANES; i++) {
+        packet.putLong(Long.rotateLeft(v0[i ^ 2], 32));
+      }
+      update(packet.flip());
+      packet.clear();
+    }
+    // Reduces each half modulo x^128 + x^2 + x.
+    for (int i = 0; i < LANES; i += 2) {
+      long low = v1[i] + mul1[i];
+      long high = (v1[i + 1] + mul1[i + 1]) & (-1L >>> 2);
+      packet.putLong((v0[i] + mul0[i]) ^ (low << 1) ^ (low << 2));
+      packet.putLong(
+          (v0[i + 1] + mul0[i + 1]) ^ (high << 1) ^ (low >>> 63) ^ (high << 2) ^ (low >>> 62));
+    }
+    return packet.array();
+  }
+}

@@ -1,0 +1,86 @@
+package io.kittenfs.app.minio.drives;
+
+import com.google.common.base.Ascii;
+import com.google.common.base.Enums;
+import io.kittenfs.text.WireName;
+import java.io.IOException;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.stream.Collectors;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/** A kind of thing that cannot be imported. The operator accepts each kind by its name. */
+public enum Loss implements WireName {
+  ENCRYPTED,
+  COMPRESSED,
+  TIERED,
+  /** An object that has lost more shards than its parity can replace. */
+  PARITY,
+  DAMAGED,
+  /** An object beyond a limit of KittenFS, or in a format that it does not know. */
+  UNSUPPORTED,
+  /**
+   * One header of an object that is otherwise imported. Accepting {@link #UNSUPPORTED} includes
+   * this kind.
+   */
+  HEADERS,
+  /**
+   * The proof by the ETag of an upload in parts, which {@code --no-compat} makes random. No refusal
+   * suggests it, because damage looks the same.
+   */
+  ETAGS,
+  /** Files that MinIO has not written. */
+  FILES,
+  POLICIES,
+  USERS,
+  SETTINGS,
+  NOTIFICATIONS,
+  REPLICATION;
+
+  /** The flag that accepts kinds of losses. */
+  public static final String FLAG = "--leave-behind";
+
+  /** A loss of one kind, with the reason why something cannot be imported. */
+  public static final class Found extends IOException {
+    private static final long serialVersionUID = 1;
+    public final Loss kind;
+
+    private Found(Loss kind, String why, Throwable cause) {
+      super(why, cause);
+      this.kind = kind;
+    }
+  }
+
+  public Found because(String why) {
+    return new Found(this, why, null);
+  }
+
+  Found because(String why, Throwable cause) {
+    return new Found(this, why, cause);
+  }
+
+  /**
+   * A loss of something that the store would refuse in a request, with the message of that refusal.
+   */
+  public Found because(RuntimeException refusal) {
+    return new Found(this, refusal.getMessage().replace(" Nothing was changed.", ""), refusal);
+  }
+
+  /** Reads a name in any case. */
+  public static final class Name implements ITypeConverter<Loss> {
+    @Override
+    public Loss convert(String text) {
+      return Enums.getIfPresent(Loss.class, Ascii.toUpperCase(text.strip()))
+          .toJavaUtil()
+          .orElseThrow(
+              () ->
+                  new TypeConversionException(
+                      "Name some of " + names(EnumSet.allOf(Loss.class)) + "."));
+    }
+  }
+
+  public static String names(Set<Loss> kinds) {
+    return kinds.stream().sorted().map(Loss::wireName).collect(Collectors.joining(","));
+  }
+}

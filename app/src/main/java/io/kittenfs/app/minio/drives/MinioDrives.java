@@ -1,0 +1,331 @@
+package io.kittenfs.app.minio.drives;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.google.common.collect.Multimaps;
+import com.google.common.hash.Hashing;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.wire.WireJson;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
+import org.msgpack.core.MessagePackException;
+
+/** The drives of one MinIO, of which some may have failed. */
+public final class MinioDrives {
+  /** The directory with MinIO's own data. */
+  public static final String SYSTEM = ".minio.sys";
+
+  private static final String BUCKET_NAME = "[A-Za-z0-9][\\w.:-]{1,61}[A-Za-z0-9]";
+
+  /** Sorted by their positions in their erasure sets, the order in which MinIO asks them. */
+  private final List<Drive> drives = new ArrayList<>();
+
+  /** The named directories that cannot be used, with the reason. */
+  private final Map<Path, String> failed = new LinkedHashMap<>();
+
+  private final Set<List<String>> sets = new HashSet<>();
+  private final Set<JsonNode> pools = new HashSet<>();
+  private final String deployment;
+
+  /** Whether MinIO has used a directory. */
+  public static boolean isDrive(Path directory) {
+    return Files.isDirectory(directory.resolve(SYSTEM));
+  }
+
+  /** Refuses drives of different servers, and fewer drives than MinIO itself would need. */
+  public MinioDrives(List<Path> named) throws IOException {
+    Map<Path, JsonNode> formats = new LinkedHashMap<>();
+    for (Path path : named) {
+      format(path).ifPresent(format -> formats.put(path, format));
+    }
+    if (formats.isEmpty()) {
+      throw new CommandFailure(
+          named.get(0) + " is no drive of MinIO: " + failed.get(named.get(0)) + ".");
+    }
+    this.deployment = formats.values().iterator().next().path("id").asText();
+    for (Map.Entry<Path, JsonNode> format : formats.entrySet()) {
+      add(format.getKey(), format.getValue());
+    }
+    drives.sort(Comparator.comparingInt(Drive::position));
+    requireHalfOfEachSet();
+    requireAllPools();
+  }
+
+  /** The {@code format.json} of a drive; empty for a drive that has failed. */
+  private Optional<JsonNode> format(Path drive) throws CommandFailure {
+    Path file = drive.resolve(SYSTEM).resolve("format.json");
+    JsonNode format;
+    try {
+      format = WireJson.read(Files.readAllBytes(file), JsonNode.class);
+      // A drive whose buckets cannot be listed must not count as one without buckets.
+      List<String> unused = directoriesIn(drive);
+    } catch (IOException e) {
+      failed.put(
+          drive, file + (Files.exists(file) ? " or its drive cannot be read" : " is missing"));
+      return Optional.empty();
+    }
+    if (format.path("format").asText().equals("fs")) {
+      throw new CommandFailure(
+          drive
+              + " has MinIO's format from before October 2022, with plain files. Start KittenFS on another directory, and copy each bucket: kittenfs cp "
+              + drive.resolve("BUCKET")
+              + " kv:");
+    }
+    if (!format.path("format").asText().matches("xl|xl-single") || ownSet(format).isEmpty()) {
+      failed.put(drive, file + " is damaged");
+      return Optional.empty();
+    }
+    return Optional.of(format);
+  }
+
+  private static List<List<String>> setsOf(JsonNode format) {
+    return format
+        .at("/xl/sets")
+        .valueStream()
+        .map(set -> set.valueStream().map(JsonNode::asText).toList())
+        .toList();
+  }
+
+  private static Optional<List<String>> ownSet(JsonNode format) {
+    return setsOf(format).stream()
+        .filter(set -> set.contains(format.at("/xl/this").asText()))
+        .findFirst();
+  }
+
+  private void add(Path path, JsonNode format) throws CommandFailure {
+    List<String> set = ownSet(format).orElseThrow();
+    int position = set.indexOf(format.at("/xl/this").asText());
+    if (!format.path("id").asText().equals(deployment)
+        || drives.stream().anyMatch(it -> it.set().equals(set) && it.position() == position)) {
+      throw new CommandFailure(path + " belongs to another MinIO, or is named twice.");
+    }
+    drives.add(new Drive(path, set, position, isHealing(path)));
+    sets.addAll(setsOf(format));
+    pools.add(format.at("/xl/sets"));
+  }
+
+  private static boolean isHealing(Path drive) {
+    Path tracker = drive.resolve(SYSTEM).resolve("buckets").resolve(".healing.bin");
+    try {
+      return Files.exists(tracker)
+          && !MessageReader.treeOf(Files.readAllBytes(tracker)).path("Finished").asBoolean();
+    } catch (IOException | MessagePackException e) {
+      return true;
+    }
+  }
+
+  /**
+   * Fails unless half of each erasure set can be read. Otherwise an object could be on the missing
+   * drives alone, and be lost unnoticed.
+   */
+  private void requireHalfOfEachSet() throws CommandFailure {
+    for (List<String> set : sets) {
+      if (quorumOf(set).mayHide()) {
+        throw new CommandFailure(
+            "This MinIO has %d drives, of which %d are named and can be read. Like MinIO, the import needs at least half of each erasure set.%s"
+                .formatted(
+                    size(),
+                    drives.size(),
+                    failed.values().stream().findFirst().map(why -> " " + why + ".").orElse("")));
+      }
+    }
+  }
+
+  private Quorum quorumOf(List<String> set) {
+    return new Quorum(
+        set.size(), set.size() - (int) drives.stream().filter(it -> it.set().equals(set)).count());
+  }
+
+  /**
+   * Compares with MinIO's list of pools, because the drives of one pool do not name those of the
+   * others.
+   */
+  private void requireAllPools() throws IOException {
+    try {
+      if (readMessage("pool.bin").path("pls").size() > pools.size()) {
+        throw new CommandFailure("This MinIO has further pools. Name the drives of all.");
+      }
+    } catch (Loss.Found e) {
+      if (areSeveral()) {
+        throw new CommandFailure("MinIO's list of pools cannot be read: " + e.getMessage());
+      }
+    }
+  }
+
+  public String deployment() {
+    return deployment;
+  }
+
+  /** How many drives MinIO had. */
+  private int size() {
+    return sets.stream().mapToInt(List::size).sum();
+  }
+
+  /** Whether MinIO had more than one drive, and so could survive the loss of one. */
+  public boolean areSeveral() {
+    return size() > 1;
+  }
+
+  /** Names the drives that are not read. */
+  public void reportFailed(Findings findings) {
+    failed.forEach((path, why) -> findings.note(path.toString(), "is not read: " + why + "."));
+    if (drives.size() < size()) {
+      findings.note(
+          "drives",
+          "%d of MinIO's %d drives are missing, so their shards are rebuilt from the parity."
+              .formatted(size() - drives.size(), size()));
+    }
+  }
+
+  /** A text that changes whenever MinIO starts or stores something. Far cheaper than a walk. */
+  public static String stamp(List<Path> drives) {
+    return drives.stream()
+        .map(drive -> drive.resolve(SYSTEM).resolve("tmp").toFile().lastModified())
+        .toList()
+        .toString();
+  }
+
+  /** The names of all directories that may be buckets. */
+  public NavigableSet<String> buckets() throws IOException {
+    NavigableSet<String> names = new TreeSet<>();
+    for (Drive drive : drives) {
+      directoriesIn(drive.path()).stream()
+          .filter(name -> name.matches(BUCKET_NAME))
+          .forEach(names::add);
+    }
+    return names;
+  }
+
+  private static List<String> directoriesIn(Path drive) throws IOException {
+    try (Stream<Path> entries = Files.list(drive)) {
+      return entries.filter(Files::isDirectory).map(it -> it.getFileName().toString()).toList();
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+  }
+
+  /** Whether a bucket was deleted while the drives that still have it were away. */
+  public boolean isRemnant(String bucket) {
+    Map<List<String>, Collection<Drive>> having =
+        Multimaps.index(
+                drives.stream().filter(it -> Files.isDirectory(it.path().resolve(bucket))).toList(),
+                Drive::set)
+            .asMap();
+    return having.entrySet().stream()
+        .allMatch(set -> quorumOf(set.getKey()).isRemnant(set.getValue().size()));
+  }
+
+  /**
+   * The number of directories at a depth below a folder of {@link #SYSTEM}, on the drive that has
+   * the most.
+   */
+  public long countDirectories(String folder, int depth) {
+    long most = 0;
+    for (Drive drive : drives) {
+      Path root = drive.path().resolve(SYSTEM).resolve(folder);
+      try (Stream<Path> found = Files.find(root, depth, (path, file) -> file.isDirectory())) {
+        most =
+            Math.max(
+                most, found.filter(it -> it.getNameCount() == root.getNameCount() + depth).count());
+      } catch (IOException | UncheckedIOException e) {
+        // The folder is missing, or the other drives have it.
+      }
+    }
+    return most;
+  }
+
+  /** A number that changes with any object, setting or user, but not when a drive fails. */
+  public long fingerprint() throws IOException {
+    long sum = fingerprintOfSystem();
+    for (String bucket : buckets()) {
+      sum += fingerprint(bucket);
+    }
+    return sum;
+  }
+
+  /**
+   * The fingerprint of users and settings. With that of each key in each bucket, it adds up to the
+   * {@link #fingerprint()}.
+   */
+  public long fingerprintOfSystem() throws IOException {
+    long sum = fingerprint(SYSTEM + "/config/iam");
+    for (String bucket : buckets()) {
+      sum += fingerprint(SYSTEM + "/buckets/" + bucket + "/.metadata.bin");
+    }
+    return sum;
+  }
+
+  public long fingerprint(String folder) throws IOException {
+    LongAdder sum = new LongAdder();
+    walk(folder, (key, versions) -> sum.add(fingerprint(key, versions)), Findings.IGNORED);
+    return sum.sum();
+  }
+
+  public static long fingerprint(String key, List<MinioVersion> versions) {
+    return versions.stream()
+        .map(MinioVersion::facts)
+        .map(facts -> key + facts.id() + facts.nanos() + facts.headers())
+        .mapToLong(text -> Hashing.murmur3_128().hashUnencodedChars(text).asLong())
+        .sum();
+  }
+
+  /** The content of an object that MinIO keeps for itself. */
+  public static byte[] contentOf(List<MinioVersion> versions) throws IOException {
+    MinioVersion newest = versions.get(0);
+    newest.requireReadable();
+    if (newest.size() > XlMeta.MAX_BYTES) {
+      throw Loss.UNSUPPORTED.because("it is too large.");
+    }
+    return newest.bytes();
+  }
+
+  /** The content of an object below {@link #SYSTEM}; empty if there is none. */
+  public Optional<byte[]> read(String key) throws IOException {
+    List<byte[]> found = new ArrayList<>();
+    List<Loss.Found> losses = new ArrayList<>();
+    walk(
+        SYSTEM + "/" + key,
+        (name, versions) -> found.add(contentOf(versions)),
+        (name, loss) -> losses.add(loss));
+    if (found.isEmpty() && !losses.isEmpty()) {
+      throw losses.get(0);
+    }
+    return found.stream().findFirst();
+  }
+
+  /**
+   * Parses an object below {@link #SYSTEM} that has MessagePack after four bytes; a missing node if
+   * there is none.
+   */
+  public JsonNode readMessage(String key) throws IOException {
+    try {
+      return read(key)
+          .map(
+              bytes -> MessageReader.treeOf(Arrays.copyOfRange(bytes, Integer.BYTES, bytes.length)))
+          .orElse(MissingNode.getInstance());
+    } catch (MessagePackException | IllegalArgumentException e) {
+      throw Loss.DAMAGED.because(key + " is malformed.", e);
+    }
+  }
+
+  /** Visits a key and all below it, in any order. */
+  public void walk(String key, DriveWalk.Visitor visitor, Findings findings) throws IOException {
+    new DriveWalk(drives, visitor, findings).from(key);
+  }
+}

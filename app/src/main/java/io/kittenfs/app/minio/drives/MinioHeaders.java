@@ -1,0 +1,242 @@
+package io.kittenfs.app.minio.drives;
+
+import com.google.common.base.Ascii;
+import com.google.common.base.Strings;
+import com.google.common.base.Utf8;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.io.BaseEncoding;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.request.MediaTypes;
+import io.kittenfs.model.ObjectLock;
+import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.s3.operations.ObjectFields;
+import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.Tags;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Translates the headers that MinIO has stored with a version. A header that KittenFS cannot store
+ * is reported, and the others are imported.
+ */
+public final class MinioHeaders {
+  private static final String LOCK = "x-amz-object-lock-";
+  private static final String METADATA = "x-amz-meta-";
+
+  /** The headers that have the same name in KittenFS. */
+  private static final ImmutableList<String> PLAIN =
+      ImmutableList.of(
+          RepresentationFields.CONTENT_TYPE,
+          "Content-Encoding",
+          "Content-Language",
+          RepresentationFields.CACHE_CONTROL);
+
+  private static final int CRC64 = 256;
+
+  /** The algorithms, by their bits in the first number of a stored checksum. */
+  private static final ImmutableMap<Integer, Checksum> CHECKSUMS =
+      ImmutableMap.of(
+          2,
+          new Checksum("sha256", 32),
+          4,
+          new Checksum("sha1", 20),
+          8,
+          new Checksum("crc32", 4),
+          16,
+          new Checksum("crc32c", 4),
+          CRC64,
+          new Checksum("crc64nvme", 8));
+
+  private static final int OF_PARTS = 64;
+  private static final int OF_WHOLE = 512;
+
+  private record Checksum(String name, int bytes) {}
+
+  private final String object;
+  private final Findings findings;
+
+  /** The stored headers that are not translated yet. */
+  private final Map<String, String> left;
+
+  private RepresentationFields fields = RepresentationFields.ofType(MediaTypes.BYTES);
+
+  private MinioHeaders(String object, XlMeta.Version version, Findings findings) {
+    this.object = object;
+    this.findings = findings;
+    this.left = new HashMap<>(version.headers());
+  }
+
+  /**
+   * @param object what findings call the version
+   */
+  public static RepresentationFields of(String object, XlMeta.Version version, Findings findings) {
+    return version.layout().isEmpty()
+        ? RepresentationFields.NONE
+        : new MinioHeaders(object, version, findings).translate(checksum(version));
+  }
+
+  /** All fields share one limit, so the most important come first. */
+  private RepresentationFields translate(String checksum) {
+    String etag = take("etag");
+    boolean isMd5 = RecordedDigest.ofEtag(etag).isPresent();
+    // The store computes a missing MD5 itself. The zeros reserve the room for it.
+    fields =
+        fields.with(
+            isMd5 ? RepresentationFields.nameOfMd5(etag) : RepresentationFields.MD5,
+            isMd5 ? etag : "0".repeat(32));
+    addLock();
+    add("checksum", RepresentationFields.S3_CHECKSUM, checksum, UnaryOperator.identity());
+    PLAIN.forEach(name -> add(name, name, take(Ascii.toLowerCase(name)), UnaryOperator.identity()));
+    add("Expires", RepresentationFields.S3_EXPIRES, take("expires"), UnaryOperator.identity());
+    add(
+        RepresentationFields.DISPOSITION,
+        RepresentationFields.DISPOSITION,
+        take("content-disposition"),
+        this::inUtf8);
+    add("tags", RepresentationFields.TAGS, take("x-amz-tagging"), it -> Tags.ofQuery(it).text());
+    addMetadata();
+    left.remove("x-amz-storage-class", "STANDARD");
+    left.forEach(
+        (name, value) -> {
+          if (!value.isEmpty() && !name.startsWith("x-minio-internal-")) {
+            findings.count(object, "KittenFS does not keep the header " + name + ".");
+          }
+        });
+    return fields;
+  }
+
+  private String take(String header) {
+    return Strings.nullToEmpty(left.remove(header));
+  }
+
+  /** Adds a field, or reports its loss and returns false. Empty text needs no field. */
+  private boolean tryAdd(String what, String field, String stored, UnaryOperator<String> convert) {
+    try {
+      String value = stored.isEmpty() ? "" : convert.apply(stored);
+      fields = value.isEmpty() ? fields : fields.with(field, value);
+      return true;
+    } catch (KittenException | S3Error | DateTimeException | IllegalArgumentException e) {
+      findings.lose(
+          object,
+          Loss.HEADERS.because(
+              "KittenFS cannot store its %s, which is too long or has an unusual character. The object can come without it."
+                  .formatted(what),
+              e));
+      return false;
+    }
+  }
+
+  private void add(String what, String field, String stored, UnaryOperator<String> convert) {
+    boolean unused = tryAdd(what, field, stored, convert);
+  }
+
+  private void addLock() {
+    String until = take(LOCK + "retain-until-date");
+    Optional<Boolean> hold =
+        Optional.ofNullable(Strings.emptyToNull(take(LOCK + "legal-hold")))
+            .map(text -> Ascii.equalsIgnoreCase(text, "ON"));
+    add(
+        "legal hold",
+        RepresentationFields.LOCK,
+        new ObjectLock(Optional.empty(), hold, 0).text(),
+        UnaryOperator.identity());
+    add(
+        "retention",
+        RepresentationFields.LOCK,
+        take(LOCK + "mode"),
+        mode ->
+            new ObjectLock(
+                    Optional.of(
+                        new ObjectLock.Period(
+                            ObjectLock.Mode.valueOf(Ascii.toUpperCase(mode)),
+                            Instant.parse(Ascii.toUpperCase(until)))),
+                    hold,
+                    0)
+                .text());
+  }
+
+  /**
+   * Converts a header that is not UTF-8 from Latin-1. Browsers read such bytes as Latin-1, so they
+   * show the same file name.
+   */
+  private String inUtf8(String bytes) {
+    if (Utf8.isWellFormed(bytes.getBytes(StandardCharsets.ISO_8859_1))) {
+      return bytes;
+    }
+    findings.note(object, "its Content-Disposition is converted from Latin-1 to UTF-8.");
+    return new String(bytes.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+  }
+
+  /** Adds the user's metadata, the shortest first, so that as few entries as possible are lost. */
+  private void addMetadata() {
+    List<String> kept = new ArrayList<>();
+    List<String> names =
+        left.keySet().stream()
+            .filter(name -> name.startsWith(METADATA))
+            .sorted(
+                Comparator.comparingInt((String name) -> left.get(name).length())
+                    .thenComparing(Comparator.naturalOrder()))
+            .toList();
+    for (String name : names) {
+      if (tryAdd(
+          name,
+          RepresentationFields.METADATA,
+          name,
+          next ->
+              ObjectFields.metadata(
+                  Stream.concat(kept.stream(), Stream.of(next)).toList(), left::get))) {
+        kept.add(name);
+      }
+    }
+    names.forEach(left::remove);
+  }
+
+  /**
+   * The checksum of a version, such as {@code crc32=NhCmhg==}; empty text if it has none that can
+   * be read.
+   */
+  static String checksum(XlMeta.Version version) {
+    ByteBuffer bytes =
+        ByteBuffer.wrap(
+            version
+                .internal()
+                .getOrDefault("x-minio-internal-crc", "\0")
+                .getBytes(StandardCharsets.ISO_8859_1));
+    try {
+      int type = number(bytes);
+      for (Map.Entry<Integer, Checksum> known : CHECKSUMS.entrySet()) {
+        if ((type & known.getKey()) != 0) {
+          byte[] sum = new byte[known.getValue().bytes()];
+          bytes.get(sum);
+          // CRC-64 has no form for parts, whatever the bits say.
+          boolean isOfParts = (type & (OF_PARTS | OF_WHOLE | CRC64)) == OF_PARTS;
+          return known.getValue().name()
+              + "="
+              + BaseEncoding.base64().encode(sum)
+              + (isOfParts ? "-" + number(bytes) : "");
+        }
+      }
+    } catch (BufferUnderflowException e) {
+      // The stored checksum is cut off, so MinIO shows none either.
+    }
+    return "";
+  }
+
+  /** A varint of one or two bytes. */
+  private static int number(ByteBuffer bytes) {
+    int first = bytes.get();
+    return first >= 0 ? first : (first & 0x7f) | (bytes.get() << 7);
+  }
+}

@@ -1,0 +1,217 @@
+package io.kittenfs.app.minio.drives;
+
+import com.google.common.collect.Multimaps;
+import com.google.common.hash.Funnels;
+import com.google.common.hash.HashCode;
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.kittenfs.app.minio.drives.XlMeta.Layout;
+import io.kittenfs.app.minio.drives.XlMeta.Shard;
+import io.kittenfs.app.minio.drives.XlMeta.Version;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A version with its shards on all drives. Its last block is written only after all its bytes were
+ * verified.
+ *
+ * @param mayHaveRandomParts whether the operator has said that the ETags of parts may be random
+ */
+public record MinioVersion(
+    Version facts, List<Shard> shards, State state, boolean mayHaveRandomParts) {
+  /** What the {@link Quorum} of the drives says. */
+  enum State {
+    SERVED,
+    /** The version may exist, but too few drives have it. */
+    IN_DOUBT,
+    REMNANT
+  }
+
+  /** With {@code --no-compat}, MinIO returns a random UUID as the ETag. */
+  private static final String UUID_AS_ETAG = ".{12}4...[89ab].{15}";
+
+  public MinioVersion withRandomParts() {
+    return new MinioVersion(facts, shards, state, true);
+  }
+
+  public boolean isMarker() {
+    return facts.layout().isEmpty();
+  }
+
+  public boolean isNull() {
+    return facts.id().equals(XlMeta.NULL);
+  }
+
+  public long size() {
+    return facts.size();
+  }
+
+  /** The time of this version, in milliseconds since 1970. */
+  public long millis() {
+    return TimeUnit.NANOSECONDS.toMillis(facts.nanos());
+  }
+
+  /** The name of this version in messages. */
+  public String name(String key) {
+    return key + (isNull() ? "" : " (version " + facts.id() + ")");
+  }
+
+  /** Throws unless its bytes are plain, and enough of their files are there. */
+  public void requireReadable() throws Loss.Found {
+    if (state != State.SERVED) {
+      throw Loss.DAMAGED.because("too few drives agree on it.");
+    }
+    Map<String, String> internal = facts.internal();
+    if (internal.keySet().stream().anyMatch(name -> name.contains("encrypt"))) {
+      throw Loss.ENCRYPTED.because("only MinIO can decrypt it.");
+    }
+    if (internal.containsKey("x-minio-internal-compression")) {
+      throw Loss.COMPRESSED.because("MinIO has compressed it.");
+    }
+    if (internal.getOrDefault("x-minio-internal-transition-status", "").equals("complete")) {
+      throw Loss.TIERED.because("its bytes are in another store.");
+    }
+    if (size() > 0) {
+      for (Map.Entry<Long, Long> part : layout().parts().entrySet()) {
+        if (part.getValue() > 0) {
+          requireFiles(part.getKey());
+        }
+      }
+    }
+  }
+
+  private void requireFiles(long part) throws Loss.Found {
+    int found = 0;
+    Path missing = null;
+    for (Shard shard : followingNoLink()) {
+      if (shard.inlineAt().isEmpty()
+          && !Files.isRegularFile(shard.fileOf(part), LinkOption.NOFOLLOW_LINKS)) {
+        missing = shard.fileOf(part);
+      } else if (++found == layout().dataShards()) {
+        return;
+      }
+    }
+    throw BlockReader.tooFewShards(
+        layout(), missing == null ? "its directory is a link." : missing + " is missing.");
+  }
+
+  private List<Shard> followingNoLink() {
+    return shards.stream()
+        .filter(shard -> shard.inlineAt().isPresent() || !Files.isSymbolicLink(shard.directory()))
+        .toList();
+  }
+
+  private Layout layout() {
+    return facts.layout().orElseThrow();
+  }
+
+  byte[] bytes() throws IOException {
+    ByteArrayOutputStream all = new ByteArrayOutputStream();
+    copyTo(all);
+    return all.toByteArray();
+  }
+
+  /**
+   * Writes its bytes. The last block is held back until all are proved, so that a receiver who
+   * knows the size never takes wrong bytes for the object.
+   *
+   * @throws Loss.Found if they cannot be read, or are wrong
+   */
+  @CanIgnoreReturnValue
+  public Proof copyTo(OutputStream out) throws IOException {
+    if (size() == 0) {
+      return Proof.DIGEST;
+    }
+    List<RecordedDigest> digests = digests();
+    List<RecordedDigest.Comparison> comparisons =
+        digests.stream().map(digest -> digest.compare(layout().parts().values())).toList();
+    OutputStream compared = RecordedDigest.feeding(comparisons);
+    boolean mustMatch = digests.stream().anyMatch(digest -> !mayBeRandom(digest));
+    boolean hasWitness = !mustMatch;
+    BlockReader blocks = blocks();
+    while (blocks.next()) {
+      blocks.writeTo(compared);
+      if (!mustMatch && !blocks.compareWithParity()) {
+        hasWitness = false;
+      }
+      if (blocks.hasNext()) {
+        blocks.writeTo(out);
+      }
+    }
+    boolean matches = comparisons.stream().anyMatch(RecordedDigest.Comparison::matches);
+    if (mustMatch && !matches) {
+      throw Loss.DAMAGED.because(
+          "its bytes do not match the ETag or checksum that MinIO recorded."
+              + (digests.stream().allMatch(it -> it.parts() > 0 && it.algorithm().equals("md5"))
+                  ? " If MinIO ran with --no-compat, see the manual."
+                  : ""));
+    }
+    blocks.writeTo(out);
+    return matches ? Proof.DIGEST : hasWitness ? Proof.PARITY : Proof.NONE;
+  }
+
+  /**
+   * The SHA-256 of the bytes that KittenFS 1.2.0 read for this version, if it took the shards in a
+   * wrong order. That release trusted the shard number that each drive has recorded.
+   */
+  public Optional<HashCode> misreadSha256() throws IOException {
+    if (size() == 0 || shards.stream().allMatch(it -> it.number() == it.recordedNumber())) {
+      return Optional.empty();
+    }
+    List<Integer> order =
+        IntStream.rangeClosed(1, layout().dataShards()).mapToObj(this::shardRecordedAs).toList();
+    Hasher hasher = Hashing.sha256().newHasher();
+    BlockReader blocks = blocks();
+    while (blocks.next()) {
+      blocks.writeTo(Funnels.asOutputStream(hasher), order);
+    }
+    return Optional.of(hasher.hash());
+  }
+
+  /**
+   * The true number of the shard that a drive has recorded under this number. A drive that has
+   * failed since is assumed to have recorded its position, as the others have.
+   */
+  private int shardRecordedAs(int number) {
+    return shards.stream()
+        .filter(shard -> shard.recordedNumber() == number)
+        .findFirst()
+        .map(Shard::number)
+        .orElse(layout().distribution().get(number - 1));
+  }
+
+  private BlockReader blocks() {
+    return new BlockReader(layout(), Multimaps.index(followingNoLink(), Shard::number), size());
+  }
+
+  private List<RecordedDigest> digests() {
+    return Stream.concat(
+            RecordedDigest.ofEtag(facts.etag()).stream(),
+            RecordedDigest.ofChecksum(MinioHeaders.checksum(facts)).stream())
+        .filter(digest -> digest.parts() == 0 || digest.parts() == layout().parts().size())
+        .toList();
+  }
+
+  /**
+   * Whether an ETag may be random instead of an MD5. Older releases of MinIO add "-1" to a random
+   * ETag. Only a real upload in parts has an actual size.
+   */
+  private boolean mayBeRandom(RecordedDigest digest) {
+    return digest.algorithm().equals("md5")
+        && (facts.etag().matches(UUID_AS_ETAG)
+            || (mayHaveRandomParts && digest.parts() > 0)
+            || (digest.parts() == 1
+                && !facts.internal().containsKey("x-minio-internal-actual-size")));
+  }
+}

@@ -1,0 +1,14 @@
+package io.kittenfs.app.minio.drives;
+
+/** What shows that the bytes of a version are those that MinIO was given. */
+public enum Proof {
+  /** The bytes match the version's MD5, the MD5s of its parts, or its checksum. */
+  DIGEST,
+  /**
+   * MinIO recorded no usable digest, but each block matches its parity. This is weaker: with 4, 8
+   * or 16 drives, the parity also fits if the two halves of the shards change places.
+   */
+  PARITY,
+  /** Only the hash of each shard was checked. */
+  NONE
+}

@@ -1,0 +1,77 @@
+package io.kittenfs.app.minio.drives;
+
+import com.google.common.collect.Multimaps;
+import io.kittenfs.app.minio.drives.XlMeta.Shard;
+import io.kittenfs.app.minio.drives.XlMeta.Version;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * MinIO's rules for the drives of one erasure set that disagree.
+ *
+ * <p>MinIO acknowledges a write or a deletion when more than half of the drives have it, and shows
+ * what at least half of them have. A drive that was away therefore keeps remnants of what was
+ * deleted meanwhile.
+ *
+ * @param drives the size of the set
+ * @param unknown how many of them cannot say whether they have a key
+ */
+record Quorum(int drives, int unknown) {
+  /** Whether something on so many drives was deleted, or was never acknowledged. */
+  boolean isRemnant(int copies) {
+    return copies < half() && copies + unknown <= drives / 2;
+  }
+
+  /** Whether something may exist although no drive shows it. */
+  boolean mayHide() {
+    return !isRemnant(0);
+  }
+
+  private int half() {
+    return (drives + 1) / 2;
+  }
+
+  /** For each id among the shards of one key, the version that most drives have. */
+  List<MinioVersion> versions(List<Shard> shards) {
+    List<MinioVersion> all = new ArrayList<>();
+    for (Collection<Shard> ofId : grouped(shards, Version::id)) {
+      List<Shard> sameBytes =
+          largest(
+              grouped(
+                  ofId, it -> List.of(it.layout(), it.etag().isEmpty() ? it.nanos() : it.etag())));
+      // Tags and locks change without a new time, so only their majority shows which are newer.
+      Version facts =
+          largest(grouped(sameBytes, it -> List.of(it.nanos(), it.headers()))).get(0).version();
+      int needed = facts.size() == 0 ? half() : facts.layout().orElseThrow().dataShards();
+      all.add(
+          new MinioVersion(
+              facts,
+              sameBytes,
+              sameBytes.size() >= needed
+                  ? MinioVersion.State.SERVED
+                  : isRemnant(ofId.size())
+                      ? MinioVersion.State.REMNANT
+                      : MinioVersion.State.IN_DOUBT,
+              false));
+    }
+    return all;
+  }
+
+  private static Collection<Collection<Shard>> grouped(
+      Collection<Shard> shards, Function<Version, ?> feature) {
+    return Multimaps.index(shards, shard -> feature.apply(shard.version())).asMap().values();
+  }
+
+  /** The largest group; among groups of equal size, the newest. */
+  private static List<Shard> largest(Collection<Collection<Shard>> groups) {
+    return List.copyOf(
+        Collections.max(
+            groups,
+            Comparator.<Collection<Shard>>comparingInt(Collection::size)
+                .thenComparingLong(group -> group.iterator().next().version().nanos())));
+  }
+}

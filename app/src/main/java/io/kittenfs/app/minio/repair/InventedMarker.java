@@ -1,0 +1,53 @@
+package io.kittenfs.app.minio.repair;
+
+import io.kittenfs.api.VersionEntry;
+import io.kittenfs.app.minio.ImportedVersion;
+import io.kittenfs.app.minio.drives.Findings;
+import io.kittenfs.app.minio.drives.Loss;
+import io.kittenfs.app.minio.drives.MinioVersion;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A delete marker that nobody made. 1.2.0 put one above a version whose successor it left behind.
+ *
+ * @param hidden the version below it
+ */
+record InventedMarker(StoredEntry marker, StoredEntry hidden) {
+  /**
+   * The invented marker at the top of a key's history, if any. Such a marker has no author, and its
+   * id is one above that of the hidden version.
+   */
+  static Optional<InventedMarker> above(List<StoredEntry> history) {
+    return history.size() > 1
+            && history.get(0).entry().kind() == VersionEntry.Kind.MARKER
+            && history.get(0).entry().storedBy() == null
+            && history.get(1).hasIdOfMinio()
+            && history.get(0).id() == history.get(1).id() + 1
+        ? Optional.of(new InventedMarker(history.get(0), history.get(1)))
+        : Optional.empty();
+  }
+
+  String bucket() {
+    String key = marker.entry().key();
+    return key.substring(0, key.indexOf('/'));
+  }
+
+  /**
+   * The versions of MinIO that belong above the hidden version, the newest first.
+   *
+   * @throws Loss.Found if the key would then differ from MinIO's present object
+   */
+  List<ImportedVersion> missingOf(List<MinioVersion> versions, Instant now) throws Loss.Found {
+    versions.get(0).requireReadable();
+    List<ImportedVersion> all =
+        ImportedVersion.allOf(marker.entry().key(), versions, now, Findings.IGNORED);
+    List<ImportedVersion> newer =
+        all.stream().takeWhile(it -> !hidden.hasIdOf(it.source())).toList();
+    if (newer.size() == all.size() || !all.get(0).source().equals(versions.get(0))) {
+      throw Loss.DAMAGED.because("MinIO's files lack some of its versions.");
+    }
+    return newer;
+  }
+}

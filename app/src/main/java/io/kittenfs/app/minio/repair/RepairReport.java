@@ -1,0 +1,107 @@
+package io.kittenfs.app.minio.repair;
+
+import com.google.common.collect.ConcurrentHashMultiset;
+import com.google.common.collect.Multiset;
+import io.kittenfs.commands.ClientCommand;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.FailureLog;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.files.IoAction;
+import io.kittenfs.text.WireName;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** Prints and counts what {@link RepairImport} finds. Thread-safe. */
+final class RepairReport {
+  /** What has become of a version. */
+  enum Outcome implements WireName {
+    RIGHT,
+    REPAIRED,
+    WRONG,
+    /** The version may be right or wrong. */
+    UNKNOWN
+  }
+
+  private final PrintWriter messages;
+  private final FailureLog failures;
+  private final Multiset<Outcome> outcomes = ConcurrentHashMultiset.create();
+  private final AtomicReference<CommandFailure> fatal = new AtomicReference<>();
+  private volatile boolean hasDoubts;
+
+  RepairReport(PrintWriter messages) {
+    this.messages = messages;
+    this.failures = new FailureLog(messages);
+  }
+
+  /** Counts a version without naming it. */
+  void count(Outcome outcome) {
+    outcomes.add(outcome);
+  }
+
+  void add(Outcome outcome, String name, String why) {
+    count(outcome);
+    print(outcome.wireName() + ": " + name + ": " + why);
+  }
+
+  /** Names something other than a version that the operator must look at. */
+  void addDoubt(String name, String why) {
+    hasDoubts = true;
+    print("check: " + name + ": " + why);
+  }
+
+  boolean has(Outcome outcome) {
+    return outcomes.contains(outcome);
+  }
+
+  void print(String line) {
+    messages.println(ClientCommand.printable(line));
+  }
+
+  /** Runs a step, and names its failure. */
+  void attempt(String name, IoAction step) {
+    try {
+      step.run();
+    } catch (IOException | RuntimeException | Error e) {
+      // Catch errors, too: a version that was not compared must not count as right.
+      CommandFailure failure = CommandFailure.of(e);
+      if (failure.concernsAllKeys() || failure.is(ErrorCode.FORBIDDEN)) {
+        fatal.set(failure);
+      } else {
+        failures.add(name, failure);
+      }
+    }
+  }
+
+  /** Throws after a failure that the next key would meet as well. */
+  void requireUsableStore() throws CommandFailure {
+    CommandFailure failure = fatal.get();
+    if (failure != null) {
+      throw failure;
+    }
+  }
+
+  void requireNoFailure() throws CommandFailure {
+    if (failures.count() > 0) {
+      throw new CommandFailure(
+          "%,d keys failed. Repeat this command to continue.".formatted(failures.count()),
+          failures.exitCode());
+    }
+  }
+
+  boolean isAllRight() {
+    return !has(Outcome.WRONG) && !has(Outcome.UNKNOWN) && !hasDoubts;
+  }
+
+  void printSummary() {
+    messages.printf(
+        "Imported versions: %,d right, %,d repaired, %,d wrong, %,d unknown.%n",
+        outcomes.count(Outcome.RIGHT),
+        outcomes.count(Outcome.REPAIRED),
+        outcomes.count(Outcome.WRONG),
+        outcomes.count(Outcome.UNKNOWN));
+    if (has(Outcome.REPAIRED)) {
+      messages.println("Earlier backups and downloads still have the wrong bytes.");
+    }
+  }
+}

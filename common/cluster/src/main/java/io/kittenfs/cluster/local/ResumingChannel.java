@@ -1,0 +1,136 @@
+package io.kittenfs.cluster.local;
+
+import com.google.common.base.Preconditions;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.NonBlockingChannel;
+import io.kittenfs.http.request.ByteRange;
+import io.kittenfs.keys.Value;
+import io.kittenfs.tasks.Scheduler;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.ReadableByteChannel;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Future;
+import java.util.function.Function;
+
+/**
+ * Reads a value from this machine and, if the local read fails, the rest of the same version from
+ * the key's owner. Throws UNAVAILABLE if the owner fails, too. Used by one thread at a time.
+ */
+final class ResumingChannel implements ReadableByteChannel, NonBlockingChannel {
+  private static final int PIECE_BYTES = 64 << 10;
+
+  private final NonBlockingChannel local;
+  private final Function<ByteRange.Part, Value> owner;
+  private final Scheduler scheduler;
+  private final long end;
+  private long position;
+  private boolean isOpen = true;
+
+  /** The next bytes from the owner; null while the local ones are good. */
+  private CompletableFuture<ByteBuffer> piece;
+
+  /** The rest of the value, from the owner; null until the owner has answered. */
+  private Value rest;
+
+  ResumingChannel(
+      NonBlockingChannel local,
+      ByteRange.Part part,
+      Function<ByteRange.Part, Value> owner,
+      Scheduler scheduler) {
+    this.local = local;
+    this.owner = owner;
+    this.scheduler = scheduler;
+    this.position = part.first();
+    this.end = part.first() + part.length();
+  }
+
+  @Override
+  public int tryRead(ByteBuffer target) {
+    if (position == end) {
+      return -1;
+    }
+    int count = piece == null ? readLocally(target) : readPiece(target);
+    position += count;
+    return count;
+  }
+
+  private int readLocally(ByteBuffer target) {
+    try {
+      return local.tryRead(target);
+    } catch (IOException e) {
+      fetchPiece();
+      return 0;
+    }
+  }
+
+  private int readPiece(ByteBuffer target) {
+    if (!piece.isDone()) {
+      return 0;
+    }
+    ByteBuffer bytes;
+    try {
+      bytes = piece.join();
+    } catch (CompletionException e) {
+      throw new KittenException(ErrorCode.UNAVAILABLE, "The value broke off. Read it again.", e);
+    }
+    int count = Math.min(bytes.remaining(), target.remaining());
+    if (!bytes.hasRemaining()) {
+      fetchPiece();
+    }
+    target.put(bytes.slice(bytes.position(), count));
+    bytes.position(bytes.position() + count);
+    return count;
+  }
+
+  private void fetchPiece() {
+    ByteRange.Part missing = new ByteRange.Part(position, end - position);
+    piece =
+        CompletableFuture.supplyAsync(
+            () -> {
+              if (rest == null) {
+                rest = owner.apply(missing);
+              }
+              byte[] bytes = rest.read(PIECE_BYTES);
+              Preconditions.checkState(bytes.length > 0, "the owner has sent too few bytes");
+              return ByteBuffer.wrap(bytes);
+            },
+            scheduler.threads("resumed-read"));
+  }
+
+  @Override
+  public CompletableFuture<?> readable() {
+    return piece == null ? local.readable() : piece.exceptionally(failure -> null);
+  }
+
+  @Override
+  public int read(ByteBuffer target) {
+    int count = tryRead(target);
+    while (count == 0 && target.hasRemaining()) {
+      scheduler.join(readable());
+      count = tryRead(target);
+    }
+    return count;
+  }
+
+  @Override
+  public boolean isOpen() {
+    return isOpen;
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (isOpen && piece != null) {
+      Future<?> unused =
+          readable()
+              .thenRunAsync(
+                  () -> Optional.ofNullable(rest).ifPresent(Value::close),
+                  scheduler.threads("resumed-read"));
+    }
+    isOpen = false;
+    local.close();
+  }
+}

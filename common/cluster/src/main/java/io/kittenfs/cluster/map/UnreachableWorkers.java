@@ -1,0 +1,147 @@
+package io.kittenfs.cluster.map;
+
+import io.kittenfs.model.cluster.NodeAddress;
+import io.kittenfs.model.cluster.ThreadBudget;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.function.IntFunction;
+
+/**
+ * Tracks workers that do not answer. Safe for use by many threads.
+ *
+ * <p>A worker that has just failed may soon be back, so requests wait for it. Only a few may wait,
+ * to leave threads for requests to other workers.
+ *
+ * <p>A worker is known to be down once the master has declared it down, or once it has failed here
+ * for longer than requests wait. Requests for it are then refused at once, except for one probe a
+ * second. The worker's first answer ends this state, whatever the master reports.
+ */
+public final class UnreachableWorkers {
+  private static final Duration PROBE_INTERVAL = Duration.ofSeconds(1);
+
+  /**
+   * How long a failure counts as recent. Within this time, the master reports a worker that stays
+   * down.
+   */
+  private static final Duration RECENT = Duration.ofSeconds(10);
+
+  private final InstantSource clock;
+  private final IntFunction<Optional<Instant>> givenUp;
+  private final Duration timeout;
+  private final Map<Integer, Failing> failing = new ConcurrentHashMap<>();
+
+  /**
+   * The workers that the master has declared down but that have answered here since, each with the
+   * time at which the master last heard from it.
+   */
+  private final Map<Integer, Instant> disproved = new ConcurrentHashMap<>();
+
+  private final Map<Integer, Instant> looks = new ConcurrentHashMap<>();
+  private final Map<Integer, Semaphore> places = new ConcurrentHashMap<>();
+  private final Semaphore all = new Semaphore(ThreadBudget.UNREACHABLE_WORKERS);
+
+  /**
+   * A worker that does not answer here.
+   *
+   * @param address where it was asked; another address gets a new chance
+   * @param since the first failure since its last answer
+   * @param last the latest failure
+   */
+  private record Failing(NodeAddress address, Instant since, Instant last) {}
+
+  /**
+   * @param givenUp when the master last heard from a worker that it has declared down; empty for
+   *     others; called often
+   * @param timeout the time after which a worker that keeps failing here is known to be down, and
+   *     how long it stays so without another failure
+   */
+  public UnreachableWorkers(
+      InstantSource clock, IntFunction<Optional<Instant>> givenUp, Duration timeout) {
+    this.clock = clock;
+    this.givenUp = givenUp;
+    this.timeout = timeout;
+  }
+
+  /** Since when a worker is known to be down; empty while it is not. */
+  public Optional<Instant> downSince(int worker, NodeAddress address) {
+    Optional<Instant> said = givenUp.apply(worker);
+    if (said.isPresent() && !said.get().equals(disproved.get(worker))) {
+      return said.map(since -> since.truncatedTo(ChronoUnit.SECONDS));
+    }
+    Instant before = clock.instant().minus(timeout);
+    return Optional.ofNullable(failing.get(worker))
+        .filter(it -> it.address().equals(address))
+        .filter(it -> !it.since().isAfter(before) && it.last().isAfter(before))
+        .map(Failing::since)
+        .map(since -> since.truncatedTo(ChronoUnit.SECONDS));
+  }
+
+  /** Whether it is this caller's turn to check whether a worker is back. */
+  public boolean mayProbe(int worker) {
+    Instant now = clock.instant();
+    Instant last = looks.putIfAbsent(worker, now);
+    return last == null
+        || (Duration.between(last, now).abs().compareTo(PROBE_INTERVAL) >= 0
+            && looks.replace(worker, last, now));
+  }
+
+  /** Whether the last request from this node to the worker failed. */
+  public boolean isFailing(int worker) {
+    return failing.containsKey(worker);
+  }
+
+  /**
+   * As {@link #isFailing}, but false if the failure was so long ago that the worker has probably
+   * returned.
+   */
+  public boolean hasFailedRecently(int worker) {
+    Failing known = failing.get(worker);
+    return known != null && known.last().plus(RECENT).isAfter(clock.instant());
+  }
+
+  public void failed(int worker, NodeAddress address) {
+    Instant now = clock.instant();
+    failing.compute(
+        worker,
+        (index, before) ->
+            before != null && before.address().equals(address)
+                ? new Failing(address, before.since(), now)
+                : new Failing(address, now, now));
+  }
+
+  public void answered(int worker) {
+    failing.remove(worker);
+    givenUp
+        .apply(worker)
+        .ifPresentOrElse(said -> disproved.put(worker, said), () -> disproved.remove(worker));
+  }
+
+  /**
+   * Takes one of the limited places for requests that wait for a worker. Returns false if none is
+   * free.
+   */
+  public boolean enter(int worker) {
+    Semaphore one =
+        places.computeIfAbsent(worker, index -> new Semaphore(ThreadBudget.UNREACHABLE_WORKER));
+    if (!one.tryAcquire()) {
+      return false;
+    }
+    if (!all.tryAcquire()) {
+      one.release();
+      return false;
+    }
+    return true;
+  }
+
+  /** Releases a place that {@link #enter} has taken. */
+  public void leave(int worker) {
+    all.release();
+    places.get(worker).release();
+  }
+}

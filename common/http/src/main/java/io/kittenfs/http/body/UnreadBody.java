@@ -1,0 +1,88 @@
+package io.kittenfs.http.body;
+
+import io.kittenfs.model.cluster.ThreadBudget;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpVersion;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.server.ConnectionMetaData;
+import org.eclipse.jetty.server.Request;
+
+/**
+ * Reads what a client still sends after it was answered. If the connection were closed instead, the
+ * client would lose the response (RFC 9112, section 9.6), and could not know what became of a
+ * write. Safe for use by many threads.
+ */
+public final class UnreadBody {
+  /** Longer bodies that no route began to read are cut off; their clients may lose the response. */
+  private static final int MAX_BYTES = 1 << 20;
+
+  private static final int PIECE_BYTES = 8 << 10;
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+  private static final long SILENCE_MILLIS = 2_000;
+
+  /** Limits the threads that wait here, since even clients without any right can cause that. */
+  private final Semaphore threads = new Semaphore(ThreadBudget.CLIENT_BODIES / 2);
+
+  /**
+   * Whether some of the body may still arrive.
+   *
+   * @param fields of the request
+   * @param asked whether the body was requested: a client that waits for that has not sent it
+   */
+  public static boolean mayCome(HttpFields fields, boolean asked) {
+    boolean hasBody =
+        fields.contains(HttpHeader.CONTENT_LENGTH) || fields.contains(HttpHeader.TRANSFER_ENCODING);
+    return hasBody && (asked || !fields.contains(HttpHeader.EXPECT));
+  }
+
+  /**
+   * Reads the rest of a body, once the response is being sent. Soon gives up on a slow client,
+   * since others need this thread.
+   *
+   * @param request whose body it is
+   * @param asked whether a route began to read it; then only the time is limited
+   * @throws IOException when the client is gone, or silent, or when too many threads are here
+   *     already
+   */
+  public void take(Request request, InputStream rest, boolean asked) throws IOException {
+    ConnectionMetaData connection = request.getConnectionMetaData();
+    if (connection.getHttpVersion() == HttpVersion.HTTP_2) {
+      // In HTTP/2 a request ends by itself, even if the client still sends.
+      return;
+    }
+    if (!threads.tryAcquire()) {
+      throw new IOException("too many clients still send bodies of finished requests");
+    }
+    try {
+      takeFrom(connection.getConnection().getEndPoint(), rest, asked ? Long.MAX_VALUE : MAX_BYTES);
+    } finally {
+      threads.release();
+    }
+  }
+
+  private static void takeFrom(EndPoint socket, InputStream rest, long maxBytes)
+      throws IOException {
+    long usual = socket.getIdleTimeout();
+    socket.setIdleTimeout(Math.min(usual, SILENCE_MILLIS));
+    try {
+      exhaust(rest, maxBytes);
+    } finally {
+      socket.setIdleTimeout(usual);
+    }
+  }
+
+  private static void exhaust(InputStream rest, long maxBytes) throws IOException {
+    long end = System.nanoTime() + TIMEOUT.toNanos();
+    // Nearly all bodies were read to their end, so this is checked before there is a buffer.
+    int read = rest.read();
+    byte[] piece = new byte[read < 0 ? 0 : PIECE_BYTES];
+    for (long taken = 0; read >= 0 && taken < maxBytes && System.nanoTime() < end; taken += read) {
+      read = rest.read(piece);
+    }
+  }
+}

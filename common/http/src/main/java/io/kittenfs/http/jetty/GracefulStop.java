@@ -1,0 +1,79 @@
+package io.kittenfs.http.jetty;
+
+import io.kittenfs.http.Sockets;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.server.AbstractConnector;
+import org.eclipse.jetty.server.Connector;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.server.handler.GracefulHandler;
+import org.eclipse.jetty.util.Callback;
+
+/**
+ * Lets requests in flight finish when the server stops, and refuses new ones. Idle connections,
+ * which other nodes would keep for long, are closed after a moment. Safe for use by many threads.
+ */
+public final class GracefulStop extends GracefulHandler {
+  /** How many requests are in flight on a connection; the next may begin before one has ended. */
+  private final Map<EndPoint, Integer> busy = new ConcurrentHashMap<>();
+
+  private final long silenceMillis;
+
+  /**
+   * @param silence how long a connection without a request must be silent before it is closed
+   */
+  public GracefulStop(Handler handler, Duration silence) {
+    super(handler);
+    this.silenceMillis = silence.toMillis();
+  }
+
+  /** Lets only this class decide when the connections of a stopping server are closed. */
+  public static void govern(AbstractConnector connector) {
+    connector.setShutdownIdleTimeout(-1);
+  }
+
+  @Override
+  public boolean handle(Request request, Response response, Callback callback) throws Exception {
+    EndPoint connection = socket(request.getConnectionMetaData().getConnection().getEndPoint());
+    busy.merge(connection, 1, Integer::sum);
+    Request.addCompletionListener(request, failure -> finished(connection));
+    return super.handle(request, response, callback);
+  }
+
+  /**
+   * The end point of the socket, which the connectors know. Over TLS, requests see an end point
+   * that wraps it.
+   */
+  public static EndPoint socket(EndPoint connection) {
+    return Sockets.below(connection);
+  }
+
+  private void finished(EndPoint connection) {
+    busy.computeIfPresent(connection, (it, count) -> count == 1 ? null : count - 1);
+    if (isShutdown()) {
+      closeUnlessBusy(connection);
+    }
+  }
+
+  @Override
+  public CompletableFuture<Void> shutdown() {
+    CompletableFuture<Void> done = super.shutdown();
+    for (Connector connector : getServer().getConnectors()) {
+      // For connections that are being accepted.
+      ((AbstractConnector) connector).setIdleTimeout(silenceMillis);
+      connector.getConnectedEndPoints().forEach(this::closeUnlessBusy);
+    }
+    return done;
+  }
+
+  private void closeUnlessBusy(EndPoint connection) {
+    if (!busy.containsKey(connection)) {
+      connection.setIdleTimeout(silenceMillis);
+    }
+  }
+}

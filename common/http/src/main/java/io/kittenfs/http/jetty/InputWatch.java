@@ -1,0 +1,103 @@
+package io.kittenfs.http.jetty;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.concurrent.CancellationException;
+import java.util.function.Consumer;
+import org.eclipse.jetty.io.AbstractEndPoint;
+import org.eclipse.jetty.util.BufferUtil;
+import org.eclipse.jetty.util.Callback;
+
+/**
+ * Reports when a client of HTTP/1.1 closes its connection or sends more, while its request is open.
+ * Jetty does not read then, so it would notice neither. Thread-safe.
+ */
+public final class InputWatch implements Callback {
+  private final AbstractEndPoint client;
+  private final Object reading;
+  private final Consumer<ByteBuffer> putBack;
+  private final Runnable listener;
+
+  /** Guarded by {@link #reading}. */
+  private boolean isOver;
+
+  /**
+   * @param reading the lock of all that read from the connection
+   * @param putBack gets the first byte of the next request
+   * @param listener runs at most once, and must not block
+   */
+  public InputWatch(
+      AbstractEndPoint client, Object reading, Consumer<ByteBuffer> putBack, Runnable listener) {
+    this.client = client;
+    this.reading = reading;
+    this.putBack = putBack;
+    this.listener = listener;
+  }
+
+  public void start() {
+    synchronized (reading) {
+      client.fillInterested(this);
+    }
+  }
+
+  /**
+   * Cancels the pending read, because Jetty closes a connection on which a read is pending at the
+   * end of a request.
+   */
+  public void stop() {
+    synchronized (reading) {
+      if (!isOver) {
+        isOver = true;
+        client.getFillInterest().onFail(new CancellationException());
+      }
+    }
+  }
+
+  @Override
+  public void succeeded() {
+    synchronized (reading) {
+      if (isOver) {
+        return;
+      }
+      if (!read()) {
+        start();
+        return;
+      }
+      isOver = true;
+    }
+    listener.run();
+  }
+
+  /**
+   * Reads one byte. Returns whether there was a byte, or the connection has ended; a selector may
+   * also wake up spuriously.
+   */
+  private boolean read() {
+    ByteBuffer next = BufferUtil.allocate(1);
+    try {
+      int count = client.fill(next);
+      if (count > 0) {
+        putBack.accept(next);
+      }
+      return count != 0;
+    } catch (IOException e) {
+      return true;
+    }
+  }
+
+  @Override
+  public void failed(Throwable cause) {
+    synchronized (reading) {
+      if (isOver) {
+        return;
+      }
+      isOver = true;
+    }
+    listener.run();
+  }
+
+  @Override
+  public InvocationType getInvocationType() {
+    return InvocationType.NON_BLOCKING;
+  }
+}

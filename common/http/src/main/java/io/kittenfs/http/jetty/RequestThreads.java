@@ -1,0 +1,42 @@
+package io.kittenfs.http.jetty;
+
+import io.kittenfs.model.cluster.ThreadBudget;
+import io.kittenfs.tasks.RequestThread;
+import org.eclipse.jetty.io.Connection;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
+
+/**
+ * The threads of a node's server, which may wait. A thread that completes a response, such as that
+ * of a log, runs the tasks of that connection inline instead of passing them to this pool.
+ */
+public final class RequestThreads extends QueuedThreadPool {
+  private static final int MIN_THREADS = 8;
+  private static final int IDLE_MILLIS = 60_000;
+
+  public RequestThreads() {
+    super(ThreadBudget.REQUESTS, MIN_THREADS, IDLE_MILLIS);
+    setName("http");
+  }
+
+  @Override
+  public Thread newThread(Runnable work) {
+    return new ServerThread(work, getName());
+  }
+
+  @Override
+  public void execute(Runnable job) {
+    if (job instanceof Connection && !(Thread.currentThread() instanceof ServerThread)) {
+      job.run();
+    } else {
+      super.execute(job);
+    }
+  }
+
+  private static final class ServerThread extends RequestThread {
+    ServerThread(Runnable work, String pool) {
+      super(work, pool);
+      // These threads keep the process running.
+      setDaemon(false);
+    }
+  }
+}

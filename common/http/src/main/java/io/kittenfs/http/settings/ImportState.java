@@ -1,0 +1,39 @@
+package io.kittenfs.http.settings;
+
+import io.kittenfs.model.cluster.FoundProblem;
+import java.io.IOException;
+import java.util.Optional;
+
+/** What the nodes of a server know of an import at its start. Methods are called on any thread. */
+public interface ImportState {
+  /** The state of a server without an import. */
+  ImportState NONE = new ImportState() {};
+
+  /** The route that calls {@link #markCompared}. */
+  String COMPARED = "/import:compared";
+
+  /** Whether the server must serve no client yet. Does not wait. */
+  default boolean isRunning() {
+    return false;
+  }
+
+  /** The message for the clients that are refused while the import runs. */
+  default String progress() {
+    return "";
+  }
+
+  /**
+   * The problem that the imported objects may have wrong bytes; empty if there is no such doubt.
+   */
+  default Optional<FoundProblem> problem() {
+    return Optional.empty();
+  }
+
+  /** Ends the {@link #problem} for good, because the objects were compared with their source. */
+  default void markCompared() throws IOException {}
+
+  /** Advice on what to do with the source after the import. */
+  default Optional<FoundProblem> advice() {
+    return Optional.empty();
+  }
+}

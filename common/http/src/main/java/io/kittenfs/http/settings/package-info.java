@@ -1,0 +1,2 @@
+/** The settings of a node's server. */
+package io.kittenfs.http.settings;

@@ -1,0 +1,29 @@
+package io.kittenfs.kv.past;
+
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.model.Span;
+import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.history.Gap;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Finds where the history of a folder is incomplete. Safe for use by many threads. */
+public record HistoryGaps(ClusterKeys keys, Supplier<PrefixRules> rules) {
+  public List<Gap> below(String prefix) {
+    return keys.gaps(prefix).below(prefix, rules.get().of(prefix));
+  }
+
+  public List<Gap> at(String prefix, Instant time) {
+    return below(prefix).stream().filter(gap -> gap.contains(time)).toList();
+  }
+
+  /** The end of the last gap; empty while the cluster records none. */
+  public Optional<Instant> completeFrom(String prefix) {
+    return below(prefix).stream()
+        .map(Gap::to)
+        .max(Instant::compareTo)
+        .filter(end -> end.toEpochMilli() < Span.OPEN);
+  }
+}

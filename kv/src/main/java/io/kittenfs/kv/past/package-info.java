@@ -1,0 +1,2 @@
+/** Serves a bucket as it was at an earlier time. */
+package io.kittenfs.kv.past;

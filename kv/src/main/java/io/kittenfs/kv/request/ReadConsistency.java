@@ -1,0 +1,63 @@
+package io.kittenfs.kv.request;
+
+import static io.kittenfs.error.KittenException.invalid;
+
+import com.google.common.math.LongMath;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.Query;
+import io.kittenfs.keys.ReadSource;
+import io.kittenfs.text.DurationText;
+import io.kittenfs.wire.KvProtocol;
+import java.math.RoundingMode;
+import java.time.Duration;
+
+/**
+ * How old the value may be that a read returns: {@code ?consistency=stale&max_stale=30s}. By
+ * default a read is linearizable.
+ */
+public final class ReadConsistency {
+  private static final Duration DEFAULT_MAX_STALE = Duration.ofSeconds(10);
+
+  private ReadConsistency() {}
+
+  /**
+   * Reads the parameters of a request. A stale read names its copy in the response.
+   *
+   * @throws KittenException INVALID_REQUEST when they are invalid
+   */
+  public static ReadSource of(Exchange exchange) {
+    Query query = exchange.query();
+    if (query.raw().isEmpty()) {
+      return ReadSource.CURRENT;
+    }
+    return switch (query.get(KvProtocol.CONSISTENCY).orElse("linearizable")) {
+      case "linearizable" -> ReadSource.CURRENT;
+      case KvProtocol.STALE ->
+          new ReadSource.Stale(
+              query.get(KvProtocol.MAX_STALE).map(ReadConsistency::span).orElse(DEFAULT_MAX_STALE),
+              (worker, age) -> nameCopy(exchange, worker, age));
+      default ->
+          throw invalid("The parameter ?consistency= must be linearizable, the default, or stale.");
+    };
+  }
+
+  private static Duration span(String text) {
+    if (text.matches("[0-9]{1,18}")) {
+      return Duration.ofMillis(Long.parseLong(text));
+    }
+    return DurationText.parse(text)
+        .orElseThrow(
+            () ->
+                invalid(
+                    "The parameter ?max_stale= must be a time such as 500ms, 30s, 10min, 1h or 2d,"
+                        + " or a number of milliseconds."));
+  }
+
+  private static void nameCopy(Exchange exchange, int worker, Duration age) {
+    exchange.header(KvProtocol.COPY, Integer.toString(worker));
+    exchange.header(
+        KvProtocol.STALENESS,
+        Long.toString(LongMath.divide(age.toNanos(), 1_000_000, RoundingMode.CEILING)));
+  }
+}

@@ -1,0 +1,82 @@
+package io.kittenfs.kv.request;
+
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.text.DurationText;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Reads the time to live of a key: {@code ?ttl=90}, in seconds, or with a unit, {@code ?ttl=10m}.
+ */
+public final class TimeToLive {
+  private static final String NAME = "ttl";
+
+  private static final Duration MAX_TTL = Duration.ofDays(3650);
+
+  private TimeToLive() {}
+
+  /**
+   * The time to live of a new value; empty if it does not expire.
+   *
+   * @throws KittenException INVALID_REQUEST when it is invalid
+   */
+  public static Optional<Duration> of(Exchange exchange) {
+    return of(exchange.query().get(NAME));
+  }
+
+  /**
+   * Parses the time to live of a new value from the text of its parameter; empty if there is none.
+   */
+  public static Optional<Duration> of(Optional<String> parameter) {
+    Optional<Duration> ttl = parameter.map(text -> parse(NAME, text));
+    if (ttl.filter(Duration::isZero).isPresent()) {
+      throw invalid(NAME, "");
+    }
+    return ttl;
+  }
+
+  /**
+   * The new time to live of an existing key; empty if it does not expire, which requests write as
+   * 0.
+   *
+   * @throws KittenException INVALID_REQUEST when it is missing or invalid
+   */
+  public static Optional<Duration> ofExisting(Exchange exchange) {
+    Duration ttl = parse(exchange, NAME).orElseThrow(TimeToLive::invalidNew);
+    return ttl.isZero() ? Optional.empty() : Optional.of(ttl);
+  }
+
+  /**
+   * A time span in another parameter; empty if it is missing.
+   *
+   * @throws KittenException INVALID_REQUEST when it is invalid
+   */
+  public static Optional<Duration> parse(Exchange exchange, String name) {
+    return exchange.query().get(name).map(text -> parse(name, text));
+  }
+
+  private static Duration parse(String name, String text) {
+    if (text.strip().endsWith("M")) {
+      throw invalid(name, " M is ambiguous: write 3m for three minutes, or 90d for three months.");
+    }
+    Optional<Duration> ttl =
+        text.matches("[0-9]{1,9}")
+            ? Optional.of(Duration.ofSeconds(Long.parseLong(text)))
+            : DurationText.parse(text);
+    return ttl.filter(time -> time.compareTo(MAX_TTL) <= 0).orElseThrow(() -> invalid(name, ""));
+  }
+
+  private static KittenException invalidNew() {
+    return invalid(NAME, " 0 removes the expiry time.");
+  }
+
+  private static KittenException invalid(String name, String more) {
+    return KittenException.invalid(
+        "The parameter ?"
+            + name
+            + "= must be a time such as 30s, 10m, 2h or 7d, or a number of seconds, and"
+            + " at most ten years."
+            + more);
+  }
+}

@@ -1,0 +1,70 @@
+package io.kittenfs.kv.request;
+
+import com.google.common.base.Enums;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Exchange;
+import io.kittenfs.http.RequestNotes;
+import io.kittenfs.http.request.Conditions;
+import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.model.IdempotencyKey;
+import io.kittenfs.model.Precondition;
+import io.kittenfs.model.event.EventType;
+import io.kittenfs.wire.KvProtocol;
+import java.util.Optional;
+
+/**
+ * Reads the options of a write from its headers: the condition, the idempotency key and the author.
+ */
+public final class WriteHeaders {
+  private WriteHeaders() {}
+
+  /**
+   * The idempotency key of a request, if it has one.
+   *
+   * @throws KittenException INVALID_REQUEST when it is malformed
+   */
+  public static Optional<IdempotencyKey> key(Exchange exchange) {
+    return IdempotencyKey.parse(exchange.headers(KvProtocol.IDEMPOTENCY_KEY))
+        .map(key -> new IdempotencyKey(key.text(), exchange.header(KvProtocol.FINGERPRINT)));
+  }
+
+  /** The options of a request that may create a key. */
+  public static ChangeOptions ofPut(Exchange exchange) {
+    return of(exchange, Conditions.ofPut(exchange));
+  }
+
+  /** The options of a request that changes an existing key. */
+  public static ChangeOptions ofChange(Exchange exchange) {
+    return of(exchange, Conditions.ofChange(exchange));
+  }
+
+  /** The options of a request, with the given condition. */
+  public static ChangeOptions of(Exchange exchange, Precondition condition) {
+    return new ChangeOptions(
+        condition,
+        key(exchange),
+        !exchange.mayDestroy() || exchange.query().flag(KvProtocol.HOLD),
+        author(exchange),
+        exchange
+            .header(KvProtocol.EVENT)
+            .filter(any -> isOfNode(exchange))
+            .flatMap(name -> Enums.getIfPresent(EventType.class, name).toJavaUtil())
+            .filter(EventType::creates)
+            .orElse(EventType.PUT));
+  }
+
+  /**
+   * Names the sender of a request for the history of a key. A node names the client that it serves.
+   */
+  public static String author(Exchange exchange) {
+    return (isOfNode(exchange)
+            ? exchange.header(KvProtocol.AUTHOR)
+            : exchange.notes().sender().map(RequestNotes.Sender::author))
+        .orElse("");
+  }
+
+  private static boolean isOfNode(Exchange exchange) {
+    return exchange.rawPath().startsWith("/local/")
+        && exchange.notes().sender().map(RequestNotes.Sender.SECRET::equals).orElse(true);
+  }
+}

@@ -1,0 +1,53 @@
+package io.kittenfs.master.registry.placement;
+
+import io.kittenfs.master.registry.GroupRow;
+import io.kittenfs.master.registry.RegistryCommand;
+import io.kittenfs.master.registry.RegistrySnapshot;
+import io.kittenfs.model.cluster.Group;
+import io.kittenfs.model.cluster.PeerId;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Plans a change of the members of a replicated group, or cancels it. Returns false, and does
+ * nothing, when another change is planned by now, or when this one is impossible.
+ *
+ * @param group the id of the group
+ * @param before the present planned change; null for none
+ * @param after the new planned change; null for none
+ */
+public record ChangeMembers(int group, Group.Change before, Group.Change after)
+    implements RegistryCommand<Boolean> {
+
+  @Override
+  public Applied<Boolean> applyTo(RegistrySnapshot now) {
+    GroupRow row = now.groupRow(group).orElse(null);
+    if (row == null
+        || !Objects.equals(row.group().change(), before)
+        || (after != null && !isPossible(now, row.group()))) {
+      return now.answer(false);
+    }
+    return now.with(row.with(row.group().changing(after))).changed().answer(true);
+  }
+
+  private boolean isPossible(RegistrySnapshot now, Group known) {
+    return (after.remove() == null || canGo(known)) && (after.add() == null || canJoin(now, known));
+  }
+
+  /**
+   * Whether the member can leave. A planned change never leaves a group with two members too few.
+   */
+  private boolean canGo(Group known) {
+    return known.peers().contains(after.remove()) && known.peers().size() >= known.copies();
+  }
+
+  private boolean canJoin(RegistrySnapshot now, Group known) {
+    PeerId joiner = after.add();
+    boolean isItsOwnSuccessor =
+        after.remove() != null && after.remove().worker() == joiner.worker();
+    return known.peers().size() <= known.copies()
+        && !known.peers().contains(joiner)
+        && (isItsOwnSuccessor || !known.members().contains(joiner.worker()))
+        && now.voter(joiner.worker()).equals(Optional.of(joiner));
+  }
+}

@@ -1,0 +1,17 @@
+package io.kittenfs.master.registry.placement;
+
+import io.kittenfs.master.registry.Rebalance;
+import io.kittenfs.master.registry.RegistryCommand;
+import io.kittenfs.master.registry.RegistrySnapshot;
+
+/**
+ * Replaces the stored rebalance unless it has changed meanwhile. Returns whether it was replaced.
+ */
+public record ChangeRebalance(Rebalance expected, Rebalance next)
+    implements RegistryCommand<Boolean> {
+
+  @Override
+  public Applied<Boolean> applyTo(RegistrySnapshot now) {
+    return now.rebalance().equals(expected) ? now.with(next).answer(true) : now.answer(false);
+  }
+}

@@ -1,0 +1,155 @@
+package io.kittenfs.master.registry.settings;
+
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Account;
+import io.kittenfs.access.AccountChange;
+import io.kittenfs.access.Grants;
+import io.kittenfs.access.Person;
+import io.kittenfs.access.Session;
+import io.kittenfs.access.policy.TokenResolver;
+import io.kittenfs.access.policy.UserPolicy;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.Refusal;
+import io.kittenfs.master.registry.RegistryCommand;
+import io.kittenfs.master.registry.RegistrySnapshot;
+import io.kittenfs.master.registry.TokenRow;
+import io.kittenfs.model.bucket.PrefixRules;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Stores users, their policies and their children. Unchanged accounts are not written again. */
+public record ChangeAccounts(AccountChange change, Instant time) implements RegistryCommand<Void> {
+  /** The most children that a user may create. */
+  private static final int MAX_OWN_CHILDREN = 50;
+
+  /**
+   * After this time without a login or a request, a person has no session. It includes a margin,
+   * because only the day of a use is recorded.
+   */
+  private static final Duration IDLE = Session.MAX_LENGTH_FOR_PERSON.plusDays(2);
+
+  @Override
+  public Applied<Void> applyTo(RegistrySnapshot now) {
+    TokenRow row = now.tokens();
+    for (AccessToken token : change.tokens()) {
+      row = with(row, token);
+    }
+    for (String id : change.deleted()) {
+      row = without(row, id);
+    }
+    PrefixRules rules = rulesAfter(now.rules());
+    for (AccessToken token : change.policy() == null ? change.tokens() : row.tokens()) {
+      if (change.policy() == null || token.account().policies().contains(change.policy())) {
+        Grants unused = UserPolicy.grantsOf(token, rules);
+      }
+    }
+    return (row.equals(now.tokens()) ? now : now.with(row)).with(rules).answer(null);
+  }
+
+  private TokenRow without(TokenRow row, String id) {
+    return row.find(it -> it.id().equals(id)).isEmpty() ? row : row.removing(id, time);
+  }
+
+  private PrefixRules rulesAfter(PrefixRules before) {
+    if (change.policy() == null) {
+      return before;
+    }
+    Map<String, String> policies = new TreeMap<>(before.policies());
+    policies.compute(change.policy(), (name, old) -> change.document());
+    return ChangeRules.checked(before, before.withPolicies(policies, time), false);
+  }
+
+  private TokenRow with(TokenRow row, AccessToken token) {
+    Optional<AccessToken> stored =
+        row.tokens().stream().filter(it -> it.id().equals(token.id())).findAny();
+    if (stored.isEmpty()) {
+      TokenRow before =
+          token.account().person().map(person -> readyFor(person, token, row)).orElse(row);
+      requirePlace(before, token);
+      return before.with(token);
+    }
+    long revision = stored.get().account().revision();
+    if (stored.get().wasDeleted() || revision != token.account().revision()) {
+      throw outdated(token);
+    }
+    return stored.get().equals(token)
+        ? row
+        : row.told(
+            List.of(
+                token.with(
+                    token.account().withRevision(Math.max(revision + 1, time.toEpochMilli())))));
+  }
+
+  /**
+   * Checks a new person. If room is short, forgets an idle person who has no key and no session.
+   */
+  private TokenRow readyFor(Person person, AccessToken token, TokenRow row) {
+    if (row.find(person::owns).isPresent()) {
+      throw outdated(token);
+    }
+    if (row.tokens().stream()
+        .filter(person::owns)
+        .anyMatch(removed -> removed.account().person().orElseThrow().since() >= person.since())) {
+      throw new Refusal(
+          ErrorCode.FORBIDDEN,
+          token.name() + " was removed here after the provider issued this token. Log in again.");
+    }
+    return row.isCrowded(time)
+        ? row.find(it -> isIdlePerson(it, row))
+            .map(idle -> row.without(idle.id(), time))
+            .orElse(row)
+        : row;
+  }
+
+  private boolean isIdlePerson(AccessToken token, TokenRow row) {
+    Instant limit = time.minus(IDLE);
+    return token.account().person().filter(it -> it.since() < limit.getEpochSecond()).isPresent()
+        && token.createdAt().isBefore(limit)
+        && !token.account().is(Account.Flag.DISABLED)
+        && row.lastUsed()
+            .getOrDefault(token.id(), LocalDate.EPOCH)
+            .isBefore(LocalDate.ofInstant(limit, ZoneOffset.UTC))
+        && row.childrenOf(token.id()).stream().allMatch(key -> key.isExpired(time));
+  }
+
+  private void requirePlace(TokenRow row, AccessToken token) {
+    String parent = token.account().parent();
+    if (row.find(it -> it.accessKey().equals(token.accessKey())).isPresent()) {
+      throw outdated(token);
+    }
+    if (change.byUser()
+        && (row.isCrowded(time)
+            || (parent != null && row.childrenOf(parent).size() >= MAX_OWN_CHILDREN))) {
+      throw new Refusal(
+          ErrorCode.CONFLICT,
+          "There are too many tokens. Delete one, or ask an admin. Nothing was changed.");
+    }
+    for (int parents = 1; parent != null && !parent.equals(AccessToken.ROOT); parents++) {
+      String id = parent;
+      parent =
+          row.find(it -> it.id().equals(id)).orElseThrow(() -> outdated(token)).account().parent();
+      if (parents == TokenResolver.MAX_PARENTS) {
+        throw new Refusal(
+            ErrorCode.CONFLICT, "This parent has too many parents itself. Nothing was changed.");
+      }
+    }
+  }
+
+  private static Refusal outdated(AccessToken token) {
+    return new Refusal(
+        ErrorCode.PRECONDITION_FAILED,
+        "Another request has just changed " + token.name() + ". Nothing was changed; try again.");
+  }
+
+  /** Allowed on a full disk, so that a stolen password can always be changed. */
+  @Override
+  public boolean needsSpace() {
+    return false;
+  }
+}

@@ -1,0 +1,140 @@
+package io.kittenfs.master.registry.settings;
+
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.ChosenKeys;
+import io.kittenfs.access.policy.TokenResolver;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.Refusal;
+import io.kittenfs.master.registry.RegistryCommand;
+import io.kittenfs.master.registry.RegistrySnapshot;
+import io.kittenfs.model.bucket.BucketSettings;
+import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.bucket.PublicPrefixes;
+import io.kittenfs.model.bucket.Setting;
+import io.kittenfs.model.bucket.SettingsChange;
+import io.kittenfs.model.bucket.Versioning;
+import io.kittenfs.model.event.EventFilter;
+import io.kittenfs.wire.WireJson;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** Changes the settings of buckets. Refused with CONFLICT when they would be too many. */
+public record ChangeRules(SettingsChange change, Instant time, Duration keepDeleted)
+    implements RegistryCommand<Void> {
+  /** The limit for the settings of all buckets, because every node gets all of them. */
+  private static final int MAX_BYTES = 1_000_000;
+
+  /** The limit for one bucket, because each request for it is compared with its settings. */
+  private static final int MAX_BYTES_OF_ONE = 64_000;
+
+  /**
+   * The most buckets with rules for writes, so that all these rules fit into one entry of a log.
+   */
+  private static final int MAX_WITH_WRITE_RULES = 2_000;
+
+  /** The limit for the filters for events, which share a log entry with the rules for writes. */
+  private static final int MAX_EVENT_BYTES = 200_000;
+
+  @Override
+  public Applied<Void> applyTo(RegistrySnapshot now) {
+    PrefixRules next =
+        now.rules()
+            .with(
+                change,
+                time,
+                Objects.requireNonNullElse(keepDeleted, Duration.ZERO),
+                () -> validTokens(now));
+    return now.with(checked(now.rules(), next, change.isByWriter())).answer(null);
+  }
+
+  private Stream<AccessToken> validTokens(RegistrySnapshot now) {
+    List<AccessToken> stored = now.tokens().tokens();
+    // The registry has the root user's service accounts but not the root user, so a placeholder
+    // stands in.
+    AccessToken root = AccessToken.ofRoot(new ChosenKeys("root", "placeholder"));
+    TokenResolver resolver =
+        new TokenResolver(Stream.concat(Stream.of(root), stored.stream()), now.rules());
+    return stored.stream()
+        .flatMap(token -> resolver.withId(token.id()).stream())
+        .filter(token -> !token.isExpired(time));
+  }
+
+  private static int size(PrefixRules rules) {
+    return WireJson.write(rules).length - WireJson.write(rules.changes()).length;
+  }
+
+  /** Writers leave a quarter of the room to admins. Settings may always shrink. */
+  private static void requireRoom(
+      String what, int before, int after, int limit, boolean isByWriter) {
+    if (after > before && after > (isByWriter ? limit / 4 * 3 : limit)) {
+      throw conflict(
+          "The settings of %s take at most %s%s."
+              .formatted(
+                  what,
+                  limit == MAX_BYTES ? "1 MB together" : "64 kB",
+                  isByWriter ? ", and the last quarter needs the admin right" : ""));
+    }
+  }
+
+  /** Returns these rules, unless they are beyond a limit, or contradict each other. */
+  static PrefixRules checked(PrefixRules before, PrefixRules rules, boolean isByWriter) {
+    rules
+        .buckets()
+        .forEach(
+            (name, next) -> {
+              if (!next.equals(before.ofBucket(name))) {
+                requireRoom(
+                    "a bucket",
+                    WireJson.write(before.ofBucket(name)).length,
+                    WireJson.write(next).length,
+                    MAX_BYTES_OF_ONE,
+                    isByWriter);
+                requireConsistent(name, next);
+              }
+            });
+    requireRoom("all buckets", size(before), size(rules), MAX_BYTES, isByWriter);
+    if (rules.writeRules().buckets().size() > MAX_WITH_WRITE_RULES) {
+      throw conflict("At most 2,000 buckets can have a quota or versions.");
+    }
+    if (eventBytes(rules) > Math.max(eventBytes(before), MAX_EVENT_BYTES)) {
+      throw conflict("The rules for events of all buckets take at most 200 kB.");
+    }
+    return rules;
+  }
+
+  private static int eventBytes(PrefixRules rules) {
+    return rules.writeRules().events().entrySet().stream()
+        .mapToInt(
+            it ->
+                10
+                    + it.getKey().length()
+                    + it.getValue().stream().mapToInt(EventFilter::bytes).sum())
+        .sum();
+  }
+
+  private static void requireConsistent(String bucket, BucketSettings settings) {
+    if (settings.lock().enabled() && settings.versioning() != Versioning.ENABLED) {
+      throw conflict("A bucket with object lock always keeps versions.");
+    }
+    if (settings.get(Setting.PUBLIC_ACCESS_BLOCK).keepsPrivate()
+        && !settings.open().equals(PublicPrefixes.NONE)) {
+      throw new Refusal(
+          ErrorCode.FORBIDDEN,
+          "The bucket %1$s cannot have both public folders and a public access block. First run `kittenfs public kv:%1$s/ --off`, or `aws s3api delete-public-access-block --bucket %1$s`. Nothing was changed."
+              .formatted(bucket));
+    }
+  }
+
+  private static Refusal conflict(String limit) {
+    return new Refusal(ErrorCode.CONFLICT, limit + " Nothing was changed.");
+  }
+
+  /** Allowed on a full disk, so that a public folder can always be made private. */
+  @Override
+  public boolean needsSpace() {
+    return false;
+  }
+}

@@ -1,0 +1,14 @@
+package io.kittenfs.master.registry.settings;
+
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.master.registry.RegistryCommand;
+import io.kittenfs.master.registry.RegistrySnapshot;
+
+/** Adds a token. Refused with CONFLICT when there are too many. */
+public record CreateToken(AccessToken token) implements RegistryCommand<Void> {
+
+  @Override
+  public Applied<Void> applyTo(RegistrySnapshot now) {
+    return now.with(now.tokens().with(token)).answer(null);
+  }
+}

@@ -1,0 +1,255 @@
+package io.kittenfs.master.registry.settings;
+
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import io.kittenfs.access.AccessToken;
+import io.kittenfs.error.Refusal;
+import io.kittenfs.master.registry.RegistryCommand;
+import io.kittenfs.master.registry.RegistrySnapshot;
+import io.kittenfs.master.registry.TokenRow;
+import io.kittenfs.model.bucket.BucketSettings;
+import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.bucket.PublicPrefixes;
+import io.kittenfs.model.bucket.Setting;
+import io.kittenfs.model.bucket.Versioning;
+import io.kittenfs.wire.backup.RestoreReport;
+import io.kittenfs.wire.backup.RestoreReport.Failure;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Adds the tokens and rules of a backup. What the cluster has stays, and a token that either the
+ * cluster or the backup knows as deleted is deleted.
+ *
+ * @param buckets as {@link PrefixRules#further}
+ * @param mayChange whether changes are allowed: the cluster has no keys, or the restore is forced
+ * @param isForced whether rules are also restored in a cluster that has had rules
+ */
+public record RestoreSettings(
+    SavedTokens tokens,
+    PublicPrefixes open,
+    List<PrefixRules.Expiry> expiries,
+    Map<String, BucketSettings> buckets,
+    boolean mayChange,
+    boolean isForced,
+    Instant time)
+    implements RegistryCommand<RestoreReport> {
+
+  /**
+   * The tokens of a cluster at one time.
+   *
+   * @param all including tombstones
+   */
+  public record SavedTokens(
+      UUID cluster,
+      Instant savedAt,
+      List<AccessToken> all,
+      @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> policies) {
+    /** Saved tokens without policies. */
+    public SavedTokens(UUID cluster, Instant savedAt, List<AccessToken> all) {
+      this(cluster, savedAt, all, Map.of());
+    }
+  }
+
+  /** The name of a bucket's setting in reports. */
+  public static String nameOf(Setting<?> setting, String bucket) {
+    return setting.label() + " of the bucket " + bucket;
+  }
+
+  /** The name of a token in reports. */
+  public static String nameOf(AccessToken token) {
+    return "token " + token.name();
+  }
+
+  @Override
+  public Applied<RestoreReport> applyTo(RegistrySnapshot now) {
+    List<String> ofTokens = new ArrayList<>();
+    List<String> ofRules = new ArrayList<>();
+    List<String> leftOut = new ArrayList<>();
+    List<Failure> failed = new ArrayList<>();
+    TokenRow row = tokensAfter(now, ofTokens, leftOut, failed);
+    PrefixRules rules = rulesAfter(now.rules(), ofRules, leftOut);
+    RegistrySnapshot after = now;
+    List<String> restored = new ArrayList<>();
+    List<String> needsForce = new ArrayList<>();
+    (mayChange ? restored : needsForce).addAll(ofTokens);
+    if (mayChange) {
+      after = after.with(row);
+    }
+    // Changed rules need force even in a cluster without keys, because an operator may have closed
+    // these folders.
+    boolean mayChangeRules = mayChange && (isForced || now.rules().version() == 0);
+    (mayChangeRules ? restored : needsForce).addAll(ofRules);
+    if (mayChangeRules) {
+      after = after.with(ChangeRules.checked(now.rules(), rules, false));
+    }
+    Map<String, String> policies = new TreeMap<>(now.rules().policies());
+    tokens
+        .policies()
+        .forEach(
+            (name, document) -> {
+              String own = policies.putIfAbsent(name, document);
+              if (own == null) {
+                (mayChange ? restored : needsForce).add("policy " + name);
+              } else if (!own.equals(document)) {
+                leftOut.add("policy " + name + " (this cluster has another one)");
+              }
+            });
+    if (mayChange) {
+      after =
+          after.with(
+              ChangeRules.checked(
+                  after.rules(), after.rules().withPolicies(policies, time), false));
+    }
+    return after.answer(
+        new RestoreReport(restored, needsForce, leftOut, List.of()).with(failed, mayChange));
+  }
+
+  private TokenRow tokensAfter(
+      RegistrySnapshot now, List<String> changed, List<String> leftOut, List<Failure> failed) {
+    Map<String, AccessToken> known =
+        now.tokens().tokens().stream().collect(Collectors.toMap(AccessToken::id, token -> token));
+    // Deletions come first, because a new token may have the access key of a deleted one.
+    TokenRow row =
+        now.tokens().told(tokens.all().stream().filter(AccessToken::wasDeleted).toList());
+    boolean mayHaveForgotten = mayHaveForgotten(now, known.keySet());
+    for (AccessToken token : tokens.all()) {
+      AccessToken own = known.get(token.id());
+      if (token.wasDeleted()) {
+        if (own != null && !own.wasDeleted()) {
+          changed.add("the deletion of " + nameOf(token));
+        }
+      } else if (token.isExpired(time) || (own != null && !own.wasDeleted())) {
+        // There is nothing to restore.
+      } else if (own != null) {
+        leftOut.add(nameOf(token) + " (this cluster has deleted it)");
+      } else if (mayHaveForgotten) {
+        leftOut.add(nameOf(token) + " (this cluster may have deleted it long ago)");
+      } else if (token.account().policies().stream()
+          .anyMatch(
+              name ->
+                  now.rules().policies().containsKey(name)
+                      && !now.rules().policies().get(name).equals(tokens.policies().get(name)))) {
+        failed.add(
+            new Failure(
+                nameOf(token), "This cluster has another policy with the name of one of its own."));
+      } else {
+        try {
+          row = row.with(token);
+          changed.add(nameOf(token));
+        } catch (Refusal e) {
+          failed.add(new Failure(nameOf(token), e.getMessage()));
+        }
+      }
+    }
+    return row;
+  }
+
+  /** Whether this cluster once had the saved tokens, and their tombstones may be gone. */
+  private boolean mayHaveForgotten(RegistrySnapshot now, Set<String> known) {
+    return tokens.savedAt().plus(TokenRow.TOMBSTONE).isBefore(time)
+        && (Objects.equals(tokens.cluster(), now.view().cluster())
+            || tokens.all().stream().map(AccessToken::id).anyMatch(known::contains));
+  }
+
+  private PrefixRules rulesAfter(PrefixRules own, List<String> changed, List<String> leftOut) {
+    PublicPrefixes ownOpen = own.open();
+    PublicPrefixes added =
+        PublicPrefixes.from(
+            kind ->
+                kind.apply(open).stream()
+                    .filter(
+                        prefix ->
+                            kind.apply(ownOpen).stream()
+                                .noneMatch(it -> !it.contains("*") && prefix.startsWith(it)))
+                    .toList());
+    added.all().distinct().forEach(prefix -> changed.add("public folder kv:" + prefix));
+    PublicPrefixes both =
+        PublicPrefixes.from(kind -> concat(kind.apply(ownOpen), kind.apply(added)));
+    List<PrefixRules.Expiry> all = new ArrayList<>(own.allRules());
+    for (PrefixRules.Expiry rule : PrefixRules.allRules(expiries, buckets)) {
+      String name = "lifecycle rule for kv:" + rule.prefix();
+      if (own.of(rule.prefix()).expiries().stream().noneMatch(other -> replaces(other, rule))) {
+        all.add(rule);
+        changed.add(name);
+      } else if (!own.of(rule.prefix()).expiries().contains(rule)) {
+        leftOut.add(name + " (this cluster has another one)");
+      }
+    }
+    Map<String, BucketSettings> others = new TreeMap<>(own.buckets());
+    buckets.forEach(
+        (name, saved) ->
+            others.put(name, new Merge(name, saved, changed, leftOut).into(own.ofBucket(name))));
+    NavigableMap<String, BucketSettings> next = PrefixRules.byBucket(both, all, others);
+    next.replaceAll(
+        (name, merged) -> {
+          if (!merged.get(Setting.PUBLIC_ACCESS_BLOCK).keepsPrivate()
+              || merged.open().equals(PublicPrefixes.NONE)) {
+            return merged;
+          }
+          changed.removeIf(
+              it ->
+                  it.startsWith("public folder kv:" + name + "/")
+                      || it.equals(nameOf(Setting.PUBLIC_ACCESS_BLOCK, name)));
+          leftOut.add("public access of the bucket " + name + " (this cluster has the opposite)");
+          return merged
+              .with(Setting.PUBLIC_FOLDERS, own.ofBucket(name).open())
+              .with(
+                  Setting.PUBLIC_ACCESS_BLOCK, own.ofBucket(name).get(Setting.PUBLIC_ACCESS_BLOCK));
+        });
+    return own.with(next, time);
+  }
+
+  /** Takes each saved setting of a bucket, unless the cluster has one of that kind. */
+  private record Merge(
+      String bucket, BucketSettings saved, List<String> changed, List<String> leftOut) {
+    BucketSettings into(BucketSettings own) {
+      BucketSettings merged = own;
+      for (Setting<?> setting : Setting.ALL) {
+        if (setting.isRestoredWhole() && saved.has(setting)) {
+          merged = add(setting, merged);
+        }
+      }
+      if (merged.lock().enabled()) {
+        merged = merged.with(Setting.VERSIONING, Versioning.ENABLED);
+      }
+      return own.has(Setting.RESTORED_GAPS)
+          ? merged
+          : merged.with(Setting.RESTORED_GAPS, saved.get(Setting.RESTORED_GAPS));
+    }
+
+    private <T> BucketSettings add(Setting<T> setting, BucketSettings own) {
+      if (!own.has(setting)) {
+        changed.add(nameOf(setting, bucket));
+        return own.with(setting, saved.get(setting));
+      }
+      if (!own.get(setting).equals(saved.get(setting))) {
+        leftOut.add(nameOf(setting, bucket) + " (this cluster has others)");
+      }
+      return own;
+    }
+  }
+
+  /**
+   * Whether the cluster's rule takes the place of a saved one: both expire keys of the same prefix,
+   * or they have the same id in one bucket.
+   */
+  private static boolean replaces(PrefixRules.Expiry own, PrefixRules.Expiry saved) {
+    String bucket = saved.prefix().substring(0, saved.prefix().indexOf('/') + 1);
+    return (own.prefix().equals(saved.prefix()) && own.days() > 0 && saved.days() > 0)
+        || (Objects.equals(own.id(), saved.id()) && own.prefix().startsWith(bucket));
+  }
+
+  private static <T> List<T> concat(List<T> first, List<T> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
+  }
+}

@@ -1,0 +1,2 @@
+/** The commands that change tokens, users and the settings of buckets. */
+package io.kittenfs.master.registry.settings;

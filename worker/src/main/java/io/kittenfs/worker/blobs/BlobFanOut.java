@@ -1,0 +1,212 @@
+package io.kittenfs.worker.blobs;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.model.ValueSource;
+import io.kittenfs.model.cluster.NodeAddress;
+import io.kittenfs.store.blob.BlobPeers;
+import io.kittenfs.store.blob.OutgoingBlob;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.Signal;
+import io.kittenfs.worker.blobs.BlobTransfer.State;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Sends one file to all other members of a group at once. If the network is too slow for that, only
+ * the members that make a majority with this one get the file; the others fetch it from them later.
+ * There is no deadline: a transfer fails when it has been idle for too long. Used by one thread at
+ * a time; the transfers run on others.
+ */
+final class BlobFanOut implements BlobPeers.Replication {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+  /** The file grows at most this far beyond what was sent to a majority. */
+  private static final long MAX_LEAD = 1 << 20;
+
+  /**
+   * The network is too slow if the file has waited for it a second longer than it would at this
+   * rate.
+   */
+  private static final double SLOW_BYTES_PER_SECOND = 20e6;
+
+  private final OutgoingBlob blob;
+  private final BlobSender sender;
+  private final Supplier<ReplicaAddresses> others;
+  private final BooleanSupplier leads;
+  private final SenderPlaces places;
+  private final Scheduler scheduler;
+  private final Map<NodeAddress, BlobTransfer> transfers = new LinkedHashMap<>();
+  private final Signal changed = new Signal();
+  private final AtomicLong changes = new AtomicLong();
+
+  private ReplicaAddresses copies;
+  private long waitedForLineNanos;
+  private boolean hasMajority;
+
+  /**
+   * @param others returns the present addresses of the other copies
+   * @param leads whether this worker leads the group
+   */
+  BlobFanOut(
+      BlobSender sender,
+      Supplier<ReplicaAddresses> others,
+      BooleanSupplier leads,
+      SenderPlaces places) {
+    this.sender = sender;
+    this.blob = sender.blob();
+    this.others = others;
+    this.leads = leads;
+    this.places = places;
+    this.scheduler = sender.http().scheduler();
+    learnMembers();
+  }
+
+  private void learnMembers() {
+    copies = others.get();
+    for (NodeAddress worker : copies.copies()) {
+      transfers.computeIfAbsent(
+          worker, first -> new BlobTransfer(worker, sender, places, this::noteChange));
+    }
+  }
+
+  private void noteChange() {
+    changes.incrementAndGet();
+    changed.raise();
+  }
+
+  /**
+   * Waits while the file is too far ahead of the transfers. It does not wait for a transfer that
+   * has started over and is far behind, which would stop the client.
+   */
+  @Override
+  public void keepPace() {
+    while (true) {
+      long seen = changes.get();
+      long unsent = steer();
+      if (unsent <= MAX_LEAD || unsent > 2 * MAX_LEAD || blob.content().isPresent()) {
+        return;
+      }
+      awaitChange(seen, unsent);
+    }
+  }
+
+  @Override
+  public void awaitMajority() {
+    if (hasMajority) {
+      return;
+    }
+    boolean isUpload =
+        blob.source().filter(source -> !(source instanceof ValueSource.Relayed)).isEmpty();
+    if (!isUpload && !places.waiters().tryAcquire()) {
+      throw new KittenException(
+          ErrorCode.UNAVAILABLE,
+          "Too many large values are being copied. Nothing was stored; try again.");
+    }
+    try {
+      for (long seen = changes.get(); !checkMajority(); seen = changes.get()) {
+        awaitChange(seen, steer());
+      }
+      hasMajority = true;
+      transfers.values().stream().filter(it -> !isWorthFinishing(it)).forEach(BlobTransfer::defer);
+    } finally {
+      if (!isUpload) {
+        places.waiters().release();
+      }
+    }
+  }
+
+  /**
+   * Whether a transfer should go on after a majority has the file. If not, its member fetches the
+   * file later, from the beginning.
+   */
+  private boolean isWorthFinishing(BlobTransfer transfer) {
+    return transfer.unsent() <= Math.max(MAX_LEAD, blob.written() / 2) && places.areSpare();
+  }
+
+  /**
+   * Whether a majority of the current members, which may have changed, has the file. Throws if that
+   * is no longer possible.
+   */
+  private boolean checkMajority() {
+    learnMembers();
+    if (count(State.STORED) >= copies.needed()) {
+      return true;
+    }
+    long withRoom = copies.members().size() - count(State.FULL);
+    if (count(State.FULL) > 0 && withRoom < copies.needed()) {
+      throw new KittenException(
+          ErrorCode.DISK_FULL,
+          "The disks of too many copies are nearly full, so no majority can store this value."
+              + " Nothing was stored.");
+    }
+    if (withRoom - count(State.FAILED) < copies.needed() || !leads.getAsBoolean()) {
+      throw new KittenException(
+          ErrorCode.UNAVAILABLE,
+          "No majority of the copies could store this value. Nothing was stored; try again.");
+    }
+    return false;
+  }
+
+  private long count(State state) {
+    return copies.members().stream().filter(it -> transfers.get(it).state() == state).count();
+  }
+
+  /**
+   * Starts and defers transfers.
+   *
+   * @return how many bytes must still be sent to a majority; 0 while too few transfers make
+   *     progress
+   */
+  private long steer() {
+    List<Rank> sound =
+        copies.members().stream()
+            .map(transfers::get)
+            .filter(BlobTransfer::isSound)
+            .map(it -> new Rank(it, it.unsent()))
+            .sorted(Comparator.comparingLong(Rank::unsent))
+            .toList();
+    long unsent = 0;
+    if (sound.size() < copies.needed()) {
+      copies.members().forEach(member -> transfers.get(member).resume());
+    } else if (copies.needed() > 0) {
+      List<Rank> majority = sound.subList(0, copies.needed());
+      unsent = majority.get(majority.size() - 1).unsent();
+      if (unsent > 0 && isLineFull(blob.written() - unsent)) {
+        transfers.values().stream()
+            .filter(it -> it.isSound() && it.unsent() > 0)
+            .filter(it -> majority.stream().noneMatch(rank -> rank.transfer().equals(it)))
+            .forEach(BlobTransfer::defer);
+      }
+    }
+    transfers.values().forEach(BlobTransfer::startIfDue);
+    return unsent;
+  }
+
+  private record Rank(BlobTransfer transfer, long unsent) {}
+
+  private boolean isLineFull(long sent) {
+    return waitedForLineNanos / 1e9 > 1 + sent / SLOW_BYTES_PER_SECOND;
+  }
+
+  private void awaitChange(long seen, long unsent) {
+    long start = scheduler.nanoTime();
+    try {
+      boolean unused = changed.await(scheduler, () -> changes.get() != seen, POLL_INTERVAL);
+    } catch (InterruptedException e) {
+      throw new IllegalStateException("a thread of a request was interrupted", e);
+    }
+    waitedForLineNanos += unsent > 0 ? scheduler.nanoTime() - start : 0;
+  }
+
+  @Override
+  public void cancel() {
+    transfers.values().forEach(BlobTransfer::defer);
+  }
+}

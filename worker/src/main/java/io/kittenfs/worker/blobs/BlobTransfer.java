@@ -1,0 +1,212 @@
+package io.kittenfs.worker.blobs;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.model.ValueSource;
+import io.kittenfs.model.cluster.NodeAddress;
+import io.kittenfs.store.blob.OutgoingBlob;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.transport.CancellableCalls;
+import java.time.Duration;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The attempts to bring one file to one worker. The first is the cheapest that may work; if it
+ * fails, the whole file follows. Thread-safe.
+ */
+final class BlobTransfer {
+  private static final Logger LOGGER = LoggerFactory.getLogger(BlobTransfer.class);
+
+  /** A member that reports no progress for this long may have stopped. */
+  private static final long DOUBT_NANOS = Duration.ofSeconds(3).toNanos();
+
+  /** The pause while the member receives the file by another request. */
+  private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
+
+  /** With fewer bytes left, a transfer waits for the client rather than for the network. */
+  private static final long FEW_BYTES = 256 << 10;
+
+  enum State {
+    /** The next attempt begins as soon as it can. */
+    WAITING,
+    RUNNING,
+    /** The transfer is suspended, to leave the network to the others unless they fail. */
+    DEFERRED,
+    /** The member has the file durably. */
+    STORED,
+    /** The member's disk is nearly full. */
+    FULL,
+    FAILED
+  }
+
+  private enum Way {
+    GROWING,
+    SOURCE,
+    WHOLE
+  }
+
+  private final NodeAddress member;
+  private final BlobSender sender;
+  private final OutgoingBlob blob;
+  private final SenderPlaces places;
+  private final Scheduler scheduler;
+  private final Runnable onChange;
+
+  // Guarded by this.
+  private State state = State.WAITING;
+  private Way way;
+  private long notBefore;
+
+  /** The running attempt; null if there is none. */
+  private Attempt running;
+
+  BlobTransfer(NodeAddress member, BlobSender sender, SenderPlaces places, Runnable onChange) {
+    this.member = member;
+    this.sender = sender;
+    this.blob = sender.blob();
+    this.places = places;
+    this.scheduler = sender.http().scheduler();
+    this.onChange = onChange;
+    this.way = blob.source().filter(this::mayHave).isPresent() ? Way.SOURCE : Way.GROWING;
+    this.notBefore = scheduler.nanoTime();
+  }
+
+  private boolean mayHave(ValueSource source) {
+    return !(source instanceof ValueSource.Relayed kept)
+        || member.worker().equals(Optional.of(kept.worker()));
+  }
+
+  private final class Attempt implements BlobSender.Attempt {
+    private final CancellableCalls calls = new CancellableCalls();
+
+    // Guarded by the transfer.
+    private long sent;
+    private long movedAt = scheduler.nanoTime();
+
+    @Override
+    public NodeAddress member() {
+      return member;
+    }
+
+    @Override
+    public CancellableCalls calls() {
+      return calls;
+    }
+
+    /**
+     * After the last byte, the member's progress reports are ignored, because the member's disk may
+     * hang.
+     */
+    @Override
+    public void progressed(int bytes) {
+      synchronized (BlobTransfer.this) {
+        if (bytes > 0 || sent < blob.written()) {
+          movedAt = scheduler.nanoTime();
+        }
+        sent += bytes;
+      }
+      onChange.run();
+    }
+  }
+
+  synchronized State state() {
+    return state;
+  }
+
+  /** Begins the next attempt, if one is due and can begin. */
+  synchronized void startIfDue() {
+    boolean isWhole = blob.content().isPresent();
+    if (state != State.WAITING
+        || (way != Way.GROWING && !isWhole)
+        || scheduler.nanoTime() - notBefore < 0
+        || !places.tryTake(isWhole)) {
+      return;
+    }
+    Way chosen = way == Way.GROWING && isWhole ? Way.WHOLE : way;
+    Attempt attempt = new Attempt();
+    way = chosen;
+    state = State.RUNNING;
+    running = attempt;
+    scheduler.threads("blob-sender").execute(() -> run(attempt, chosen));
+  }
+
+  private void run(Attempt attempt, Way chosen) {
+    Optional<ErrorCode> failure = Optional.of(ErrorCode.INTERNAL);
+    try {
+      switch (chosen) {
+        case GROWING -> sender.sendGrowing(attempt);
+        case SOURCE -> sender.sendSource(attempt);
+        case WHOLE -> sender.sendWhole(attempt);
+      }
+      failure = Optional.empty();
+    } catch (KittenException e) {
+      LOGGER.debug("{} did not store blob {}", member, blob.id().hex(), e);
+      failure = Optional.of(e.code());
+    } finally {
+      places.release();
+      ended(attempt, failure);
+      onChange.run();
+    }
+  }
+
+  private synchronized void ended(Attempt attempt, Optional<ErrorCode> failure) {
+    if (!attempt.equals(running)) {
+      return;
+    }
+    running = null;
+    if (failure.isEmpty()) {
+      state = State.STORED;
+    } else if (failure.get() == ErrorCode.DISK_FULL) {
+      state = State.FULL;
+    } else if (way != Way.WHOLE) {
+      state = State.WAITING;
+      way = Way.WHOLE;
+    } else if (failure.get() == ErrorCode.CONFLICT) {
+      state = State.WAITING;
+      notBefore = scheduler.nanoTime() + RETRY_NANOS;
+    } else {
+      state = State.FAILED;
+    }
+  }
+
+  /** How many of the bytes written so far must still be sent to the member. */
+  synchronized long unsent() {
+    if (state == State.STORED || way == Way.SOURCE) {
+      return 0;
+    }
+    return Math.max(0, blob.written() - (running == null ? 0 : running.sent));
+  }
+
+  /** Whether the member has the file, or its transfer makes progress. */
+  synchronized boolean isSound() {
+    boolean isGrowing = blob.content().isEmpty();
+    return switch (state) {
+      case STORED -> true;
+      case WAITING -> way == Way.SOURCE;
+      case RUNNING ->
+          (isGrowing && unsent() < FEW_BYTES)
+              || scheduler.nanoTime() - running.movedAt < DOUBT_NANOS;
+      default -> false;
+    };
+  }
+
+  /** Ends the running attempt, and begins no other. */
+  void defer() {
+    Attempt attempt;
+    synchronized (this) {
+      attempt = running;
+      running = null;
+      state = state == State.RUNNING || state == State.WAITING ? State.DEFERRED : state;
+    }
+    if (attempt != null) {
+      attempt.calls.cancelAll();
+    }
+  }
+
+  /** Undoes {@link #defer}; the file is sent from its beginning. */
+  synchronized void resume() {
+    state = state == State.DEFERRED ? State.WAITING : state;
+  }
+}

@@ -1,0 +1,239 @@
+package io.kittenfs.worker.blobs;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.log.LogPosition;
+import io.kittenfs.model.cluster.NodeAddress;
+import io.kittenfs.store.blob.BlobPeers;
+import io.kittenfs.store.blob.OutgoingBlob;
+import io.kittenfs.store.value.BlobId;
+import io.kittenfs.transport.Endpoints;
+import io.kittenfs.transport.NodeHttp;
+import io.kittenfs.transport.NodeStream;
+import io.kittenfs.transport.RequestTarget;
+import io.kittenfs.transport.Timeouts;
+import io.kittenfs.wire.cluster.CommandCount;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.eclipse.jetty.client.Request;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The other members of a replicated group, called over HTTP ({@link GroupBlobRoutes}). Each request
+ * is sent once. Safe for many threads.
+ */
+public final class HttpBlobPeers implements BlobPeers {
+  private static final Logger LOGGER = LoggerFactory.getLogger(HttpBlobPeers.class);
+  private static final Duration QUESTION = Duration.ofSeconds(2);
+
+  /** A member that does not begin to answer soon is passed over. */
+  private static final Timeouts STREAM = Timeouts.TRANSFER.withHead(Duration.ofSeconds(2));
+
+  private final NodeHttp http;
+  private final int group;
+  private final Supplier<ReplicaAddresses> others;
+  private final Supplier<Optional<NodeAddress>> leader;
+  private final BooleanSupplier leads;
+  private final SenderPlaces places;
+  private final BooleanSupplier areFull;
+
+  /** Members that did not answer when they were last asked for a file. They are asked last. */
+  private final Set<NodeAddress> silent = ConcurrentHashMap.newKeySet();
+
+  /**
+   * @param group the id of the group
+   * @param others returns the present addresses of the other copies
+   * @param leader returns the member that leads the group; empty while the leader is unknown, or is
+   *     this worker
+   * @param leads whether this worker leads the group
+   * @param places shared with the worker's other groups
+   * @param areFull as {@link #areFull}
+   */
+  public HttpBlobPeers(
+      NodeHttp http,
+      int group,
+      Supplier<ReplicaAddresses> others,
+      Supplier<Optional<NodeAddress>> leader,
+      BooleanSupplier leads,
+      SenderPlaces places,
+      BooleanSupplier areFull) {
+    this.areFull = areFull;
+    this.http = http;
+    this.group = group;
+    this.others = others;
+    this.leader = leader;
+    this.leads = leads;
+    this.places = places;
+  }
+
+  @Override
+  public boolean areFull() {
+    return areFull.getAsBoolean();
+  }
+
+  @Override
+  public boolean hasOthers() {
+    return true;
+  }
+
+  @Override
+  public Replication replicate(OutgoingBlob blob) {
+    return new BlobFanOut(new BlobSender(http, group, blob), others, leads, places);
+  }
+
+  @Override
+  public void discard(BlobId id) {
+    // After a failure, the search for orphans removes the file.
+    others.get().copies().forEach(member -> deleteSoon(member, target(id)));
+  }
+
+  private void deleteSoon(NodeAddress member, RequestTarget target) {
+    http.send(
+        http.request(member, "DELETE", target),
+        Timeouts.within(QUESTION),
+        result -> LOGGER.debug("DELETE {} at {}: {}", target, member, result));
+  }
+
+  @Override
+  public boolean fetch(BlobId id, Receiver receiver) {
+    return fetch(id, target(id), receiver);
+  }
+
+  @Override
+  public boolean fetch(BlobId id, long offset, long length, Receiver receiver) {
+    return fetch(id, target(id).with("offset", offset).with("length", length), receiver);
+  }
+
+  /** The leader is asked after the others, because it needs its bandwidth for new files. */
+  private boolean fetch(BlobId id, RequestTarget target, Receiver receiver) {
+    ReplicaAddresses workers = others.get();
+    Set<NodeAddress> passedOver = Set.copyOf(silent);
+    Optional<NodeAddress> busiest = leader.get();
+    silent.retainAll(workers.copies());
+    return Stream.concat(
+            workers.copies().stream()
+                .sorted(
+                    Comparator.comparing((NodeAddress it) -> passedOver.contains(it))
+                        .thenComparing(it -> busiest.equals(Optional.of(it)))),
+            workers.others().stream())
+        .anyMatch(worker -> fetch(worker, id, target, receiver));
+  }
+
+  private boolean fetch(NodeAddress member, BlobId id, RequestTarget target, Receiver receiver) {
+    try (NodeStream response = ask(member, target)) {
+      if (response.status() != 200) {
+        return false;
+      }
+      receiver.receive(response.body());
+      return true;
+    } catch (IOException e) {
+      LOGGER.debug("{} did not send blob {}", member, id.hex(), e);
+      return false;
+    } catch (KittenException e) {
+      if (e.code() != ErrorCode.BAD_GATEWAY) {
+        throw e;
+      }
+      LOGGER.warn("Blob {} from {} cannot be used: {}", id.hex(), member, e.getMessage());
+      return false;
+    }
+  }
+
+  @Override
+  public boolean isLost(BlobId id, boolean exceptOne) {
+    List<Optional<Boolean>> answers =
+        others.get().members().stream().map(member -> has(member, id)).toList();
+    return answers.contains(Optional.of(false))
+        && !answers.contains(Optional.of(true))
+        && answers.stream().filter(Optional::isEmpty).count() <= (exceptOne ? 1 : 0);
+  }
+
+  /** Whether a member has the file; empty if it gives no clear answer. */
+  private Optional<Boolean> has(NodeAddress member, BlobId id) {
+    try (NodeStream response = ask(member, target(id))) {
+      int status = response.status();
+      return status == 200 || status == ErrorCode.NOT_FOUND.status()
+          ? Optional.of(status == 200)
+          : Optional.empty();
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public boolean isDropped(BlobId id, LogPosition named) {
+    return others.get().copies().stream().anyMatch(member -> isDropped(member, id, named));
+  }
+
+  private boolean isDropped(NodeAddress member, BlobId id, LogPosition named) {
+    RequestTarget target = target(id).with("term", named.term()).with("index", named.index());
+    try (NodeStream response = ask(member, target)) {
+      return response.status() == ErrorCode.GONE.status();
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private NodeStream ask(NodeAddress member, RequestTarget target) throws IOException {
+    try {
+      NodeStream response = http.send(http.request(member, "GET", target), STREAM);
+      silent.remove(member);
+      return response;
+    } catch (IOException e) {
+      silent.add(member);
+      throw e;
+    }
+  }
+
+  @Override
+  public void fetchRows(Receiver receiver) throws IOException {
+    NodeAddress member =
+        leader.get().orElseThrow(() -> new IOException("the leader of the group is not known"));
+    Request request = http.request(member, "GET", RequestTarget.ofGroup(group, "copy"));
+    try (NodeStream response = http.send(request, STREAM)) {
+      if (response.status() != 200) {
+        throw new IOException(member + " answered " + response.status());
+      }
+      receiver.receive(response.body());
+    }
+  }
+
+  @Override
+  public CompletableFuture<Long> commandsAtLeader() {
+    return leader
+        .get()
+        .map(this::commandsAt)
+        .orElseGet(
+            () ->
+                CompletableFuture.failedFuture(
+                    new KittenException(
+                        ErrorCode.UNAVAILABLE, "The leader of the group is not known.")));
+  }
+
+  private CompletableFuture<Long> commandsAt(NodeAddress member) {
+    return http.ask(member, Endpoints.COMMANDS.with(group), QUESTION)
+        .thenApply(CommandCount::commands);
+  }
+
+  @Override
+  public void purgeUndoValues(long upToMillis) {
+    leader
+        .get()
+        .ifPresent(
+            member ->
+                deleteSoon(member, RequestTarget.ofGroup(group, "kept").with("up_to", upToMillis)));
+  }
+
+  private RequestTarget target(BlobId id) {
+    return RequestTarget.ofGroup(group, "blobs/" + id.hex());
+  }
+}

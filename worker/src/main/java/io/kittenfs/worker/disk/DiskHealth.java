@@ -1,0 +1,203 @@
+package io.kittenfs.worker.disk;
+
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.files.FileSystems;
+import io.kittenfs.files.SpaceGuard;
+import io.kittenfs.files.TrialWrite;
+import io.kittenfs.wire.cluster.DiskFault.Cause;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
+
+/**
+ * Finds out whether the disk of a worker takes writes, and why not. One thread checks; any may ask.
+ */
+public final class DiskHealth implements SpaceGuard.Health {
+  /** With less free room than this, the databases fail. */
+  public static final int MIN_BYTES = 256 << 10;
+
+  /** Enough room to open the databases. */
+  public static final int OPENING_BYTES = 16 << 20;
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  private final FileSystems fileSystems;
+  private final LongSupplier nanoTime;
+  private final Runnable checkSoon;
+  private final AtomicBoolean isSuspect = new AtomicBoolean();
+
+  private volatile Optional<Finding> found = Optional.empty();
+
+  /** Whether the {@link SpareInodes} were given up, and must be taken again. */
+  private volatile boolean lacksSpares;
+
+  /** Whether the last attempt to take the spare inodes found too few inodes. */
+  private volatile boolean lacksInodes;
+
+  /** When the running check began; empty if none is running. */
+  private volatile OptionalLong checkingSince = OptionalLong.empty();
+
+  /** The part of a {@link DiskFault} that a check finds. */
+  public record Finding(Cause cause, String detail) {
+    public Finding(Cause cause) {
+      this(cause, "");
+    }
+  }
+
+  /** The disk counts as healthy until it is checked. */
+  public DiskHealth(FileSystems fileSystems, LongSupplier nanoTime, Runnable checkSoon) {
+    this.fileSystems = fileSystems;
+    this.nanoTime = nanoTime;
+    this.checkSoon = checkSoon;
+  }
+
+  /** The present fault. Does not wait. */
+  public Optional<Finding> fault() {
+    OptionalLong since = checkingSince;
+    if (since.isPresent() && nanoTime.getAsLong() - since.getAsLong() > TIMEOUT.toNanos()) {
+      return Optional.of(new Finding(Cause.FROZEN));
+    }
+    return found.isEmpty() && lacksInodes ? Optional.of(new Finding(Cause.NO_INODES)) : found;
+  }
+
+  /** Whether the present fault is one of these. */
+  public boolean is(Cause... causes) {
+    return fault().filter(fault -> List.of(causes).contains(fault.cause())).isPresent();
+  }
+
+  public void set(Finding fault) {
+    found = Optional.of(fault);
+  }
+
+  /** A use of the disk that should be quick. */
+  public interface Check<T> {
+    T run() throws IOException;
+  }
+
+  /** Runs a check. The disk counts as frozen while that takes too long. */
+  public <T> T timed(Check<T> check) throws IOException {
+    checkingSince = OptionalLong.of(nanoTime.getAsLong());
+    try {
+      return check.run();
+    } finally {
+      checkingSince = OptionalLong.empty();
+    }
+  }
+
+  /**
+   * Checks the directory of a running worker. It writes only if there is a sign of a fault.
+   *
+   * @param recoveryBytes the room that ends a fault
+   * @return as {@link #tryWrite}
+   */
+  public Optional<Finding> poll(Path data, int recoveryBytes) {
+    if (found.isPresent()) {
+      return tryWrite(data, recoveryBytes);
+    }
+    if (lacksSpares) {
+      takeSpareInodes(data);
+    }
+    try {
+      fileSystems.tryOpen(data.resolve("identity.json"));
+    } catch (IOException e) {
+      isSuspect.set(true);
+    }
+    return isSuspect.getAndSet(false) || lacksInodes || TrialWrite.seemsFull(data, MIN_BYTES)
+        ? tryWrite(data, MIN_BYTES)
+        : found;
+  }
+
+  public void takeSpareInodes(Path data) {
+    lacksInodes = !SpareInodes.take(data);
+    lacksSpares = lacksInodes;
+  }
+
+  /**
+   * Why the databases in a directory could not write this many bytes; empty if they can. The spare
+   * inodes are released for them if that may help.
+   */
+  public Optional<Finding> tryWrite(Path data, int bytes) {
+    Optional<Finding> fault = attempt(data, bytes);
+    // If the system's messages are not in English, a lack of inodes looks like any other failure.
+    if (fault
+        .filter(it -> it.cause() == Cause.NO_INODES || it.cause() == Cause.FAILED)
+        .isPresent()) {
+      lacksSpares = true;
+      lacksInodes |= fault.get().cause() == Cause.NO_INODES;
+      SpareInodes.release(data);
+      fault = attempt(data, bytes);
+    }
+    found = fault;
+    return fault;
+  }
+
+  private Optional<Finding> attempt(Path data, int bytes) {
+    try {
+      fileSystems.tryWrite(data, bytes);
+      return Optional.empty();
+    } catch (IOException e) {
+      // Too many open files is a fault of the process, not of the disk.
+      return e.toString().contains("Too many open files") ? found : Optional.of(explain(e));
+    }
+  }
+
+  public static Finding explain(IOException failure) {
+    if (TrialWrite.isOutOfSpace(failure)) {
+      return new Finding(
+          failure instanceof TrialWrite.FullException ? Cause.FULL : Cause.NO_INODES);
+    }
+    if (failure instanceof AccessDeniedException) {
+      return new Finding(Cause.REFUSED, "This user may not write there: permission denied.");
+    }
+    if (failure instanceof NoSuchFileException) {
+      return new Finding(Cause.MISSING);
+    }
+    return failure.toString().contains("Read-only")
+        ? new Finding(Cause.READ_ONLY)
+        : new Finding(Cause.FAILED, failure.getMessage() + ".");
+  }
+
+  @Override
+  public Optional<KittenException> refusal() {
+    return fault()
+        .map(
+            fault ->
+                new KittenException(
+                    fault.cause().lacksRoom() ? ErrorCode.DISK_FULL : ErrorCode.UNAVAILABLE,
+                    "The disk that would store this "
+                        + fault.cause().text()
+                        + ". Nothing was stored; kittenfs status names the disk and the remedy."));
+  }
+
+  @Override
+  public SpaceGuard.State state() {
+    return fault()
+        .map(
+            fault ->
+                switch (fault.cause()) {
+                  case FULL -> SpaceGuard.State.FULL;
+                  case NO_INODES -> SpaceGuard.State.NO_INODES;
+                  default -> SpaceGuard.State.FAILED;
+                })
+        .orElse(SpaceGuard.State.WORKS);
+  }
+
+  @Override
+  public void writeFailed() {
+    suspect();
+    checkSoon.run();
+  }
+
+  /** Makes the next poll try a write. */
+  public void suspect() {
+    isSuspect.set(true);
+  }
+}

@@ -1,0 +1,39 @@
+package io.kittenfs.worker.disk;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** One of the disks of a server, as the supervisor of its worker sees it. Thread-safe. */
+public interface ServerDisk {
+  /** The disk's directory, which contains the worker's directory. */
+  Path path();
+
+  /** The index of its worker, which is known even if the disk is missing. */
+  Optional<Integer> worker();
+
+  /** Whether the path leads to this disk, or to one that was declared to replace it. */
+  boolean isMounted() throws IOException;
+
+  /**
+   * Brings the server's files on this disk up to date. Called each second while the worker runs on
+   * it.
+   */
+  void update(Optional<Integer> worker) throws IOException;
+
+  /** The other disks that are mounted and answer; those without a fault come first. */
+  List<Path> others();
+
+  /**
+   * The other disk that has the overlay of this disk's worker, even if that disk is missing; empty
+   * once it is replaced.
+   */
+  Optional<Path> overlayHost();
+
+  /**
+   * Records the {@link #overlayHost}. Every disk that can be written saves the record with its next
+   * {@link #update}.
+   */
+  void setOverlayHost(Optional<Path> host);
+}

@@ -1,0 +1,45 @@
+package io.kittenfs.worker.disk;
+
+import io.kittenfs.files.TrialWrite;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * Empty files that a worker gives up when its disk has no inodes left, so that its databases go on
+ * and objects can be deleted. They are to inodes what {@code --min-free} is to bytes. Java cannot
+ * count inodes.
+ */
+final class SpareInodes {
+  static final String NAME = "spare-inodes";
+  private static final int COUNT = 32;
+
+  private SpareInodes() {}
+
+  /**
+   * Creates the spare files in a worker's directory. If that would leave no inode free, removes
+   * them again and returns false.
+   */
+  static boolean take(Path data) {
+    Path spare = data.resolve(NAME);
+    try {
+      if (!Files.isDirectory(spare)) {
+        Files.createDirectory(spare);
+      }
+      for (int i = 0; i <= COUNT; i++) {
+        boolean unused = spare.resolve(Integer.toString(i)).toFile().createNewFile();
+      }
+      Files.delete(spare.resolve(Integer.toString(COUNT)));
+      return true;
+    } catch (IOException e) {
+      release(data);
+      return !TrialWrite.isOutOfSpace(e);
+    }
+  }
+
+  static void release(Path data) {
+    for (int i = 0; i < COUNT; i++) {
+      boolean unused = data.resolve(NAME).resolve(Integer.toString(i)).toFile().delete();
+    }
+  }
+}

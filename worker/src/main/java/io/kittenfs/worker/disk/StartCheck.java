@@ -1,0 +1,45 @@
+package io.kittenfs.worker.disk;
+
+import io.kittenfs.store.database.StoreDatabases;
+import io.kittenfs.worker.registration.WorkerIdentity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * Checks the stores that have no other copy, before a start changes anything in their directory.
+ */
+public final class StartCheck {
+  private StartCheck() {}
+
+  /** Throws if a file is missing or cut short, and a start cannot repair that. */
+  public static void check(Path data) throws IOException {
+    Optional<WorkerIdentity.Saved> saved =
+        WorkerIdentity.saved(data).filter(it -> it.index() != null);
+    Path own = data.resolve("own");
+    if (!StoreDatabases.check(own) && saved.isPresent()) {
+      throw lacksDatabase(
+          own, "move that folder away, and create the empty file " + own.resolve("db/RUNNING"));
+    }
+    if (saved.isPresent()) {
+      int group = saved.get().index();
+      Path solo = data.resolve("cluster/" + group);
+      // Without the folder nothing is left to harm, and the master reports the slots as lost.
+      if (Files.exists(solo)
+          && !StoreDatabases.check(solo)
+          && saved.get().view().slots().count(group) > 0) {
+        throw lacksDatabase(solo, "move that folder away");
+      }
+    }
+  }
+
+  private static IOException lacksDatabase(Path store, String givingUp) {
+    return new IOException(
+        "The database in "
+            + store
+            + " is missing. Restore it from a backup of the directory. To give up its keys instead, "
+            + givingUp
+            + ".");
+  }
+}

@@ -1,0 +1,2 @@
+/** A worker's data directory, and the health of its disk. */
+package io.kittenfs.worker.disk;
