@@ -84,6 +84,7 @@
     <commonmark.version>0.33.0</commonmark.version>
     <jackson.version>2.23.1</jackson.version>
     <okhttp.version>5.5.1</okhttp.version>
+    <recordbuilder.version>52</recordbuilder.version>
     <slf4j.version>2.0.20</slf4j.version>
   </properties>
 
@@ -308,6 +309,13 @@
   </dependencyManagement>
 
   <dependencies>
+    <dependency>
+      <!-- Generates the "with" methods of large records, so that no copy lists its components by position. -->
+      <groupId>io.soabase.record-builder</groupId>
+      <artifactId>record-builder-core</artifactId>
+      <version>${recordbuilder.version}</version>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
@@ -565,12 +573,20 @@
                 <exclude>**/Launcher.java</exclude>
                 <exclude>io/kittenfs/launch/*.java</exclude>
               </excludes>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>io.soabase.record-builder</groupId>
+                  <artifactId>record-builder-processor</artifactId>
+                  <version>${recordbuilder.version}</version>
+                </path>
+              </annotationProcessorPaths>
             </configuration>
           </execution>
           <execution>
             <id>default-testCompile</id>
             <configuration>
               <skip>${skipTestClasses}</skip>
+              <proc>none</proc>
             </configuration>
           </execution>
           <execution>
@@ -581,6 +597,7 @@
             </goals>
             <configuration>
               <release>8</release>
+              <proc>none</proc>
               <includes>
                 <include>**/Launcher.java</include>
                 <include>io/kittenfs/launch/*.java</include>
@@ -676,11 +693,11 @@
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <compilerId>javac-with-errorprone</compilerId>
-              <proc>none</proc>
               <compilerArgs combine.children="append">
                 <!-- Off: arrays in records that never leave their package, buffers over our own arrays. -->
                 <arg>-Xep:ArrayRecordComponent:OFF</arg>
                 <arg>-Xep:ByteBufferBackingArray:OFF</arg>
+                <arg>-XepExcludedPaths:.*/generated-sources/.*</arg>
               </compilerArgs>
             </configuration>
             <dependencies>

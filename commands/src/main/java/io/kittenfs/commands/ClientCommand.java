@@ -74,7 +74,8 @@ public abstract class ClientCommand implements Callable<Integer> {
     RemoteKeys keys;
     try {
       keys =
-          new RemoteKeys(context.with(UserConfig.with(context.environment(), messages()::println)));
+          new RemoteKeys(
+              context.withEnvironment(UserConfig.with(context.environment(), messages()::println)));
     } catch (IOException | UncheckedIOException e) {
       return report(e);
     }
@@ -252,6 +253,6 @@ public abstract class ClientCommand implements Callable<Integer> {
       throw wrong(
           "Set KITTEN_TO_URL to the second store, and KITTEN_TO_TOKEN and KITTEN_TO_TLS_CA if it needs them.");
     }
-    return new RemoteKeys(context.with(own));
+    return new RemoteKeys(context.withEnvironment(own));
   }
 }

@@ -1,6 +1,7 @@
 package io.kittenfs.commands;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.io.InputStream;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -22,6 +23,7 @@ import okhttp3.Interceptor;
  * @param pause waits between attempts
  * @param isAtTerminal whether a person can answer questions
  */
+@RecordBuilder
 public record CommandContext(
     Map<String, String> environment,
     FileSystem files,
@@ -29,7 +31,8 @@ public record CommandContext(
     Interceptor network,
     InstantSource clock,
     Consumer<Duration> pause,
-    BooleanSupplier isAtTerminal) {
+    BooleanSupplier isAtTerminal)
+    implements CommandContextBuilder.With {
   /** The context of a script. */
   public CommandContext(
       Map<String, String> environment,
@@ -65,10 +68,5 @@ public record CommandContext(
         .filter(ZoneId.getAvailableZoneIds()::contains)
         .map(ZoneId::of)
         .orElseGet(ZoneId::systemDefault);
-  }
-
-  /** This context with other variables. */
-  CommandContext with(Map<String, String> variables) {
-    return new CommandContext(variables, files, in, network, clock, pause, isAtTerminal);
   }
 }

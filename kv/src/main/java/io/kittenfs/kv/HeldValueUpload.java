@@ -32,7 +32,7 @@ record HeldValueUpload(ClusterKeys keys, Bulkhead bulkhead) {
     }
     PutOptions head = PutHead.ofRaw(exchange);
     PutOptions options =
-        head.with(ChangeOptions.IF_ABSENT.by(head.change().author()))
+        head.withChange(ChangeOptions.IF_ABSENT.by(head.change().author()))
             .withDigest(sha256(head.digests()));
     ClusterKeys cluster = keys.forRequest(exchange.requestId());
     ClientBody body = new ClientBody(exchange);

@@ -93,7 +93,7 @@ final class KeyCopy {
         EntityTags.of(exchange, IF_MATCH)
             .map(ReadOptions.NONE::matching)
             .orElse(ReadOptions.NONE)
-            .from(which);
+            .withSource(which);
     ClusterKeys cluster = keys.forRequest(exchange.requestId());
     bulkhead.run(
         () -> {
@@ -102,7 +102,7 @@ final class KeyCopy {
             ValueInfo source = CopySteps.source(cluster, from, onSource);
             PutOptions options =
                 PutOptions.of(source.fields().withoutLock())
-                    .with(change)
+                    .withChange(change)
                     .withTtl(ttl)
                     .withTimes(times)
                     .withDigest(source.digest());

@@ -156,7 +156,7 @@ final class KeyLocks {
   private boolean create(Exchange exchange, Key key, byte[] document) {
     PutOptions options =
         PutOptions.ofType("application/json")
-            .with(ChangeOptions.IF_ABSENT.by(WriteHeaders.author(exchange)));
+            .withChange(ChangeOptions.IF_ABSENT.by(WriteHeaders.author(exchange)));
     try {
       keys.forRequest(exchange.requestId()).put(lockOf(key), options, ReplayableBody.of(document));
       return true;

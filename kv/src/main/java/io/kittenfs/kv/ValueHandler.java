@@ -68,7 +68,7 @@ public record ValueHandler(KeyOperations keys, BiPredicate<Exchange, String> sho
       options = readOptions(exchange, source);
     } catch (KittenException e) {
       // The conditions of a missing key are ignored, also malformed ones (RFC 9110, 13.2.1).
-      if (keys.head(key, ReadOptions.NONE.from(source)).isPresent()) {
+      if (keys.head(key, ReadOptions.NONE.withSource(source)).isPresent()) {
         throw e;
       }
       return Optional.empty();
@@ -77,7 +77,7 @@ public record ValueHandler(KeyOperations keys, BiPredicate<Exchange, String> sho
   }
 
   private static ReadOptions readOptions(Exchange exchange, ReadSource source) {
-    ReadOptions options = ReadOptions.of(exchange).from(source);
+    ReadOptions options = ReadOptions.of(exchange).withSource(source);
     return exchange.method().equals("HEAD") ? options.withoutContent() : options;
   }
 
@@ -202,7 +202,7 @@ public record ValueHandler(KeyOperations keys, BiPredicate<Exchange, String> sho
     WriteResult restored = restore(exchange, key);
     try {
       if (version(exchange).isEmpty()
-          && keys.head(key, ReadOptions.NONE.from(ReadSource.HELD)).isPresent()) {
+          && keys.head(key, ReadOptions.NONE.withSource(ReadSource.HELD)).isPresent()) {
         exchange.header(KvProtocol.OLDER_HELD, "true");
       }
     } catch (KittenException e) {

@@ -166,7 +166,7 @@ class PlantedFaultsIT {
             for (int slot = 0; slot < FakeClients.SLOTS; slot++) {
               SlotState state = view.slot(slot);
               if (state.role().isLeaving()) {
-                changes.put(RowKeys.slot(slot), state.as(SlotRole.OWNED).encode());
+                changes.put(RowKeys.slot(slot), state.withRole(SlotRole.OWNED).encode());
               }
             }
             database.write(changes, true);

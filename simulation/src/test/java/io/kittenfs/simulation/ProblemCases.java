@@ -354,7 +354,7 @@ final class ProblemCases {
 
   private static void startAfterImport(Scenario test, int drives) throws IOException {
     ImportState state = EarlierImport.of(newDirectory(test), drives);
-    test.cluster().reconfigure(test.cluster().master(), it -> it.with(state));
+    test.cluster().reconfigure(test.cluster().master(), it -> it.withImporting(state));
   }
 
   /** All simulated nodes have one version, so the test sends the heartbeat of a further worker. */

@@ -111,7 +111,7 @@ public final class QuotaGuard {
         new Demand(
             key,
             share.bucket(),
-            share.usage().withOverhead(Overhead.bytesOf(key, fields)),
+            share.usage().withOverheadBytes(Overhead.bytesOf(key, fields)),
             holds,
             false,
             PartKey.creditOf(key, fields)));
@@ -139,7 +139,7 @@ public final class QuotaGuard {
             replaced ->
                 BucketShare.of(Layer.VALUES, replaced)
                     .usage()
-                    .withOverhead(Overhead.bytesOf(key, replaced.fields())))
+                    .withOverheadBytes(Overhead.bytesOf(key, replaced.fields())))
         .map(freed -> demand.holds() ? Usage.of(freed.objects(), 0) : freed)
         .map(size::minus)
         .orElse(size);

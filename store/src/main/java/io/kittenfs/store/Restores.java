@@ -78,7 +78,7 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
                     key,
                     BucketName.of(key).orElse(BucketShare.OUTSIDE),
                     Usage.of(1, entry.layer() == Layer.HELD ? 0 : entry.metadata().size())
-                        .withOverhead(Overhead.of(entry.record()).bytes()),
+                        .withOverheadBytes(Overhead.of(entry.record()).bytes()),
                     false,
                     entry.isForUndo(),
                     0));

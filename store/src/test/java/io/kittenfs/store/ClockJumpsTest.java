@@ -71,9 +71,9 @@ class ClockJumpsTest {
             directory.resolve("store"),
             TestEngine.choose(EngineChoice.AUTO, directory.resolve("native")),
             new StoreOptions(4, true, StoreOptions.DEFAULT_INLINE_MAX)
-                .keepingDeleted(() -> Optional.of(Duration.ofDays(1)))
+                .withKeepDeleted(() -> Optional.of(Duration.ofDays(1)))
                 .withPause(TestStores.PAUSE)
-                .withFormat(format::get),
+                .withCommonFormat(format::get),
             TestStores.log(log -> log),
             new SpaceGuard(() -> Long.MAX_VALUE, 0),
             new StoreClock(

@@ -46,7 +46,7 @@ class ClockThatWasWrongTest {
             directory.resolve("store"),
             TestEngine.choose(EngineChoice.AUTO, directory.resolve("native")),
             StoreOptions.ownStore()
-                .keepingDeleted(() -> Optional.of(Duration.ofDays(1)))
+                .withKeepDeleted(() -> Optional.of(Duration.ofDays(1)))
                 .withPause(TestStores.PAUSE),
             TestStores.log(log -> log),
             new SpaceGuard(() -> Long.MAX_VALUE, 0),

@@ -47,7 +47,7 @@ class DailyVerificationTest {
     return Store.open(
         directory.resolve("store"),
         TestEngine.choose(EngineChoice.AUTO, directory.resolve("native")),
-        new StoreOptions(4, true, 100).verifying(TOTAL).withPause(Duration.ofMillis(2)),
+        new StoreOptions(4, true, 100).withVerifyRate(TOTAL).withPause(Duration.ofMillis(2)),
         TestStores.log(UnaryOperator.identity()),
         new SpaceGuard(() -> Long.MAX_VALUE, 0),
         new StoreClock(

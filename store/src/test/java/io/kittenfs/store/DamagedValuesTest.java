@@ -40,7 +40,7 @@ class DamagedValuesTest {
         TestStores.open(
             directory.resolve("store"),
             EngineChoice.AUTO,
-            StoreOptions.ownStore().verifying(1 << 30),
+            StoreOptions.ownStore().withVerifyRate(1 << 30),
             InstantSource.system());
   }
 

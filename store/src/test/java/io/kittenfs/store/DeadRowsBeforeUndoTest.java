@@ -37,7 +37,7 @@ class DeadRowsBeforeUndoTest {
     // Background jobs run only when they are woken, so the dead rows stay.
     StoreOptions options =
         new StoreOptions(4, true, StoreOptions.DEFAULT_INLINE_MAX)
-            .keepingDeleted(() -> Optional.of(Duration.ofDays(1)))
+            .withKeepDeleted(() -> Optional.of(Duration.ofDays(1)))
             .withPause(Job.UNTIL_WOKEN);
     try (Store store =
         TestStores.open(

@@ -45,7 +45,7 @@ class DeletedValuesMoveTest {
         directory.resolve(name),
         EngineChoice.AUTO,
         new StoreOptions(SlotFixture.SLOTS, false, SlotFixture.INLINE_MAX)
-            .keepingDeleted(() -> Optional.of(Duration.ofDays(1))),
+            .withKeepDeleted(() -> Optional.of(Duration.ofDays(1))),
         InstantSource.system());
   }
 

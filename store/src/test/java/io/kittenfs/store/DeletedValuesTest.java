@@ -50,7 +50,7 @@ class DeletedValuesTest {
             directory.resolve("store"),
             EngineChoice.AUTO,
             new StoreOptions(4, true, StoreOptions.DEFAULT_INLINE_MAX)
-                .keepingDeleted(() -> Optional.ofNullable(kept.get())),
+                .withKeepDeleted(() -> Optional.ofNullable(kept.get())),
             now::get,
             new SpaceGuard(() -> disk.get() - blobs() * (long) LARGE, MIN_FREE));
   }

@@ -43,7 +43,8 @@ class GapsOfAStoreTest {
         TestStores.open(
             directory,
             EngineChoice.AUTO,
-            new StoreOptions(1, owned, StoreOptions.DEFAULT_INLINE_MAX).withFormat(format::get),
+            new StoreOptions(1, owned, StoreOptions.DEFAULT_INLINE_MAX)
+                .withCommonFormat(format::get),
             now::get);
     store.slots().gaps().catchUp();
     return store;

@@ -56,7 +56,7 @@ class HeldValuesTest {
             directory,
             EngineChoice.AUTO,
             new StoreOptions(4, true, StoreOptions.DEFAULT_INLINE_MAX)
-                .keepingDeleted(() -> Optional.of(KEPT)),
+                .withKeepDeleted(() -> Optional.of(KEPT)),
             now::get,
             new SpaceGuard(free::get, MIN_FREE));
   }

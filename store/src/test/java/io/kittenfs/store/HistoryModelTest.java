@@ -99,8 +99,8 @@ class HistoryModelTest {
         directory.resolve(name),
         EngineChoice.AUTO,
         new StoreOptions(1, false, SlotFixture.INLINE_MAX)
-            .keepingDeleted(() -> Optional.of(Duration.ofDays(1)))
-            .withFormat(() -> format),
+            .withKeepDeleted(() -> Optional.of(Duration.ofDays(1)))
+            .withCommonFormat(() -> format),
         InstantSource.system());
   }
 
@@ -152,7 +152,7 @@ class HistoryModelTest {
       await()
           .untilAsserted(
               () ->
-                  assertThat(store.buckets().usage("", 1).of("box").withOverhead(0))
+                  assertThat(store.buckets().usage("", 1).of("box").withOverheadBytes(0))
                       .isEqualTo(expected));
       assertThat(new CountersCheck(store.parts.database, () -> false).run()).isEmpty();
     }

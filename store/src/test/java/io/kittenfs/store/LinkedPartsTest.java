@@ -59,8 +59,8 @@ class LinkedPartsTest {
         new StoreCopies(
             directory,
             StoreOptions.ownStore()
-                .verifying(1 << 30)
-                .keepingDeleted(() -> Optional.of(Duration.ofDays(1))));
+                .withVerifyRate(1 << 30)
+                .withKeepDeleted(() -> Optional.of(Duration.ofDays(1))));
     store = copies.leader();
     upload(2, 70_000);
     upload(1, 300_000);

@@ -73,7 +73,7 @@ class ListIndexesTest {
         Files.createTempDirectory(directory, "store"),
         new MemoryEngine(new MemoryEngine.Sizes(64 << 10, 4096, 512)),
         new StoreOptions(4, true, StoreOptions.DEFAULT_INLINE_MAX)
-            .keepingDeleted(() -> Optional.of(Duration.ofDays(1))),
+            .withKeepDeleted(() -> Optional.of(Duration.ofDays(1))),
         TestStores.log(log -> new LogOfAnOldStore(log, isUpgraded::get)),
         () -> Instant.ofEpochMilli(now.get()));
   }

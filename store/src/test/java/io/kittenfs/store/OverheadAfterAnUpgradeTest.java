@@ -34,7 +34,7 @@ class OverheadAfterAnUpgradeTest {
             EngineChoice.AUTO,
             new StoreOptions(1, true, StoreOptions.DEFAULT_INLINE_MAX)
                 .withPause(Duration.ofMillis(50))
-                .withFormat(format::get),
+                .withCommonFormat(format::get),
             InstantSource.system());
     store.slots().gaps().catchUp();
     for (int i = 0; i < OBJECTS; i++) {

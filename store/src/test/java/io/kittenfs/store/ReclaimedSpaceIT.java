@@ -49,7 +49,7 @@ class ReclaimedSpaceIT {
         TestStores.open(
             directory.resolve("store"),
             engine,
-            StoreOptions.ownStore().keepingDeleted(() -> Optional.of(Duration.ofHours(1))),
+            StoreOptions.ownStore().withKeepDeleted(() -> Optional.of(Duration.ofHours(1))),
             () -> Instant.ofEpochMilli(now.get()),
             space);
   }

@@ -54,7 +54,7 @@ class RepeatedPutTest {
         directory.resolve(name),
         EngineChoice.AUTO,
         new StoreOptions(SlotFixture.SLOTS, false, 4096)
-            .keepingDeleted(() -> Optional.of(Duration.ZERO)),
+            .withKeepDeleted(() -> Optional.of(Duration.ZERO)),
         now::get);
   }
 

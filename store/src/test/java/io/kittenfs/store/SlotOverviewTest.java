@@ -24,7 +24,7 @@ class SlotOverviewTest {
     Key key = Key.of("cat");
     int slot = key.slot();
     StoreOptions options =
-        StoreOptions.clusterStore().keepingDeleted(() -> Optional.of(Duration.ofDays(1)));
+        StoreOptions.clusterStore().withKeepDeleted(() -> Optional.of(Duration.ofDays(1)));
     try (Store store =
         TestStores.open(
             directory.resolve("store"), EngineChoice.AUTO, options, InstantSource.system())) {

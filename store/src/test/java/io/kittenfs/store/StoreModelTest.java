@@ -89,7 +89,7 @@ class StoreModelTest {
               directory.resolve("store"),
               choice,
               new StoreOptions(slots, true, INLINE_MAX)
-                  .keepingDeleted(() -> Optional.of(Duration.ofDays(1))),
+                  .withKeepDeleted(() -> Optional.of(Duration.ofDays(1))),
               InstantSource.system());
     }
 

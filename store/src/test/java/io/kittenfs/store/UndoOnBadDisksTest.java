@@ -42,7 +42,7 @@ class UndoOnBadDisksTest {
         TestStores.open(
             directory.resolve("store"),
             EngineChoice.AUTO,
-            new StoreOptions(4, true, 100).keepingDeleted(() -> Optional.of(Duration.ofDays(1))),
+            new StoreOptions(4, true, 100).withKeepDeleted(() -> Optional.of(Duration.ofDays(1))),
             () -> Instant.ofEpochMilli(now.get()),
             space);
     for (int i = 0; i < COUNT; i++) {

@@ -86,7 +86,7 @@ class UsageOfBucketsTest {
         new MemoryEngine(new MemoryEngine.Sizes(64 << 10, 4096, 512)),
         new StoreOptions(4, true, 300)
             .withPause(Duration.ofDays(1))
-            .keepingDeleted(() -> Optional.of(Duration.ofDays(1))),
+            .withKeepDeleted(() -> Optional.of(Duration.ofDays(1))),
         TestStores.log(log -> new LogOfAnOldStore(log, isUpgraded::get)),
         new SpaceGuard(() -> Long.MAX_VALUE, 0),
         InstantSource.system(),
@@ -113,7 +113,7 @@ class UsageOfBucketsTest {
     Object unused =
         switch (step.kind()) {
           case PUT -> keys.put(key, plain, body);
-          case PUT_AND_HOLD -> keys.put(key, plain.with(holding), body);
+          case PUT_AND_HOLD -> keys.put(key, plain.withChange(holding), body);
           case DELETE, DELETE_FOREVER ->
               keys.delete(key, ChangeOptions.NONE, step.kind() == Kind.DELETE_FOREVER);
           case DELETE_AND_HOLD -> keys.delete(key, holding, false);
@@ -196,7 +196,8 @@ class UsageOfBucketsTest {
     assertThat(
             Maps.filterValues(
                 Maps.transformValues(
-                    store.buckets().usage("", 1_000).buckets(), usage -> usage.withOverhead(0)),
+                    store.buckets().usage("", 1_000).buckets(),
+                    usage -> usage.withOverheadBytes(0)),
                 usage -> !usage.equals(Usage.ZERO)))
         .isEqualTo(count(store));
   }

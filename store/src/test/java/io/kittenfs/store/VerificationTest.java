@@ -34,7 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Damaged data is found when the disk is verified, or when it is read. */
 class VerificationTest {
-  private static final StoreOptions OPTIONS = new StoreOptions(4, true, 100).verifying(1 << 30);
+  private static final StoreOptions OPTIONS =
+      new StoreOptions(4, true, 100).withVerifyRate(1 << 30);
   private static final int FOLLOWER = 1;
   private static final Precondition ANY = new Precondition.None();
 
@@ -201,7 +202,7 @@ class VerificationTest {
                     .buckets()
                     .usage("box", 1)
                     .of("box")
-                    .withOverhead(0)
+                    .withOverheadBytes(0)
                     .equals(Usage.of(1, 4)));
     assertThat(copies.leader().damage()).isEmpty();
   }

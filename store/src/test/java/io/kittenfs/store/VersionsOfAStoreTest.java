@@ -69,8 +69,8 @@ class VersionsOfAStoreTest {
             directory,
             EngineChoice.AUTO,
             new StoreOptions(4, true, StoreOptions.DEFAULT_INLINE_MAX)
-                .keepingDeleted(() -> Optional.of(Duration.ofDays(1)))
-                .withFormat(() -> Releases.FORMAT),
+                .withKeepDeleted(() -> Optional.of(Duration.ofDays(1)))
+                .withCommonFormat(() -> Releases.FORMAT),
             now::get,
             new SpaceGuard(free::get, MIN_FREE));
     store.slots().gaps().catchUp();

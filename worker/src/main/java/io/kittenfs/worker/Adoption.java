@@ -144,7 +144,7 @@ final class Adoption {
     try {
       PutOptions options =
           PutOptions.of(fields)
-              .with(ChangeOptions.IF_ABSENT)
+              .withChange(ChangeOptions.IF_ABSENT)
               .withTtl(metadata.expires().map(this::ttl))
               .withDigest(Optional.of(metadata.digest()));
       keys.put(metadata.key(), options, new OwnValue(value));

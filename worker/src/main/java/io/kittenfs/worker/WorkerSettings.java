@@ -6,6 +6,7 @@ import io.kittenfs.log.Fsync;
 import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.store.keys.BodyRules;
 import io.kittenfs.worker.disk.DataDirectory;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -37,6 +38,7 @@ import java.util.stream.Stream;
  * @param heartbeat interval between heartbeats: one second, except in tests
  * @param zone the name of what fails together with it; empty for its host
  */
+@RecordBuilder
 public record WorkerSettings(
     HttpSettings http,
     DataDirectory data,
@@ -56,43 +58,15 @@ public record WorkerSettings(
     boolean startWithoutMaster,
     boolean trustsNetwork,
     Duration heartbeat,
-    Optional<String> zone) {
+    Optional<String> zone)
+    implements WorkerSettingsBuilder.With {
   /** The same settings, with a master that the worker asks before the others. */
   public WorkerSettings withFirstMaster(NodeUrl first) {
-    return with(http, data, Stream.concat(Stream.of(first), masters.stream()).toList());
+    return withMasters(Stream.concat(Stream.of(first), masters.stream()).toList());
   }
 
   /** The same settings in another directory. */
   WorkerSettings withData(Path directory) {
-    return with(http, new DataDirectory.OneDirectory(directory), masters);
-  }
-
-  /** The same settings with another HTTP service. */
-  public WorkerSettings withHttp(HttpSettings other) {
-    return with(other, data, masters);
-  }
-
-  private WorkerSettings with(
-      HttpSettings otherHttp, DataDirectory otherData, List<NodeUrl> otherMasters) {
-    return new WorkerSettings(
-        otherHttp,
-        otherData,
-        otherMasters,
-        advertise,
-        engine,
-        fsync,
-        minFree,
-        capacity,
-        bodies,
-        moveRate,
-        movePause,
-        raftPort,
-        logKept,
-        verifyRate,
-        cacheSize,
-        startWithoutMaster,
-        trustsNetwork,
-        heartbeat,
-        zone);
+    return withData(new DataDirectory.OneDirectory(directory));
   }
 }

@@ -4,6 +4,7 @@ import io.kittenfs.app.home.Home;
 import io.kittenfs.files.FileSystems;
 import io.kittenfs.model.cluster.Member;
 import io.kittenfs.worker.registration.WorkerIdentity;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import java.util.UUID;
  * @param isWritable whether a master could run there
  * @param fileSystem as {@link FileSystems#name}
  */
+@RecordBuilder
 record FoundDisk(
     Path path,
     Optional<DiskList> list,
@@ -29,7 +31,8 @@ record FoundDisk(
     boolean isRemoved,
     boolean isReplacement,
     boolean isWritable,
-    String fileSystem) {
+    String fileSystem)
+    implements FoundDiskBuilder.With {
   /** Reads a directory, which may be missing, and changes nothing. */
   static FoundDisk at(Path path) throws IOException {
     Home home = new Home(path);
@@ -50,8 +53,7 @@ record FoundDisk(
   }
 
   FoundDisk unwritable() {
-    return new FoundDisk(
-        path, list, worker, hasMaster, hasSecret, isRemoved, isReplacement, false, fileSystem);
+    return withIsWritable(false);
   }
 
   /**

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kittenfs.app.minio.drives.MinioDrives;
 import io.kittenfs.files.SyncedFile;
 import io.kittenfs.wire.WireJson;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import java.util.Optional;
  * @param compared true after {@code kittenfs repair-import}; otherwise null
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
 record ImportRecord(
     List<String> drives,
     long fingerprint,
@@ -28,7 +30,8 @@ record ImportRecord(
     boolean complete,
     String leftBehind,
     Long unproved,
-    Boolean compared) {
+    Boolean compared)
+    implements ImportRecordBuilder.With {
   private static final String FILE = "minio-import.json";
 
   /** The most advanced record on some disks; empty if none has one. */
@@ -78,6 +81,6 @@ record ImportRecord(
   }
 
   ImportRecord asCompared() {
-    return new ImportRecord(drives, fingerprint, stamp, complete, leftBehind, unproved, true);
+    return withCompared(true);
   }
 }

@@ -55,8 +55,8 @@ public record ServerSettings(
   ServerSettings with(ImportState state) {
     return new ServerSettings(
         order,
-        master.map(it -> it.withHttp(it.http().with(state))),
-        workers.stream().map(it -> it.withHttp(it.http().with(state))).toList(),
+        master.map(it -> it.withHttp(it.http().withImporting(state))),
+        workers.stream().map(it -> it.withHttp(it.http().withImporting(state))).toList(),
         disks);
   }
 

@@ -13,6 +13,7 @@ import io.kittenfs.model.history.GivenOrigin;
 import io.kittenfs.model.history.GivenTimes;
 import io.kittenfs.model.history.GivenVersion;
 import io.kittenfs.wire.VersionDetails;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
@@ -29,13 +30,15 @@ import java.util.Optional;
  *     empty if only the entry of the value has them
  * @param storedBy names the token that stored a value without a version; empty if that is unknown
  */
+@RecordBuilder
 record Line(
     Key key,
     String etag,
     GivenTimes times,
     Optional<Line> ofFirstRun,
     Optional<Map<String, String>> fields,
-    String storedBy) {
+    String storedBy)
+    implements LineBuilder.With {
   /** A line as it is stored. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record Json(
@@ -131,18 +134,10 @@ record Line(
             .orElse(GivenOrigin.NONE)
             .by(entry.storedBy(), entry.endedBy())
             .withHeld(entry.held() && is(GivenVersion.Kind.VERSION));
-    return new Line(
-        key,
-        etag,
-        times.with(times.version().orElseThrow().with(origin)),
-        ofFirstRun,
-        details.map(VersionDetails::fields),
-        storedBy);
-  }
-
-  /** This line with the name of the token that stored its value. */
-  Line by(String token) {
-    return new Line(key, etag, times, ofFirstRun, fields, token);
+    return with()
+        .times(times.with(times.version().orElseThrow().with(origin)))
+        .fields(details.map(VersionDetails::fields))
+        .build();
   }
 
   /** Whether this line can be restored only into a bucket with versions. */
@@ -174,7 +169,7 @@ record Line(
    */
   Line replacing(Optional<Line> former) {
     Line first = former.map(line -> line.ofFirstRun.orElse(line)).orElse(ofUnsaved(key));
-    return new Line(key, etag, times, Optional.of(first), fields, storedBy);
+    return withOfFirstRun(Optional.of(first));
   }
 
   Json json() {

@@ -187,7 +187,10 @@ final class SavedHistory {
     Optional<Line> line = lines.find(key);
     if (line.isPresent()) {
       boolean isSame = line.get().etag().equals(RemoteKeys.entry(entry.value()).etag());
-      named.add(isSame && !line.get().isVersion() ? line.get().by(entry.storedBy()) : line.get());
+      named.add(
+          isSame && !line.get().isVersion()
+              ? line.get().withStoredBy(entry.storedBy())
+              : line.get());
     }
   }
 

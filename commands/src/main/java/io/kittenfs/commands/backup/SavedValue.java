@@ -18,6 +18,7 @@ import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.history.GivenTimes;
 import io.kittenfs.model.history.GivenVersion;
 import io.kittenfs.wire.VersionDetails;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,6 +36,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
  * @param storedBy names the token that stored it; empty if that is unknown
  * @param spool the temporary file with a large value
  */
+@RecordBuilder
 record SavedValue(
     String key,
     Map<String, String> fields,
@@ -42,7 +44,7 @@ record SavedValue(
     String storedBy,
     Body body,
     Optional<Path> spool)
-    implements Closeable {
+    implements Closeable, SavedValueBuilder.With {
   /** The route for held values. */
   static final String HELD_ROUTE = "/kv:held";
 
@@ -93,37 +95,27 @@ record SavedValue(
 
   /** This value without its version id, to be stored as a new version. */
   SavedValue withoutId() {
-    return with(new GivenTimes(times.modified(), times.expires()));
+    return withTimes(new GivenTimes(times.modified(), times.expires()));
   }
 
   /** This value as a new version that keeps the name of its author. */
   SavedValue asObject() {
-    return with(times.with(GivenVersion.ofObject(storedBy)));
+    return withTimes(times.with(GivenVersion.ofObject(storedBy)));
   }
 
   /** Leaves out what a cluster of format 6 would refuse. */
   SavedValue withoutFormat7() {
-    return with(times.withoutFormat7());
-  }
-
-  private SavedValue with(GivenTimes other) {
-    return new SavedValue(key, fields, other, storedBy, body, spool);
+    return withTimes(times.withoutFormat7());
   }
 
   /** Leaves out the lock, for a restore without versions. */
   SavedValue unlocked() {
-    return new SavedValue(
-        key,
-        Maps.filterKeys(fields, name -> !name.equals(RepresentationFields.LOCK)),
-        times,
-        storedBy,
-        body,
-        spool);
+    return withFields(Maps.filterKeys(fields, name -> !name.equals(RepresentationFields.LOCK)));
   }
 
   /** Leaves out what a cluster of format 5 would refuse. */
   SavedValue withoutOrigin() {
-    return with(times.withoutOrigin());
+    return withTimes(times.withoutOrigin());
   }
 
   ObjectLock lock() {
@@ -144,7 +136,7 @@ record SavedValue(
     GivenVersion was = times.version().orElseThrow();
     GivenVersion old =
         new GivenVersion(was.id(), was.kind(), was.isNull(), times.expires(), was.origin());
-    return with(new GivenTimes(times.modified(), Optional.empty(), Optional.of(old)));
+    return withTimes(new GivenTimes(times.modified(), Optional.empty(), Optional.of(old)));
   }
 
   /** Fails as {@link #read} does, but keeps nothing. */

@@ -7,6 +7,7 @@ import com.google.common.hash.Hashing;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.text.WireName;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;
@@ -36,6 +37,7 @@ import java.util.stream.Stream;
  *     the account
  * @param session not stored; null unless a request has a session in place of this token
  */
+@RecordBuilder
 public record AccessToken(
     String id,
     String name,
@@ -47,7 +49,8 @@ public record AccessToken(
     @JsonInclude(JsonInclude.Include.NON_NULL) ChosenKeys keys,
     @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = NoAccount.class) Account account,
     @JsonIgnore Grants grants,
-    @JsonIgnore Session.Keys session) {
+    @JsonIgnore Session.Keys session)
+    implements AccessTokenBuilder.With {
   private static final int ID_DIGITS = 12;
 
   /** The id of the root user. */
@@ -177,26 +180,22 @@ public record AccessToken(
 
   /** A copy of this token with S3 keys that its owner has chosen. */
   public AccessToken with(ChosenKeys chosen) {
-    return new AccessToken(
-        id, name, sha256, rights, prefixes, createdAt, expiresAt, chosen, account, null, session);
+    return with().keys(chosen).grants(null).build();
   }
 
   /** A copy of this token with another name. */
   public AccessToken named(String other) {
-    return new AccessToken(
-        id, other, sha256, rights, prefixes, createdAt, expiresAt, keys, account, null, session);
+    return with().name(other).grants(null).build();
   }
 
   /** A copy of this token with another account. */
   public AccessToken with(Account other) {
-    return new AccessToken(
-        id, name, sha256, rights, prefixes, createdAt, expiresAt, keys, other, null, session);
+    return with().account(other).grants(null).build();
   }
 
   /** A copy of this token with another expiry time; null for never. */
   public AccessToken until(Instant end) {
-    return new AccessToken(
-        id, name, sha256, rights, prefixes, createdAt, end, keys, account, null, session);
+    return with().expiresAt(end).grants(null).build();
   }
 
   /**
@@ -204,24 +203,12 @@ public record AccessToken(
    * adds and what its parent takes away.
    */
   public AccessToken resolved(Grants effective, Instant end) {
-    return new AccessToken(
-        id, name, sha256, rights, prefixes, createdAt, end, keys, account, effective, session);
+    return with().expiresAt(end).grants(effective).build();
   }
 
   /** A copy of this token for the holder of a session, who signs with the session's secret key. */
   public AccessToken as(Session.Keys held) {
-    return new AccessToken(
-        id,
-        name,
-        held.secretKey(),
-        rights,
-        prefixes,
-        createdAt,
-        expiresAt,
-        keys,
-        account,
-        grants,
-        held);
+    return with().sha256(held.secretKey()).session(held).build();
   }
 
   /**
@@ -288,18 +275,7 @@ public record AccessToken(
    * A copy of this token with a new text that nobody knows, so that its signed URLs stop working.
    */
   public AccessToken renewed(RandomGenerator random) {
-    return new AccessToken(
-        id,
-        name,
-        hashOf(newText(random)).toString(),
-        rights,
-        prefixes,
-        createdAt,
-        expiresAt,
-        keys,
-        account,
-        null,
-        session);
+    return with().sha256(hashOf(newText(random)).toString()).grants(null).build();
   }
 
   /** The secret text of a new token, from an unpredictable source. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Sets;
 import io.kittenfs.text.WireName;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,7 @@ import java.util.TreeMap;
  *     {@link Person}
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
+@RecordBuilder
 public record Account(
     long revision,
     String parent,
@@ -32,7 +34,8 @@ public record Account(
     List<String> policies,
     String policy,
     Set<Flag> flags,
-    Map<String, String> notes) {
+    Map<String, String> notes)
+    implements AccountBuilder.With {
   /** The note on a key that its owner has disabled, and so may enable again. */
   private static final String OWNER_DISABLED = "disabledByOwner";
 
@@ -65,35 +68,19 @@ public record Account(
 
   /** Sets or clears a flag. */
   public Account with(Flag flag, boolean isSet) {
-    return new Account(
-        revision,
-        parent,
-        grants,
-        policies,
-        policy,
-        isSet ? Sets.union(flags, Set.of(flag)) : Sets.difference(flags, Set.of(flag)),
-        notes);
-  }
-
-  /** Sets the revision. */
-  public Account withRevision(long next) {
-    return new Account(next, parent, grants, policies, policy, flags, notes);
-  }
-
-  /** Sets the parent. */
-  public Account withParent(String id) {
-    return new Account(revision, id, grants, policies, policy, flags, notes);
+    return withFlags(
+        isSet ? Sets.union(flags, Set.of(flag)) : Sets.difference(flags, Set.of(flag)));
   }
 
   /** Replaces the named policies. */
   public Account withPolicies(Collection<String> names) {
-    return new Account(revision, parent, grants, List.copyOf(names), policy, flags, notes);
+    return withPolicies(List.copyOf(names));
   }
 
   /** Replaces the inline policy. With null, the token inherits the rights of its parent. */
+  @Override
   public Account withPolicy(String document) {
-    return new Account(revision, parent, grants, policies, document, flags, notes)
-        .with(Flag.INHERITS, document == null);
+    return with().policy(document).build().with(Flag.INHERITS, document == null);
   }
 
   /** Disables or enables the token, and records whether an admin has disabled it. */
@@ -116,10 +103,5 @@ public record Account(
   /** Makes the token stand for a person. */
   public Account withPerson(Person person) {
     return withNotes(person.notes());
-  }
-
-  /** Replaces the notes. */
-  public Account withNotes(Map<String, String> all) {
-    return new Account(revision, parent, grants, policies, policy, flags, all);
   }
 }

@@ -1,6 +1,7 @@
 package io.kittenfs.model;
 
 import com.google.common.hash.HashCode;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param digest nearly always the SHA-256 of the value; see {@link ValueDigests}
  * @param expires when the key expires; empty for never
  */
+@RecordBuilder
 public record Metadata(
     Key key,
     long version,
@@ -26,7 +28,8 @@ public record Metadata(
     long size,
     HashCode digest,
     Optional<Instant> expires,
-    Origin origin) {
+    Origin origin)
+    implements MetadataBuilder.With {
   /**
    * The number of versions for each millisecond, so that about a million writes per millisecond
    * stay in order.
@@ -46,11 +49,6 @@ public record Metadata(
       HashCode digest,
       Optional<Instant> expires) {
     this(key, version, created, modified, fields, size, digest, expires, Origin.NONE);
-  }
-
-  /** A copy with another origin. */
-  public Metadata withOrigin(Origin other) {
-    return new Metadata(key, version, created, modified, fields, size, digest, expires, other);
   }
 
   /**
@@ -89,31 +87,6 @@ public record Metadata(
   /** The time in a version or an id. A value may have {@linkplain #hasOwnDates other dates}. */
   public static Instant timeOf(long version) {
     return Instant.ofEpochMilli(version / PER_MILLI);
-  }
-
-  /** A copy with another version. */
-  public Metadata withVersion(long other) {
-    return new Metadata(key, other, created, modified, fields, size, digest, expires, origin);
-  }
-
-  /** A copy with another key. */
-  public Metadata withKey(Key other) {
-    return new Metadata(other, version, created, modified, fields, size, digest, expires, origin);
-  }
-
-  /** A copy with another expiry time; empty for never. */
-  public Metadata withExpiry(Optional<Instant> other) {
-    return new Metadata(key, version, created, modified, fields, size, digest, other, origin);
-  }
-
-  /** A copy with another digest. */
-  public Metadata withDigest(HashCode other) {
-    return new Metadata(key, version, created, modified, fields, size, other, expires, origin);
-  }
-
-  /** A copy with other fields. */
-  public Metadata withFields(RepresentationFields other) {
-    return new Metadata(key, version, created, modified, other, size, digest, expires, origin);
   }
 
   /** The type of the value. */
@@ -164,7 +137,7 @@ public record Metadata(
   public Metadata withDates(long stored, long written) {
     boolean areShown = stored == id() / PER_MILLI && written == version / PER_MILLI;
     return withOrigin(
-        origin.with(areShown ? Origin.Dates.NONE : new Origin.Dates(stored, written)));
+        origin.withDates(areShown ? Origin.Dates.NONE : new Origin.Dates(stored, written)));
   }
 
   /** The entity tag (RFC 9110, section 8.8.3) of this value, quotes included. */

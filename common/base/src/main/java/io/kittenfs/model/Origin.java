@@ -1,6 +1,7 @@
 package io.kittenfs.model;
 
 import com.google.common.collect.Sets;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Set;
 
 /**
@@ -13,6 +14,7 @@ import java.util.Set;
  * @param added the request that restored the value from a backup
  * @param dates see {@link Metadata#stored} and {@link Metadata#written}
  */
+@RecordBuilder
 public record Origin(
     long born,
     Set<Trait> traits,
@@ -21,7 +23,8 @@ public record Origin(
     Timeline timeline,
     long twin,
     Added added,
-    Dates dates) {
+    Dates dates)
+    implements OriginBuilder.With {
   /** The origin of all values that earlier releases have stored. */
   public static final Origin NONE = new Origin(0, Set.of(), "", "");
 
@@ -85,38 +88,16 @@ public record Origin(
   /** A copy with or without a trait. */
   public Origin with(Trait trait, boolean hasIt) {
     Set<Trait> one = Set.of(trait);
-    return new Origin(
-        born,
-        hasIt ? Sets.union(traits, one) : Sets.difference(traits, one),
-        storedBy,
-        endedBy,
-        timeline,
-        twin,
-        added,
-        dates);
-  }
-
-  /** Replaces the timeline. */
-  public Origin with(Timeline other) {
-    return new Origin(born, traits, storedBy, endedBy, other, twin, added, dates);
-  }
-
-  /** Replaces the next twin. */
-  public Origin withTwin(long id) {
-    return new Origin(born, traits, storedBy, endedBy, timeline, id, added, dates);
-  }
-
-  Origin with(Dates other) {
-    return new Origin(born, traits, storedBy, endedBy, timeline, twin, added, other);
+    return withTraits(hasIt ? Sets.union(traits, one) : Sets.difference(traits, one));
   }
 
   /** Names the token that a backup has saved, and the request that has restored the value. */
   public Origin withSaved(String by, Added request) {
-    return new Origin(born, traits, by, endedBy, timeline, twin, request, dates);
+    return with().storedBy(by).added(request).build();
   }
 
   /** Sets the id of the value, and the token that has deleted or replaced it. */
   public Origin withEnd(long id, String by) {
-    return new Origin(id, traits, storedBy, by, timeline, twin, added, dates);
+    return with().born(id).endedBy(by).build();
   }
 }

@@ -3,6 +3,7 @@ package io.kittenfs.wire;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kittenfs.model.bucket.BucketSettings;
 import io.kittenfs.model.bucket.Usage;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import java.util.Map;
  * @param settingsChangedAt by the name of each setting; null in a list
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
 public record BucketInfo(
     String name,
     Instant createdAt,
@@ -26,7 +28,8 @@ public record BucketInfo(
     boolean counting,
     BucketSettings settings,
     Instant historyCompleteFrom,
-    Map<String, Instant> settingsChangedAt) {
+    Map<String, Instant> settingsChangedAt)
+    implements BucketInfoBuilder.With {
   /** An entry of a list. */
   public BucketInfo(
       String name, Instant createdAt, Usage usage, boolean counting, BucketSettings settings) {
@@ -35,7 +38,7 @@ public record BucketInfo(
 
   /** Adds what is known of its past. */
   public BucketInfo withPast(Instant completeFrom, Map<String, Instant> changes) {
-    return new BucketInfo(name, createdAt, usage, counting, settings, completeFrom, changes);
+    return with().historyCompleteFrom(completeFrom).settingsChangedAt(changes).build();
   }
 
   /**

@@ -2,6 +2,7 @@ package io.kittenfs.wire;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kittenfs.text.WireName;
+import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**
  * A worker's copy of a key: the response to {@code GET /local/explain/{key}}.
@@ -20,6 +21,7 @@ import io.kittenfs.text.WireName;
  * @param blob whether this copy has the file of a large value; null if the value needs no file
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
 public record KeyReplica(
     int index,
     String role,
@@ -29,7 +31,8 @@ public record KeyReplica(
     Long size,
     Long applied,
     Long lag,
-    Blob blob) {
+    Blob blob)
+    implements KeyReplicaBuilder.With {
   /** Whether the file of a value is present. */
   public enum Blob implements WireName {
     /** The copy has the file. */
@@ -40,9 +43,6 @@ public record KeyReplica(
 
   /** This copy, compared with a leader's copy that has this many entries. */
   public KeyReplica behind(long leader) {
-    return applied == null
-        ? this
-        : new KeyReplica(
-            index, role, epoch, etag, digest, size, applied, Math.max(0, leader - applied), blob);
+    return applied == null ? this : withLag(Math.max(0, leader - applied));
   }
 }

@@ -4,6 +4,7 @@ import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.RequestId;
 import io.kittenfs.wire.KvProtocol;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,13 +21,15 @@ import java.util.Optional;
  * @param headers names and values, in order
  * @param body what a PUT or POST sends
  */
+@RecordBuilder
 public record KvRequest(
     String method,
     String route,
     Key key,
     Map<String, String> parameters,
     List<Map.Entry<String, String>> headers,
-    Optional<ReplayableBody> body) {
+    Optional<ReplayableBody> body)
+    implements KvRequestBuilder.With {
   /** Copies the parameters and headers, so that they cannot change. */
   public KvRequest {
     parameters = Map.copyOf(parameters);
@@ -49,7 +52,7 @@ public record KvRequest(
 
   /** This request with a body. */
   public KvRequest withBody(ReplayableBody bytes) {
-    return new KvRequest(method, route, key, parameters, headers, Optional.of(bytes));
+    return withBody(Optional.of(bytes));
   }
 
   /**
@@ -59,7 +62,7 @@ public record KvRequest(
   public KvRequest withId(String id) {
     List<Map.Entry<String, String>> more = new ArrayList<>(headers);
     more.add(Map.entry(RequestId.HEADER, id));
-    return new KvRequest(method, route, key, parameters, more, body);
+    return withHeaders(more);
   }
 
   /** The key's slot in the cluster. */

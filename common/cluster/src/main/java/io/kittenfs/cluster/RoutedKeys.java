@@ -91,7 +91,7 @@ public final class RoutedKeys implements ClusterKeys {
           return client
               .scheduler()
               .join(openNearest(key, response.fields()))
-              .or(() -> get(key, options.from(ReadSource.Current.FROM_OWNER)));
+              .or(() -> get(key, options.withSource(ReadSource.Current.FROM_OWNER)));
         });
   }
 
@@ -282,7 +282,7 @@ public final class RoutedKeys implements ClusterKeys {
         .thenCompose(
             value -> {
               if (value.isEmpty()) {
-                return tryGet(key, options.from(ReadSource.Current.FROM_OWNER), receiver);
+                return tryGet(key, options.withSource(ReadSource.Current.FROM_OWNER), receiver);
               }
               try {
                 receiver.foundOnDisk(value.get());

@@ -185,7 +185,7 @@ public record BucketDirectory(
     try {
       keys.put(
           mark(name),
-          PutOptions.ofType(MediaTypes.BYTES).with(ChangeOptions.IF_ABSENT),
+          PutOptions.ofType(MediaTypes.BYTES).withChange(ChangeOptions.IF_ABSENT),
           ReplayableBody.of(new byte[0]));
     } catch (PreconditionFailedException e) {
       // The bucket exists already, and keeps its creation time.

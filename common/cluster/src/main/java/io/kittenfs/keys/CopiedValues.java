@@ -72,7 +72,7 @@ public final class CopiedValues extends ReplayableBody {
 
   private CopiedValues add(Key key, String etag, ReadOptions options, long bytes) {
     sources.add(
-        new Source(key, options.from(source).matching(new EntityTags(false, List.of(etag)))));
+        new Source(key, options.withSource(source).matching(new EntityTags(false, List.of(etag)))));
     length += bytes;
     return this;
   }

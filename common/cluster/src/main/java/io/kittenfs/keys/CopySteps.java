@@ -85,7 +85,7 @@ public final class CopySteps {
     try {
       return keys.put(
           target,
-          PutOptions.of(RepresentationFields.NONE).with(change.when(NEVER)),
+          PutOptions.of(RepresentationFields.NONE).withChange(change.when(NEVER)),
           ReplayableBody.of(new byte[0]));
     } catch (PreconditionFailedException e) {
       throw failure;

@@ -66,7 +66,7 @@ public record FolderPlans(FolderLists lists) {
             step.changes()
                     && step.note() == Note.NONE
                     && holdsBelow(entries, Key.of(step.key()), isAbove)
-                ? step.noting(note)
+                ? step.withNote(note)
                 : step);
   }
 

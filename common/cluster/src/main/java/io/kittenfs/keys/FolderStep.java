@@ -2,6 +2,7 @@ package io.kittenfs.keys;
 
 import io.kittenfs.api.ListingEntry;
 import io.kittenfs.wire.KvProtocol;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param bytes the size of the values that the step concerns
  * @param ifUnchanged the note that is counted if running the step changes nothing
  */
+@RecordBuilder
 public record FolderStep(
     String key,
     Action action,
@@ -24,7 +26,8 @@ public record FolderStep(
     Instant since,
     long bytes,
     Note note,
-    Note ifUnchanged) {
+    Note ifUnchanged)
+    implements FolderStepBuilder.With {
 
   /** What happens to the key. */
   public enum Action {
@@ -85,10 +88,6 @@ public record FolderStep(
   static FolderStep changing(String key, Action action, String etag, String version, long bytes) {
     return new FolderStep(
         key, action, etag, version, Instant.EPOCH, bytes, Note.NONE, Note.OVERTAKEN);
-  }
-
-  FolderStep noting(Note other) {
-    return new FolderStep(key, action, etag, version, since, bytes, other, ifUnchanged);
   }
 
   /** Whether this step is meant to change the key. */

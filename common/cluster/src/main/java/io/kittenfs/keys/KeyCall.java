@@ -62,7 +62,7 @@ public sealed interface KeyCall {
 
     /** How the value is stored. */
     public PutOptions options() {
-      return PutOptions.of(fields).with(change).withTtl(ttl);
+      return PutOptions.of(fields).withChange(change).withTtl(ttl);
     }
 
     @Override

@@ -48,7 +48,7 @@ public interface KeyOperations {
   default Optional<Value> getAgain(Key key, ValueInfo version, Optional<ByteRange.Part> part) {
     ReadOptions same =
         ReadOptions.NONE
-            .from(ReadSource.Current.FROM_OWNER)
+            .withSource(ReadSource.Current.FROM_OWNER)
             .matching(new EntityTags(false, List.of(version.etag())));
     try {
       return get(key, part.map(same::withRange).orElse(same));

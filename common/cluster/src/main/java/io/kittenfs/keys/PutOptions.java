@@ -3,6 +3,7 @@ package io.kittenfs.keys;
 import com.google.common.hash.HashCode;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.history.GivenTimes;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param digests the digests that the body and the value must have
  * @param isForm whether the body is a form of the type in the fields, which contains the value
  */
+@RecordBuilder
 public record PutOptions(
     ChangeOptions change,
     RepresentationFields fields,
@@ -22,7 +24,8 @@ public record PutOptions(
     Optional<Duration> ttl,
     GivenTimes times,
     DigestClaims digests,
-    boolean isForm) {
+    boolean isForm)
+    implements PutOptionsBuilder.With {
   /**
    * The options for a value with these fields. If the fields have an MD5, it is dropped and
    * computed again from the value.
@@ -45,42 +48,13 @@ public record PutOptions(
     return of(RepresentationFields.ofType(contentType));
   }
 
-  /** These options with a condition and an idempotency key. */
-  public PutOptions with(ChangeOptions other) {
-    return new PutOptions(other, fields, wantsMd5, ttl, times, digests, isForm);
-  }
-
   /** These options with the given content type, unless they have one already. */
   public PutOptions withDefaultType(String contentType) {
-    return fields.contentType().isPresent()
-        ? this
-        : new PutOptions(
-            change, fields.withType(contentType), wantsMd5, ttl, times, digests, isForm);
-  }
-
-  /** These options with other fields. */
-  public PutOptions withFields(RepresentationFields other) {
-    return new PutOptions(change, other, wantsMd5, ttl, times, digests, isForm);
-  }
-
-  /** These options, with or without an MD5. */
-  public PutOptions withMd5(boolean isWanted) {
-    return new PutOptions(change, fields, isWanted, ttl, times, digests, isForm);
-  }
-
-  /** These options with a time to live. */
-  public PutOptions withTtl(Optional<Duration> other) {
-    return new PutOptions(change, fields, wantsMd5, other, times, digests, isForm);
-  }
-
-  /** These options with the times that a client gives. */
-  public PutOptions withTimes(GivenTimes other) {
-    return new PutOptions(change, fields, wantsMd5, ttl, other, digests, isForm);
+    return fields.contentType().isPresent() ? this : withFields(fields.withType(contentType));
   }
 
   /** These options with the SHA-256 that the value must have. */
   public PutOptions withDigest(Optional<HashCode> other) {
-    return new PutOptions(
-        change, fields, wantsMd5, ttl, times, DigestClaims.ofSha256(other), isForm);
+    return withDigests(DigestClaims.ofSha256(other));
   }
 }

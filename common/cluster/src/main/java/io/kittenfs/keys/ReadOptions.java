@@ -7,6 +7,7 @@ import io.kittenfs.http.RequestHeaders;
 import io.kittenfs.http.request.ByteRange;
 import io.kittenfs.http.request.Conditions;
 import io.kittenfs.http.request.EntityTags;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param range such as {@code bytes=0-99}; the size of the value decides what it means
  * @param wantsContent false for a HEAD, which ignores the range
  */
+@RecordBuilder
 public record ReadOptions(
     Optional<EntityTags> ifMatch,
     Optional<EntityTags> ifNoneMatch,
@@ -25,7 +27,8 @@ public record ReadOptions(
     Optional<String> range,
     Optional<String> ifRange,
     boolean wantsContent,
-    ReadSource source) {
+    ReadSource source)
+    implements ReadOptionsBuilder.With {
   /** Reads the whole current value, without conditions. */
   public static final ReadOptions NONE = of(name -> List.of());
 
@@ -60,48 +63,18 @@ public record ReadOptions(
 
   /** These options, only for a value with one of these tags. */
   public ReadOptions matching(EntityTags tags) {
-    return new ReadOptions(
-        Optional.of(tags),
-        ifNoneMatch,
-        ifModifiedSince,
-        ifUnmodifiedSince,
-        range,
-        ifRange,
-        wantsContent,
-        source);
+    return withIfMatch(Optional.of(tags));
   }
 
   /** These options for a part of the value. */
   public ReadOptions withRange(ByteRange.Part part) {
     String text = "bytes=" + part.first() + "-" + (part.first() + part.length() - 1);
-    return new ReadOptions(
-        ifMatch,
-        ifNoneMatch,
-        ifModifiedSince,
-        ifUnmodifiedSince,
-        Optional.of(text),
-        ifRange,
-        wantsContent,
-        source);
+    return withRange(Optional.of(text));
   }
 
   /** These options for a HEAD. */
   public ReadOptions withoutContent() {
-    return new ReadOptions(
-        ifMatch, ifNoneMatch, ifModifiedSince, ifUnmodifiedSince, range, ifRange, false, source);
-  }
-
-  /** These options with another source, such as an older version of the key. */
-  public ReadOptions from(ReadSource other) {
-    return new ReadOptions(
-        ifMatch,
-        ifNoneMatch,
-        ifModifiedSince,
-        ifUnmodifiedSince,
-        range,
-        ifRange,
-        wantsContent,
-        other);
+    return withWantsContent(false);
   }
 
   /** Checks the conditions, in the order of RFC 9110, section 13.2.2. */

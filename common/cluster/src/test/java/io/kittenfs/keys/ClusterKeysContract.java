@@ -125,7 +125,7 @@ public abstract class ClusterKeysContract {
         put(
             key,
             PutOptions.of(fields)
-                .withMd5(true)
+                .withWantsMd5(true)
                 .withTimes(new GivenTimes(Optional.of(modified), expires)),
             value);
 
@@ -194,11 +194,11 @@ public abstract class ClusterKeysContract {
 
   @Test
   void aFailedConditionNamesThePresentValueAndChangesNothing() {
-    assertConditionFails(Optional.empty(), () -> put(key, TEXT.with(IF_OTHER), "no"));
+    assertConditionFails(Optional.empty(), () -> put(key, TEXT.withChange(IF_OTHER), "no"));
     assertConditionFails(Optional.empty(), () -> keys().delete(key, IF_OTHER, false));
-    put(key, TEXT.with(ChangeOptions.IF_ABSENT), "first");
+    put(key, TEXT.withChange(ChangeOptions.IF_ABSENT), "first");
     Optional<String> etag = Optional.of(put(key, TEXT, "second").etag());
-    assertConditionFails(etag, () -> put(key, TEXT.with(ChangeOptions.IF_ABSENT), "no"));
+    assertConditionFails(etag, () -> put(key, TEXT.withChange(ChangeOptions.IF_ABSENT), "no"));
     assertConditionFails(etag, () -> keys().delete(key, IF_OTHER, false));
     assertConditionFails(etag, () -> touch(IF_OTHER, Optional.empty()));
     assertConditionFails(etag, () -> keys().undo(key, ChangeOptions.IF_ABSENT));
@@ -246,7 +246,7 @@ public abstract class ClusterKeysContract {
   @Test
   void aRepeatedWriteHasItsFirstResult() {
     PutOptions once =
-        TEXT.with(
+        TEXT.withChange(
             new ChangeOptions(
                 new Precondition.Absent(), Optional.of(new IdempotencyKey("id")), false));
     WriteResult first = put(key, once, "first");
@@ -384,7 +384,7 @@ public abstract class ClusterKeysContract {
   @Test
   void operationsThatDoNotBlockHaveTheSameResults() {
     assertThat(read()).isEmpty();
-    PutOptions create = TEXT.with(ChangeOptions.IF_ABSENT);
+    PutOptions create = TEXT.withChange(ChangeOptions.IF_ABSENT);
     byte[] value = "kitten".getBytes(UTF_8);
     ValueTags stored =
         await()

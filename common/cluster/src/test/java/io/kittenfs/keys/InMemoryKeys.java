@@ -259,7 +259,7 @@ public final class InMemoryKeys implements ClusterKeys {
                 .map(
                     entry ->
                         store(
-                            entry.metadata().withExpiry(ttl.map(clock.instant()::plus)),
+                            entry.metadata().withExpires(ttl.map(clock.instant()::plus)),
                             entry.bytes(),
                             false)));
   }

@@ -53,7 +53,7 @@ record PastObjects(ClusterKeys keys, PastBucket past, Supplier<PrefixRules> rule
     Value value =
         keys.get(
                 key,
-                options.from(
+                options.withSource(
                     new ReadSource.Version(
                         Optional.of(VersionId.of(then.get().version())), withUndo)))
             // In format 6, the marker above a saved version can have the id of a kept value.

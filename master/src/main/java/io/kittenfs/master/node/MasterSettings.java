@@ -7,6 +7,7 @@ import io.kittenfs.master.health.SharedSettings;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.rebalance.RebalanceRules;
 import io.kittenfs.master.standby.JoinSettings;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.OptionalInt;
@@ -29,6 +30,7 @@ import java.util.OptionalInt;
  * @param keepDeleted how long deleted and replaced values can be brought back
  * @param join how it finds the other masters
  */
+@RecordBuilder
 public record MasterSettings(
     HttpSettings http,
     Path data,
@@ -42,39 +44,13 @@ public record MasterSettings(
     OptionalInt replicas,
     int maxGroups,
     Duration keepDeleted,
-    JoinSettings join) {
+    JoinSettings join)
+    implements MasterSettingsBuilder.With {
   /** The default of {@code replaceAfter}: long enough for a machine to restart twice. */
   public static final Duration REPLACE_AFTER = Duration.ofMinutes(10);
 
   /** The default of {@code keepDeleted}. */
   public static final Duration KEEP_DELETED = Duration.ofDays(1);
-
-  /** A copy with other times. */
-  public MasterSettings withTimes(MasterTimes other) {
-    return with(http, other);
-  }
-
-  /** A copy with other settings of the HTTP service. */
-  public MasterSettings withHttp(HttpSettings other) {
-    return with(other, times);
-  }
-
-  private MasterSettings with(HttpSettings otherHttp, MasterTimes otherTimes) {
-    return new MasterSettings(
-        otherHttp,
-        data,
-        engine,
-        fsync,
-        minFree,
-        otherTimes,
-        newCluster,
-        autoRebalance,
-        replaceAfter,
-        replicas,
-        maxGroups,
-        keepDeleted,
-        join);
-  }
 
   /** The settings that must be the same on all masters of a cluster. */
   public SharedSettings shared() {

@@ -70,7 +70,7 @@ public record GroupOrders(
     List<SlotRange> revoked =
         report == null ? List.of() : now.slots().revoked(group.id(), report.owned());
     if (report != null && revoked.isEmpty() && isSpare(group)) {
-      return Optional.of(GroupOrder.dissolve(group.changing(null)));
+      return Optional.of(GroupOrder.dissolve(group.withChange(null)));
     }
     List<SlotRange> assignments = report == null ? List.of() : assignments(group, report);
     Integer lead =
@@ -87,7 +87,7 @@ public record GroupOrders(
         ? Optional.empty()
         : Optional.of(
             new GroupOrder(
-                    changes ? group : group.changing(null), create, assignments, revoked, lead)
+                    changes ? group : group.withChange(null), create, assignments, revoked, lead)
                 .withTerm(changes ? termOfJoiner(group) : 0));
   }
 

@@ -78,7 +78,8 @@ public final class StalledGroups {
         group.members().stream()
             .map(worker -> reports.apply(worker).map(GroupReport::agreed))
             .toList());
-    return Optional.of(GroupOrder.ofMembers(group.changing(null)).withTerm(group.led().term() + 1));
+    return Optional.of(
+        GroupOrder.ofMembers(group.withChange(null)).withTerm(group.led().term() + 1));
   }
 
   /** Whether no change is planned, and all members report the last one. */

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.Nulls;
 import com.google.common.math.LongMath;
 import io.kittenfs.model.cluster.Group;
 import io.kittenfs.model.cluster.Member;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.UUID;
 
 /**
@@ -25,6 +26,7 @@ import java.util.UUID;
  * @param format as {@link io.kittenfs.wire.cluster.ClusterView#format}. Kept when the registry is
  *     cleared
  */
+@RecordBuilder
 public record ClusterRow(
     UUID cluster,
     boolean settled,
@@ -33,7 +35,8 @@ public record ClusterRow(
     @JsonSetter(nulls = Nulls.AS_EMPTY) long highestEpoch,
     @JsonInclude(JsonInclude.Include.NON_NULL) Integer nextGroup,
     @JsonInclude(JsonInclude.Include.NON_NULL) Integer replicas,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Integer format) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Integer format)
+    implements ClusterRowBuilder.With {
   static final ClusterRow EMPTY = new ClusterRow(null, false, 0, 0, 0);
 
   /** A cluster with one copy of each value that never had a replicated group. */
@@ -68,32 +71,15 @@ public record ClusterRow(
     return withVersion(after(version));
   }
 
-  ClusterRow withVersion(long next) {
-    return new ClusterRow(
-        cluster, settled, next, nextIndex, highestEpoch, nextGroup, replicas, format);
-  }
-
-  ClusterRow withNextIndex(int next) {
-    return new ClusterRow(
-        cluster, settled, version, next, highestEpoch, nextGroup, replicas, format);
-  }
-
-  ClusterRow withHighestEpoch(long highest) {
-    return new ClusterRow(
-        cluster, settled, version, nextIndex, highest, nextGroup, replicas, format);
-  }
-
   /** The row after a replicated group with this id was added. */
   ClusterRow withGroup(int id) {
     int next = Math.max(firstFreeGroup(), Math.min(id, Group.MAX_ID) + 1);
-    return new ClusterRow(
-        cluster, settled, version, nextIndex, highestEpoch, next, replicas, format);
+    return withNextGroup(next);
   }
 
   public ClusterRow withCopies(int copies) {
     Integer other = copies == 1 ? null : copies;
-    return new ClusterRow(
-        cluster, settled, version, nextIndex, highestEpoch, nextGroup, other, format);
+    return withReplicas(other);
   }
 
   /** The format that the cluster has reached; 0 while it is unknown. */
@@ -103,21 +89,16 @@ public record ClusterRow(
 
   /** The row with at least this format; null stands for an unknown one. */
   ClusterRow reaching(Integer other) {
-    return other == null || other <= reachedFormat()
-        ? this
-        : new ClusterRow(
-            cluster, settled, version, nextIndex, highestEpoch, nextGroup, replicas, other);
+    return other == null || other <= reachedFormat() ? this : withFormat(other);
   }
 
   /** The row after a worker of this cluster has registered. */
   ClusterRow settledAs(UUID name) {
-    return new ClusterRow(
-        name, true, version, nextIndex, highestEpoch, nextGroup, replicas, format);
+    return with().cluster(name).settled(true).build();
   }
 
   /** The row after workers, groups and slots were forgotten. */
   ClusterRow cleared() {
-    return new ClusterRow(
-        cluster, false, after(version), nextIndex, highestEpoch, nextGroup, replicas, format);
+    return with().settled(false).version(after(version)).build();
   }
 }

@@ -109,7 +109,7 @@ public record GroupRow(Group group, SortedSet<Integer> reportedBy) {
     }
     Group.Leader leader = new Group.Leader(worker, report.term());
     boolean isNewLeader = known.counts(worker, vote, report) && !leader.equals(known.group.led());
-    GroupRow row = new GroupRow(isNewLeader ? known.group.ledNow(leader) : known.group, reporters);
+    GroupRow row = new GroupRow(isNewLeader ? known.group.withLed(leader) : known.group, reporters);
     return row.equals(this) ? this : row;
   }
 

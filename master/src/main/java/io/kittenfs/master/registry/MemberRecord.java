@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.kittenfs.model.cluster.Member;
 import io.kittenfs.wire.cluster.Heartbeat;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,6 +32,7 @@ import java.util.UUID;
  * @param format the newest format that the worker has reported to read; 0, and omitted, if that is
  *     unknown
  */
+@RecordBuilder
 public record MemberRecord(
     int index,
     String url,
@@ -46,7 +48,8 @@ public record MemberRecord(
         boolean replaced,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
         boolean encrypted,
-    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY) int format) {
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY) int format)
+    implements MemberRecordBuilder.With {
 
   static MemberRecord reserved(int index, String url) {
     return new MemberRecord(
@@ -103,40 +106,9 @@ public record MemberRecord(
     return before != null && by.uuid().equals(before.uuid) ? before.vote : null;
   }
 
-  /** A copy with another state of draining. */
-  public MemberRecord withDraining(boolean drains) {
-    return new MemberRecord(
-        index,
-        url,
-        uuid,
-        process,
-        incarnation,
-        createdAt,
-        removed,
-        drains,
-        vote,
-        zone,
-        replaced,
-        encrypted,
-        format);
-  }
-
   /** The record after a new worker has taken this worker's address. */
   MemberRecord asReplaced() {
-    return new MemberRecord(
-        index,
-        url,
-        uuid,
-        process,
-        incarnation,
-        createdAt,
-        removed,
-        draining,
-        vote,
-        zone,
-        true,
-        encrypted,
-        format);
+    return withReplaced(true);
   }
 
   /** The record corrected by a newer view. */

@@ -35,7 +35,7 @@ final class PreferredLeaders {
                     .thenComparing(member -> !member.equals(before.preferred()))
                     .thenComparing(Comparator.naturalOrder()))
             .orElseThrow();
-    return row.with(changed.preferring(best));
+    return row.with(changed.withPreferred(best));
   }
 
   private static boolean isDraining(MemberRecord member) {

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.annotation.Nulls;
 import io.kittenfs.master.plan.Move;
 import io.kittenfs.model.cluster.SlotTable;
 import io.kittenfs.wire.cluster.RebalanceStatus.State;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
 import java.util.SortedSet;
@@ -26,6 +27,7 @@ import java.util.TreeSet;
  * @param endedAt when it was done or stopped; null while it is running
  * @param byRoom whether the plan follows the free space of the disks, and not their sizes
  */
+@RecordBuilder
 public record Rebalance(
     State state,
     @JsonProperty("workers") SortedSet<Integer> groups,
@@ -34,7 +36,8 @@ public record Rebalance(
     Instant startedAt,
     Instant endedAt,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        boolean byRoom) {
+        boolean byRoom)
+    implements RebalanceBuilder.With {
   /** The state before the first rebalance. */
   public static final Rebalance NONE =
       new Rebalance(State.IDLE, new TreeSet<>(), List.of(), 0, null, null, false);
@@ -84,20 +87,13 @@ public record Rebalance(
     return planned(new TreeSet<>(), left(table), table, now);
   }
 
-  /** Returns this rebalance with a plan that does or does not follow the free space. */
-  public Rebalance withByRoom(boolean followsRoom) {
-    return new Rebalance(state, groups, moves, movesBefore, startedAt, endedAt, followsRoom);
-  }
-
   /** Returns this rebalance after its end. */
   public Rebalance ended(State how, Instant now) {
-    return new Rebalance(how, groups, moves, movesBefore, startedAt, now, byRoom);
+    return with().state(how).endedAt(now).build();
   }
 
   /** Returns this rebalance after the workers changed: a stopped one may start again. */
   public Rebalance reactivated() {
-    return state == State.STOPPED
-        ? new Rebalance(State.IDLE, groups, moves, movesBefore, startedAt, endedAt, byRoom)
-        : this;
+    return state == State.STOPPED ? withState(State.IDLE) : this;
   }
 }

@@ -58,7 +58,7 @@ class StalledGroupsTest {
           .ifPresent(
               order -> {
                 assertThat(order)
-                    .isEqualTo(GroupOrder.ofMembers(group.changing(null)).withTerm(TERM + 1));
+                    .isEqualTo(GroupOrder.ofMembers(group.withChange(null)).withTerm(TERM + 1));
                 elections.add(second);
               });
     }
@@ -72,26 +72,26 @@ class StalledGroupsTest {
 
   @Test
   void aRemovalThatDoesNotHappenCausesOneEveryTwentySeconds() {
-    group = group.changing(Group.Change.removing(vote(2)));
+    group = group.withChange(Group.Change.removing(vote(2)));
     assertThat(electionsWithin(50)).containsExactly(20L, 41L);
   }
 
   @Test
   void soDoesALeaderThatCannotHandOver() {
-    group = group.changing(Group.Change.removing(vote(0)));
+    group = group.withChange(Group.Change.removing(vote(0)));
     assertThat(electionsWithin(30)).containsExactly(20L);
   }
 
   @Test
   void soDoesANewMemberThatHasEverythingAndIsNotAdded() {
-    group = group.changing(Group.Change.adding(vote(3)));
+    group = group.withChange(Group.Change.adding(vote(3)));
     reports.put(3, copy(TERM, APPLIED, 0));
     assertThat(electionsWithin(30)).containsExactly(20L);
   }
 
   @Test
   void aNewMemberMayCopyForAsLongAsItNeeds() {
-    group = group.changing(Group.Change.adding(vote(3)));
+    group = group.withChange(Group.Change.adding(vote(3)));
     assertThat(electionsWithin(100)).isEmpty();
     reports.put(3, copy(TERM, 0, 0));
     assertThat(electionsWithin(100)).isEmpty();
@@ -101,7 +101,7 @@ class StalledGroupsTest {
 
   @Test
   void aLostMemberWaitsForItsSuccessor() {
-    group = group.changing(new Group.Change(vote(3), vote(2)));
+    group = group.withChange(new Group.Change(vote(3), vote(2)));
     reports.remove(2);
     assertThat(electionsWithin(100)).isEmpty();
     reports.put(3, copy(0, 0, 0));
@@ -110,7 +110,7 @@ class StalledGroupsTest {
 
   @Test
   void noneIsHeldWhileAStayingMemberIsAwayOrCutOff() {
-    group = group.changing(Group.Change.removing(vote(2)));
+    group = group.withChange(Group.Change.removing(vote(2)));
     reports.remove(1);
     assertThat(electionsWithin(100)).isEmpty();
     reports.put(1, copy(TERM - 1, APPLIED, 0));
@@ -119,9 +119,9 @@ class StalledGroupsTest {
 
   @Test
   void theWaitBeginsAgainWithEachStep() {
-    group = group.changing(Group.Change.removing(vote(2)));
+    group = group.withChange(Group.Change.removing(vote(2)));
     assertThat(electionsWithin(15)).isEmpty();
-    group = group.changing(Group.Change.removing(vote(1)));
+    group = group.withChange(Group.Change.removing(vote(1)));
     assertThat(electionsWithin(25)).containsExactly(35L);
   }
 

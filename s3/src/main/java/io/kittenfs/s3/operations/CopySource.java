@@ -25,7 +25,7 @@ public record CopySource(Target object, Optional<VersionId> version) {
         CopySteps.source(
             keys,
             object.key(),
-            ObjectFields.conditionsOnSource(request).from(Versions.source(version)));
+            ObjectFields.conditionsOnSource(request).withSource(Versions.source(version)));
     value
         .version()
         .map(VersionTag::id)

@@ -76,7 +76,7 @@ public final class Deletions {
     }
 
     Optional<ValueInfo> read(KeyOperations keys) {
-      return keys.head(key, ReadOptions.NONE.from(Versions.source(version)));
+      return keys.head(key, ReadOptions.NONE.withSource(Versions.source(version)));
     }
 
     /**

@@ -121,7 +121,7 @@ public final class Descriptions {
     Optional<VersionId> id = Versions.named(request);
     ValueInfo value =
         keys.forRequest(request.requestId())
-            .head(target.key(), ReadOptions.NONE.from(Versions.source(id)))
+            .head(target.key(), ReadOptions.NONE.withSource(Versions.source(id)))
             .map(found -> Versions.requireValue(found, id))
             .orElseThrow(() -> buckets.missing(target, id));
     Versions.announce(request, value, buckets.hasVersions(target));

@@ -145,7 +145,8 @@ public final class Downloads {
   }
 
   private Optional<Value> open(S3Request request, Target target, ReadSource source) {
-    return keys.forRequest(request.requestId()).get(target.key(), options(request).from(source));
+    return keys.forRequest(request.requestId())
+        .get(target.key(), options(request).withSource(source));
   }
 
   private static boolean isHeadOfRange(S3Request request) {

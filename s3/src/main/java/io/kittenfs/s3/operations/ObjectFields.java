@@ -210,7 +210,7 @@ public final class ObjectFields {
     if (all.withoutLock().size() > MAX_FIELD_BYTES) {
       throw Tags.tooLarge();
     }
-    return PutOptions.of(all).withMd5(true);
+    return PutOptions.of(all).withWantsMd5(true);
   }
 
   private static Map<String, String> storedFields(S3Request request) {

@@ -121,7 +121,7 @@ public record ObjectLocks(
 
   private ObjectLock read(S3Request request, Target target) {
     Optional<VersionId> id = Versions.named(request);
-    ReadOptions options = ReadOptions.NONE.from(Versions.source(id));
+    ReadOptions options = ReadOptions.NONE.withSource(Versions.source(id));
     ValueInfo found =
         keys.forRequest(request.requestId())
             .head(target.key(), options)

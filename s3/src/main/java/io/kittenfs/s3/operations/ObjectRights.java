@@ -67,7 +67,8 @@ public record ObjectRights(AccessControl control, S3Settings settings) {
     try {
       require(signer, Action.GET_OBJECT_VERSION, object);
     } catch (S3Error | KittenException e) {
-      ReadOptions newest = ReadOptions.NONE.from(new ReadSource.Version(Optional.empty(), false));
+      ReadOptions newest =
+          ReadOptions.NONE.withSource(new ReadSource.Version(Optional.empty(), false));
       if (keys.head(object.key(), newest).flatMap(ValueInfo::version).isPresent()) {
         throw e;
       }

@@ -64,7 +64,7 @@ public final class ObjectRoutes {
   }
 
   private static PutOptions options(S3Request request, EventType event) {
-    return ObjectFields.stored(request).with(ObjectFields.ofPut(request).as(event));
+    return ObjectFields.stored(request).withChange(ObjectFields.ofPut(request).as(event));
   }
 
   private static PutOptions withChecksum(PutOptions options, CheckedBody body) {
@@ -192,7 +192,7 @@ public final class ObjectRoutes {
               && change.condition() instanceof Precondition.None
               && meansPresentValue(source, value, cluster);
       PutOptions options =
-          fields.with(needsGuard ? change.when(Precondition.matching(value.etag())) : change);
+          fields.withChange(needsGuard ? change.when(Precondition.matching(value.etag())) : change);
       CopiedValues body = source.body(cluster).add(source.object().key(), value);
       return answer.await(() -> cluster.put(target.key(), options, body));
     } catch (KittenException e) {
@@ -227,7 +227,7 @@ public final class ObjectRoutes {
     RepresentationFields fields =
         LockFields.of(request.fields()).addTo(options.fields().withTags(tags));
     return PutOptions.of(StoredChecksum.of(source).map(sum -> sum.addTo(fields)).orElse(fields))
-        .withMd5(options.wantsMd5());
+        .withWantsMd5(options.wantsMd5());
   }
 
   /** Reads, replaces or removes the tags of an object. */
@@ -240,7 +240,7 @@ public final class ObjectRoutes {
           cluster
               .head(
                   target.key(),
-                  ReadOptions.NONE.from(
+                  ReadOptions.NONE.withSource(
                       hasVersions ? new ReadSource.Version(id, false) : Versions.source(id)))
               .orElseThrow(() -> buckets.missing(target, id));
       // As at AWS, a delete marker gets a 405 even if the request does not name it.
@@ -258,7 +258,7 @@ public final class ObjectRoutes {
     // The owner would tag a version that has expired, but without versions such a value is gone.
     if (id.isPresent()
         && !hasVersions
-        && cluster.head(target.key(), ReadOptions.NONE.from(Versions.source(id))).isEmpty()) {
+        && cluster.head(target.key(), ReadOptions.NONE.withSource(Versions.source(id))).isEmpty()) {
       throw buckets.missing(target, id);
     }
     try {

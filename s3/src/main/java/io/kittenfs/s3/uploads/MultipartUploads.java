@@ -282,7 +282,7 @@ public final class MultipartUploads {
             PartKey.withCredit(
                 RepresentationFields.ofType(PartKey.typeFor(target.bucket())), credit))
         .withTtl(left.or(() -> A_WEEK))
-        .withMd5(true);
+        .withWantsMd5(true);
   }
 
   private static ByteRange.Part range(String range, long whole) {
@@ -351,7 +351,7 @@ public final class MultipartUploads {
                 }
                 PutOptions options =
                     PutOptions.of(sums.isEmpty() ? all : Iterables.getLast(sums).addTo(all))
-                        .with(change);
+                        .withChange(change);
                 WriteResult stored = join(cluster, parts, target.key(), options);
                 finish(id, target, ObjectFields.etag(stored));
                 return stored;

@@ -42,7 +42,7 @@ public record AssignCommand(int slot, long epoch) implements StoreCommand<Void> 
         slot,
         transaction
             .withNewGeneration(slot, state, GenerationState.Status.VISIBLE)
-            .as(SlotRole.OWNED)
+            .withRole(SlotRole.OWNED)
             .withEpoch(epoch)
             .withMove(0, SlotState.NOBODY));
     return null;

@@ -142,7 +142,7 @@ final class History {
                 .ofNew(isRestored ? value.with(ObjectLock.NONE) : value)
                 .withOrigin(
                     newOrigin(version)
-                        .with(timeline)
+                        .withTimeline(timeline)
                         .with(Trait.RESTORED, isRestored && !retention.isOfFormat4())));
     displaceNullVersion(version);
     create(stored);
@@ -469,7 +469,7 @@ final class History {
                 .withOrigin(
                     was.withEnd(was.born(), "")
                         .with(Trait.HELD, false)
-                        .with(resumed(old, version).expiringFrom(0)))
+                        .withTimeline(resumed(old, version).expiringFrom(0)))
                 .withVersion(version)));
     value.blob().ifPresent(transaction::forgetDeadBlob);
   }

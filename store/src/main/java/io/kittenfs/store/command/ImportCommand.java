@@ -93,7 +93,7 @@ public final class ImportCommand {
       }
       transaction.dropOwned(slot, state.generation());
       transaction.show(slot, generation);
-      transaction.putSlot(slot, state.showing(generation));
+      transaction.putSlot(slot, state.withGeneration(generation));
       return imported.counters();
     }
   }

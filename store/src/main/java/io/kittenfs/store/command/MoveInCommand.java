@@ -51,7 +51,7 @@ public final class MoveInCommand {
           slot,
           transaction
               .withNewGeneration(slot, state, GenerationState.Status.IMPORTING)
-              .as(SlotRole.IMPORTING)
+              .withRole(SlotRole.IMPORTING)
               .withEpoch(epoch)
               .withMove(move, peer));
       return null;
@@ -169,7 +169,7 @@ public final class MoveInCommand {
           return false;
         }
         transaction.raiseVersion(lastVersion);
-        transaction.putSlot(slot, state.as(SlotRole.OWNED).withHorizon(horizon));
+        transaction.putSlot(slot, state.withRole(SlotRole.OWNED).withHorizon(horizon));
         transaction.arrived(slot);
         return true;
       }
@@ -206,7 +206,7 @@ public final class MoveInCommand {
       }
       if (state.isIn(SlotRole.IMPORTING, move) && state.epoch() == epoch) {
         transaction.drop(slot, state.generation());
-        transaction.putSlot(slot, state.as(SlotRole.NONE).withMove(move, SlotState.NOBODY));
+        transaction.putSlot(slot, state.withRole(SlotRole.NONE).withMove(move, SlotState.NOBODY));
       } else {
         fence(transaction, slot, epoch, move);
       }
@@ -223,7 +223,7 @@ public final class MoveInCommand {
         transaction.drop(slot, state.generation());
       }
       transaction.putSlot(
-          slot, state.as(SlotRole.NONE).withEpoch(epoch).withMove(move, SlotState.NOBODY));
+          slot, state.withRole(SlotRole.NONE).withEpoch(epoch).withMove(move, SlotState.NOBODY));
     }
   }
 }

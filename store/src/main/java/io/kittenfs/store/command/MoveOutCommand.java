@@ -26,7 +26,7 @@ public final class MoveOutCommand {
         throw state.conflict(slot, "start to move");
       }
       long move = transaction.nextVersion(nowMillis);
-      transaction.putSlot(slot, state.as(SlotRole.MOVING).withMove(move, peer));
+      transaction.putSlot(slot, state.withRole(SlotRole.MOVING).withMove(move, peer));
       return new SlotArrival(slot, state.epoch() + 1, move);
     }
   }
@@ -50,7 +50,7 @@ public final class MoveOutCommand {
         throw state.conflict(slot, "move as an empty slot");
       }
       long move = transaction.nextVersion(nowMillis);
-      transaction.putSlot(slot, state.as(SlotRole.FROZEN).withMove(move, peer));
+      transaction.putSlot(slot, state.withRole(SlotRole.FROZEN).withMove(move, peer));
       return new SlotArrival(slot, state.epoch() + 1, move);
     }
   }
@@ -66,7 +66,7 @@ public final class MoveOutCommand {
     public Void apply(StoreTransaction transaction) {
       SlotState state = transaction.view().slot(slot);
       if (state.isIn(SlotRole.MOVING, move)) {
-        transaction.putSlot(slot, state.as(SlotRole.FROZEN));
+        transaction.putSlot(slot, state.withRole(SlotRole.FROZEN));
       } else if (!state.isIn(SlotRole.FROZEN, move)) {
         throw state.conflict(slot, "be frozen");
       }
@@ -85,7 +85,7 @@ public final class MoveOutCommand {
     public Void apply(StoreTransaction transaction) {
       SlotState state = transaction.view().slot(slot);
       if (state.isIn(SlotRole.MOVING, move) || state.isIn(SlotRole.FROZEN, move)) {
-        transaction.putSlot(slot, state.as(SlotRole.OWNED));
+        transaction.putSlot(slot, state.withRole(SlotRole.OWNED));
       } else if (!state.isIn(SlotRole.OWNED, move)) {
         throw state.conflict(slot, "abandon this move");
       }
@@ -104,7 +104,7 @@ public final class MoveOutCommand {
     public Long apply(StoreTransaction transaction) {
       SlotState state = transaction.view().slot(slot);
       if (state.isIn(SlotRole.FROZEN, move)) {
-        transaction.putSlot(slot, state.as(SlotRole.RELEASED).withEpoch(state.epoch() + 1));
+        transaction.putSlot(slot, state.withRole(SlotRole.RELEASED).withEpoch(state.epoch() + 1));
       } else if (!state.isIn(SlotRole.RELEASED, move)) {
         throw state.conflict(slot, "be released");
       }
@@ -124,7 +124,7 @@ public final class MoveOutCommand {
       SlotState state = transaction.view().slot(slot);
       if (state.isIn(SlotRole.RELEASED, move)) {
         transaction.drop(slot, state.generation());
-        transaction.putSlot(slot, state.as(SlotRole.NONE));
+        transaction.putSlot(slot, state.withRole(SlotRole.NONE));
       } else if (state.role() != SlotRole.NONE && state.role() != SlotRole.IMPORTING) {
         throw state.conflict(slot, "be dropped");
       }
@@ -143,7 +143,7 @@ public final class MoveOutCommand {
     public Void apply(StoreTransaction transaction) {
       SlotState state = transaction.view().slot(slot);
       if (state.isIn(SlotRole.RELEASED, move)) {
-        transaction.putSlot(slot, state.as(SlotRole.OWNED).withEpoch(state.epoch() + 1));
+        transaction.putSlot(slot, state.withRole(SlotRole.OWNED).withEpoch(state.epoch() + 1));
       } else if (!state.isIn(SlotRole.OWNED, move)) {
         throw state.conflict(slot, "be taken back");
       }

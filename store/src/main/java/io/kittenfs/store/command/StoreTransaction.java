@@ -259,7 +259,7 @@ final class StoreTransaction {
   SlotState withNewGeneration(int slot, SlotState state, GenerationState.Status status) {
     int fresh = state.nextGeneration();
     putGeneration(slot, fresh, new GenerationState(status, Counters.ZERO));
-    return state.withNewGeneration().showing(fresh).withHorizon(0);
+    return state.withNewGeneration().withGeneration(fresh).withHorizon(0);
   }
 
   /** Marks a generation that was filled as visible. */

@@ -150,7 +150,7 @@ final class UsageChanges {
           Usage after =
               before
                   .plus(change)
-                  .withOverhead(Math.max(0, before.overheadBytes() + change.overheadBytes()));
+                  .withOverheadBytes(Math.max(0, before.overheadBytes() + change.overheadBytes()));
           if (after.equals(Usage.ZERO)) {
             txn.delete(RowKeys.usage(bucket));
           } else {

@@ -2,6 +2,7 @@ package io.kittenfs.store.record;
 
 import io.kittenfs.model.Span;
 import io.kittenfs.model.history.ClockJump;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Optional;
@@ -23,8 +24,10 @@ import java.util.Optional;
  * @param lastVersion as in {@link Redating}
  * @param isNews false if the operator has confirmed the clock, and so knows of the jump
  */
+@RecordBuilder
 public record JumpState(
-    Stage stage, long from, long to, long after, Span unknown, long lastVersion, boolean isNews) {
+    Stage stage, long from, long to, long after, Span unknown, long lastVersion, boolean isNews)
+    implements JumpStateBuilder.With {
   /** For a store whose clock never went back. */
   private static final JumpState NONE = new JumpState(Stage.SETTLED, 0, 0, 0, Span.NONE, 0, false);
 
@@ -102,7 +105,7 @@ public record JumpState(
 
   /** The state after all records are redated. */
   public JumpState settled() {
-    return new JumpState(Stage.SETTLED, from, to, after, unknown, lastVersion, isNews);
+    return withStage(Stage.SETTLED);
   }
 
   public boolean isSettled() {

@@ -42,6 +42,6 @@ public record Overhead(String bucket, long bytes) {
   }
 
   public Usage usage() {
-    return Usage.ZERO.withOverhead(bytes);
+    return Usage.ZERO.withOverheadBytes(bytes);
   }
 }

@@ -7,6 +7,7 @@ import io.kittenfs.error.NotOwnerException;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.store.database.SlotStatus;
 import io.kittenfs.text.WireName;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.nio.ByteBuffer;
 import java.util.OptionalInt;
 
@@ -22,6 +23,7 @@ import java.util.OptionalInt;
  * @param horizon above this version, the slot has a {@link Mark} for each change that needs one; 0
  *     if it keeps none
  */
+@RecordBuilder
 public record SlotState(
     SlotRole role,
     long epoch,
@@ -29,7 +31,8 @@ public record SlotState(
     int peer,
     int generation,
     int nextGeneration,
-    long horizon) {
+    long horizon)
+    implements SlotStateBuilder.With {
   /** No group; real ids are 0 or higher. */
   public static final int NOBODY = -1;
 
@@ -50,27 +53,7 @@ public record SlotState(
 
   /** This state after the next generation number was used. */
   public SlotState withNewGeneration() {
-    return new SlotState(role, epoch, move, peer, generation, nextGeneration + 1, horizon);
-  }
-
-  /** This state with another visible generation, or another one being filled. */
-  public SlotState showing(int visible) {
-    return new SlotState(role, epoch, move, peer, visible, nextGeneration, horizon);
-  }
-
-  /** This state with another horizon. */
-  public SlotState withHorizon(long changed) {
-    return new SlotState(role, epoch, move, peer, generation, nextGeneration, changed);
-  }
-
-  /** This state with another role. */
-  public SlotState as(SlotRole changed) {
-    return new SlotState(changed, epoch, move, peer, generation, nextGeneration, horizon);
-  }
-
-  /** This state with another epoch. */
-  public SlotState withEpoch(long changed) {
-    return new SlotState(role, changed, move, peer, generation, nextGeneration, horizon);
+    return withNextGeneration(nextGeneration + 1);
   }
 
   /**
@@ -79,7 +62,7 @@ public record SlotState(
    * @param other the id of the other group; {@link #NOBODY} for none
    */
   public SlotState withMove(long changed, int other) {
-    return new SlotState(role, epoch, changed, other, generation, nextGeneration, horizon);
+    return with().move(changed).peer(other).build();
   }
 
   /** Whether a move in this epoch is newer than every one in which this store took part. */

@@ -79,7 +79,7 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
 
   /** This record with another timeline. */
   public StoredRecord with(Timeline timeline) {
-    return withOrigin(metadata.origin().with(timeline));
+    return withOrigin(metadata.origin().withTimeline(timeline));
   }
 
   /** This record with another {@link Origin#twin}. */
@@ -139,7 +139,7 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
 
   /** This record with another expiry time; empty for never. */
   public StoredRecord withExpiry(Optional<Instant> expires) {
-    return new StoredRecord(metadata.withExpiry(expires), value);
+    return new StoredRecord(metadata.withExpires(expires), value);
   }
 
   /** An upper bound of the encoded size in bytes, calculated without encoding it. */

@@ -1,6 +1,7 @@
 package io.kittenfs.store.runtime;
 
 import io.kittenfs.model.cluster.SlotTable;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.IntSupplier;
@@ -20,6 +21,7 @@ import java.util.function.Supplier;
  *     they are not; empty while it is unknown: then new ones are not kept, and the others stay
  * @param commonFormat the newest format that all workers of its cluster read; 0 while unknown
  */
+@RecordBuilder
 public record StoreOptions(
     int slots,
     boolean owned,
@@ -28,7 +30,8 @@ public record StoreOptions(
     Duration pause,
     Supplier<Optional<Duration>> keepDeleted,
     ClusterBuckets buckets,
-    IntSupplier commonFormat) {
+    IntSupplier commonFormat)
+    implements StoreOptionsBuilder.With {
   /** See the measurements in the package io.kittenfs.store.blob. */
   public static final int DEFAULT_INLINE_MAX = 64 << 10;
 
@@ -43,36 +46,6 @@ public record StoreOptions(
         () -> Optional.of(Duration.ZERO),
         ClusterBuckets.NONE,
         () -> 0);
-  }
-
-  /** These options with verification of the disk. */
-  public StoreOptions verifying(long bytesPerSecond) {
-    return new StoreOptions(
-        slots, owned, inlineMax, bytesPerSecond, pause, keepDeleted, buckets, commonFormat);
-  }
-
-  /** These options with another pause. */
-  public StoreOptions withPause(Duration other) {
-    return new StoreOptions(
-        slots, owned, inlineMax, verifyRate, other, keepDeleted, buckets, commonFormat);
-  }
-
-  /** These options with deleted and replaced values that are kept. */
-  public StoreOptions keepingDeleted(Supplier<Optional<Duration>> time) {
-    return new StoreOptions(
-        slots, owned, inlineMax, verifyRate, pause, time, buckets, commonFormat);
-  }
-
-  /** These options for a store whose buckets may have quotas. */
-  public StoreOptions withBuckets(ClusterBuckets others) {
-    return new StoreOptions(
-        slots, owned, inlineMax, verifyRate, pause, keepDeleted, others, commonFormat);
-  }
-
-  /** These options with the newest format that all workers of the cluster read. */
-  public StoreOptions withFormat(IntSupplier format) {
-    return new StoreOptions(
-        slots, owned, inlineMax, verifyRate, pause, keepDeleted, buckets, format);
   }
 
   /** The options of a worker's store of node-local keys. */

@@ -139,7 +139,8 @@ class StaleViewTest {
         () ->
             keys.get(
                 Key.of("large"),
-                ReadOptions.NONE.from(new ReadSource.Stale(TEN_SECONDS, (worker, age) -> {})));
+                ReadOptions.NONE.withSource(
+                    new ReadSource.Stale(TEN_SECONDS, (worker, age) -> {})));
     assertThatThrownBy(read).isInstanceOf(KittenException.class);
 
     String file = copies.files(FOLLOWER).get(0).toRealPath().toString();

@@ -7,6 +7,7 @@ import io.kittenfs.wire.Releases;
 import io.kittenfs.wire.cluster.ClusterView;
 import io.kittenfs.wire.cluster.HeartbeatReply;
 import io.kittenfs.wire.cluster.Starts;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Objects;
@@ -30,6 +31,7 @@ import java.util.UUID;
  * @param keepDeletedMs as in the last {@link HeartbeatReply} that had it; null, and omitted, before
  * @param commonFormat the highest format that a reply has had; null, and omitted, before
  */
+@RecordBuilder
 record Identity(
     int formatVersion,
     UUID uuid,
@@ -41,7 +43,8 @@ record Identity(
     @JsonInclude(JsonInclude.Include.NON_NULL) Member.Vote vote,
     @JsonInclude(JsonInclude.Include.NON_NULL) Starts starts,
     @JsonInclude(JsonInclude.Include.NON_NULL) Long keepDeletedMs,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Integer commonFormat) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Integer commonFormat)
+    implements IdentityBuilder.With {
   /** Checks what is read. */
   Identity {
     Objects.requireNonNull(uuid, "uuid");
@@ -61,18 +64,12 @@ record Identity(
 
   Identity started(String withEngine, String process) {
     Starts before = starts == null ? Starts.upTo(incarnation) : starts;
-    return new Identity(
-        Releases.FORMAT,
-        uuid,
-        incarnation + 1,
-        index,
-        withEngine,
-        createdAt,
-        view,
-        vote,
-        before.and(process),
-        keepDeletedMs,
-        commonFormat);
+    return with()
+        .formatVersion(Releases.FORMAT)
+        .incarnation(incarnation + 1)
+        .engine(withEngine)
+        .starts(before.and(process))
+        .build();
   }
 
   /** This identity after a master has accepted its last start with this reply. */
@@ -82,52 +79,6 @@ record Identity(
     Integer common =
         Comparators.max(
             commonFormat, reply.commonFormat(), Comparator.nullsFirst(Comparator.naturalOrder()));
-    return new Identity(
-        formatVersion, uuid, incarnation, index, engine, createdAt, view, vote, null, keep, common);
-  }
-
-  Identity withIndex(int taken) {
-    return new Identity(
-        formatVersion,
-        uuid,
-        incarnation,
-        taken,
-        engine,
-        createdAt,
-        view,
-        vote,
-        starts,
-        keepDeletedMs,
-        commonFormat);
-  }
-
-  Identity withVote(Member.Vote cast) {
-    return new Identity(
-        formatVersion,
-        uuid,
-        incarnation,
-        index,
-        engine,
-        createdAt,
-        view,
-        cast,
-        starts,
-        keepDeletedMs,
-        commonFormat);
-  }
-
-  Identity withView(ClusterView seen) {
-    return new Identity(
-        formatVersion,
-        uuid,
-        incarnation,
-        index,
-        engine,
-        createdAt,
-        seen,
-        vote,
-        starts,
-        keepDeletedMs,
-        commonFormat);
+    return with().starts(null).keepDeletedMs(keep).commonFormat(common).build();
   }
 }

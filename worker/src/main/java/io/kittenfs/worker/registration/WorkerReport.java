@@ -8,6 +8,7 @@ import io.kittenfs.wire.cluster.MoveProgress;
 import io.kittenfs.wire.cluster.Reach;
 import io.kittenfs.wire.cluster.SlotReport;
 import io.kittenfs.wire.cluster.Traffic;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 
 /**
@@ -24,6 +25,7 @@ import java.util.List;
  * @param zone its {@code --zone}; null without one
  * @param reach which other members of its groups it can call; null without any
  */
+@RecordBuilder
 public record WorkerReport(
     SlotReport slots,
     MoveProgress moves,
@@ -34,7 +36,8 @@ public record WorkerReport(
     Traffic traffic,
     List<CertificateEnd> endingCertificates,
     String zone,
-    Reach reach) {
+    Reach reach)
+    implements WorkerReportBuilder.With {
   /** The report of a worker that has no part of a cluster. */
   public static final WorkerReport NONE =
       new WorkerReport(null, null, null, List.of(), null, null, null, null, null, null);
@@ -48,7 +51,6 @@ public record WorkerReport(
   /** The report of a worker that stops: it no longer answers for any slots. */
   WorkerReport stopping() {
     List<GroupReport> copies = groups.stream().map(GroupReport::withoutSlots).toList();
-    return new WorkerReport(
-        null, null, vote, copies, version, disk, traffic, endingCertificates, zone, null);
+    return with().slots(null).moves(null).groups(copies).reach(null).build();
   }
 }

@@ -80,7 +80,7 @@ class FirstAnswerAfterARecoveryTest {
 
   /** The master answers, and knows the leader of this term. */
   private void answer(long term, boolean revokes) {
-    copy.answered(copy.group().ledNow(new Group.Leader(0, term)), revokes);
+    copy.answered(copy.group().withLed(new Group.Leader(0, term)), revokes);
   }
 
   @Test
@@ -93,7 +93,7 @@ class FirstAnswerAfterARecoveryTest {
     copy.answered(copy.group(), false);
     answer(told.term() + 1, false);
     answer(told.term(), true);
-    copy.answered(BEFORE.ledNow(new Group.Leader(0, told.term())), false);
+    copy.answered(BEFORE.withLed(new Group.Leader(0, told.term())), false);
     assertSilent();
 
     answer(told.term(), false);

@@ -14,6 +14,7 @@ import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.FormerOwners;
 import io.kittenfs.model.BucketName;
 import io.kittenfs.model.event.EventRule;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -39,13 +40,15 @@ import java.util.stream.Stream;
  * @param deletions of buckets whose objects undo may still keep
  * @param policies the documents of the policies for users, by name
  */
+@RecordBuilder
 public record PrefixRules(
     long version,
     long writeVersion,
     NavigableMap<String, BucketSettings> buckets,
     SettingChanges changes,
     Map<String, Deletion> deletions,
-    Map<String, String> policies) {
+    Map<String, String> policies)
+    implements PrefixRulesBuilder.With {
   /** The settings of a new cluster. */
   public static final PrefixRules NONE =
       new PrefixRules(0, 0, ImmutableSortedMap.of(), SettingChanges.NONE, Map.of(), Map.of());
@@ -194,6 +197,7 @@ public record PrefixRules(
    * @param newerVersions how many of the newest old versions of a key stay regardless of their age
    * @param expiredMarkers whether it removes a delete marker that is the only version of its key
    */
+  @RecordBuilder
   public record Expiry(
       String id,
       String prefix,
@@ -207,24 +211,11 @@ public record PrefixRules(
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
           int newerVersions,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
-          boolean expiredMarkers) {
+          boolean expiredMarkers)
+      implements PrefixRulesExpiryBuilder.With {
     /** A rule that only deletes keys. */
     public Expiry(String id, String prefix, int days, boolean enabled, boolean inFilter) {
       this(id, prefix, days, enabled, inFilter, 0, 0, 0, false);
-    }
-
-    /** The same rule for another prefix. */
-    Expiry below(String other) {
-      return new Expiry(
-          id,
-          other,
-          days,
-          enabled,
-          inFilter,
-          noncurrentDays,
-          abortUploadsAfterDays,
-          newerVersions,
-          expiredMarkers);
     }
 
     /** Whether it is for all keys of its bucket. */
@@ -389,7 +380,7 @@ public record PrefixRules(
       NavigableMap<String, BucketSettings> others, Map<String, Deletion> deleted, Instant now) {
     // Rises by at least two, because storeVersion may add one.
     long next = Math.max(version + 2, now.toEpochMilli());
-    PrefixRules after = new PrefixRules(next, writeVersion, others, changes, deleted, policies);
+    PrefixRules after = with().version(next).buckets(others).deletions(deleted).build();
     if (after.buckets.equals(buckets) && deleted.equals(deletions)) {
       return this;
     }
@@ -406,12 +397,6 @@ public record PrefixRules(
   public PrefixRules withPolicies(Map<String, String> others, Instant now) {
     return others.equals(policies)
         ? this
-        : new PrefixRules(
-            Math.max(version + 1, now.toEpochMilli()),
-            writeVersion,
-            buckets,
-            changes,
-            deletions,
-            others);
+        : with().version(Math.max(version + 1, now.toEpochMilli())).policies(others).build();
   }
 }

@@ -66,7 +66,7 @@ public record Quota(Long bytes, Long objects) {
 
   /** The limits of objects, bytes and overhead. */
   public Usage limits() {
-    return Usage.of(maxObjects(), maxBytes()).withOverhead(maxOverhead());
+    return Usage.of(maxObjects(), maxBytes()).withOverheadBytes(maxOverhead());
   }
 
   /** Whether a bucket may change like this. It may always shrink, also above its limit. */

@@ -86,7 +86,7 @@ public final class SettingsChange {
                 PublicPrefixes.from(
                     kind -> kind.apply(settings.open()).stream().map(moved).toList()),
                 settings.expiries().stream()
-                    .map(rule -> rule.below(moved.apply(rule.prefix())))
+                    .map(rule -> rule.withPrefix(moved.apply(rule.prefix())))
                     .toList()),
             settings);
   }

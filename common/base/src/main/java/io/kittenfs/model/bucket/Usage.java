@@ -2,6 +2,7 @@ package io.kittenfs.model.bucket;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.function.LongBinaryOperator;
 
 /**
@@ -16,6 +17,7 @@ import java.util.function.LongBinaryOperator;
  * @param overheadBytes what the keys, headers and indexes of all these take; not part of {@code
  *     bytes}
  */
+@RecordBuilder
 public record Usage(
     long objects,
     long bytes,
@@ -23,7 +25,8 @@ public record Usage(
     long uploadBytes,
     @JsonSetter(nulls = Nulls.AS_EMPTY) long versions,
     @JsonSetter(nulls = Nulls.AS_EMPTY) long versionBytes,
-    @JsonSetter(nulls = Nulls.AS_EMPTY) long overheadBytes) {
+    @JsonSetter(nulls = Nulls.AS_EMPTY) long overheadBytes)
+    implements UsageBuilder.With {
   /** Nothing. */
   public static final Usage ZERO = new Usage(0, 0, 0, 0);
 
@@ -65,14 +68,9 @@ public record Usage(
         -objects, -bytes, -heldBytes, -uploadBytes, -versions, -versionBytes, -overheadBytes);
   }
 
-  /** A copy with another overhead. */
-  public Usage withOverhead(long other) {
-    return new Usage(objects, bytes, heldBytes, uploadBytes, versions, versionBytes, other);
-  }
-
   /** Combines the three figures that a quota limits, and drops the others. */
   public Usage combine(Usage other, LongBinaryOperator how) {
     return of(how.applyAsLong(objects, other.objects), how.applyAsLong(bytes, other.bytes))
-        .withOverhead(how.applyAsLong(overheadBytes, other.overheadBytes));
+        .withOverheadBytes(how.applyAsLong(overheadBytes, other.overheadBytes));
   }
 }

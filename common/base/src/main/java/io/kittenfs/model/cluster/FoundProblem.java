@@ -1,6 +1,7 @@
 package io.kittenfs.model.cluster;
 
 import io.kittenfs.api.ClusterProblem;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Optional;
 
 /**
@@ -13,13 +14,15 @@ import java.util.Optional;
  * @param planned whether it is work that an operator has started
  * @param prefix of the keys that its readers must be allowed to read; empty if all may see it
  */
+@RecordBuilder
 public record FoundProblem(
     ProblemType type,
     String subject,
     String text,
     String remedy,
     boolean planned,
-    Optional<String> prefix) {
+    Optional<String> prefix)
+    implements FoundProblemBuilder.With {
   /** The subject of a type of which the store, or a bucket, has at most one problem. */
   public static final String WHOLE = "";
 
@@ -35,7 +38,7 @@ public record FoundProblem(
 
   /** A copy of this problem that is visible only to the readers of all keys with this prefix. */
   public FoundProblem forReadersOf(String keys) {
-    return new FoundProblem(type, subject, text, remedy, planned, Optional.of(keys));
+    return withPrefix(Optional.of(keys));
   }
 
   /** This problem as the routes return it. */

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.kittenfs.text.WireName;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -39,6 +40,7 @@ import java.util.stream.Stream;
  *     written while it is 0
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
+@RecordBuilder
 public record Group(
     int id,
     Kind kind,
@@ -52,7 +54,8 @@ public record Group(
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
         long configuration,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        int recoveries) {
+        int recoveries)
+    implements GroupBuilder.With {
   /**
    * The configuration index of a dissolved group. It is above the index of any entry, so that no
    * report about members can override the dissolution.
@@ -180,35 +183,7 @@ public record Group(
 
   /** This group led by this worker, unless a leader of a higher term is known. */
   public Group led(Leader leader) {
-    return led == null || leader.term() > led.term() ? ledNow(leader) : this;
-  }
-
-  /** This group led by this worker, even in a term that another one claimed. */
-  public Group ledNow(Leader leader) {
-    return new Group(
-        id,
-        kind,
-        members,
-        uuid,
-        peers,
-        preferred,
-        leader,
-        copies,
-        change,
-        configuration,
-        recoveries);
-  }
-
-  /** This group with this preferred leader. */
-  public Group preferring(int member) {
-    return new Group(
-        id, kind, members, uuid, peers, member, led, copies, change, configuration, recoveries);
-  }
-
-  /** This group with this next change to its members; null for none. */
-  public Group changing(Change next) {
-    return new Group(
-        id, kind, members, uuid, peers, preferred, led, copies, next, configuration, recoveries);
+    return led == null || leader.term() > led.term() ? withLed(leader) : this;
   }
 
   /**

@@ -11,6 +11,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Span;
 import io.kittenfs.model.Timeline;
 import io.kittenfs.model.VersionId;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,7 @@ import java.util.stream.Collectors;
  * @param storedAt when the version got its id; null if the id implies this time
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
+@RecordBuilder
 public record GivenOrigin(
     String storedBy,
     String endedBy,
@@ -38,7 +40,8 @@ public record GivenOrigin(
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
         boolean undone,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY) boolean held,
-    Instant storedAt) {
+    Instant storedAt)
+    implements GivenOriginBuilder.With {
 
   /** The names of its {@link #parameters}. */
   public static final ImmutableList<String> PARAMETERS =
@@ -114,12 +117,7 @@ public record GivenOrigin(
 
   /** Replaces the names of the tokens. */
   public GivenOrigin by(String storing, String ending) {
-    return new GivenOrigin(storing, ending, spans, sameAs, undone, held, storedAt);
-  }
-
-  /** Sets whether the version is held. */
-  public GivenOrigin withHeld(boolean isHeld) {
-    return new GivenOrigin(storedBy, endedBy, spans, sameAs, undone, isHeld, storedAt);
+    return with().storedBy(storing).endedBy(ending).build();
   }
 
   GivenOrigin withoutFormat7() {

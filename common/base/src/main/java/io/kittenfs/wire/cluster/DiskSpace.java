@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.kittenfs.model.cluster.SpaceUse;
 import io.kittenfs.model.history.Housekeeping;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 
 /**
@@ -29,6 +30,7 @@ import java.util.List;
  * @param faults of all disks in the worker's process; not written when there are none
  * @param housekeeping null, and not written, if the worker does not report it
  */
+@RecordBuilder
 public record DiskSpace(
     long free,
     long total,
@@ -49,7 +51,8 @@ public record DiskSpace(
         long cautiousLagMs,
     @JsonInclude(JsonInclude.Include.NON_NULL) DiskLoad load,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DiskFault> faults,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Housekeeping housekeeping) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Housekeeping housekeeping)
+    implements DiskSpaceBuilder.With {
   /** Copies the list. */
   public DiskSpace {
     faults = faults == null ? List.of() : List.copyOf(faults);
@@ -62,21 +65,6 @@ public record DiskSpace(
 
   /** This state with these faults. */
   public DiskSpace with(long damagedValues, boolean hasFailed) {
-    return new DiskSpace(
-        free,
-        total,
-        nearlyFull,
-        damagedValues,
-        full,
-        hasFailed,
-        use,
-        minFree,
-        stalled,
-        cache,
-        encrypted,
-        cautiousLagMs,
-        load,
-        faults,
-        housekeeping);
+    return with().corrupt(damagedValues).failed(hasFailed).build();
   }
 }

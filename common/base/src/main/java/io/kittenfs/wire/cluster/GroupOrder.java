@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.kittenfs.model.cluster.Group;
 import io.kittenfs.model.cluster.SlotRange;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Objects;
 
@@ -28,6 +29,7 @@ import java.util.Objects;
  *     {@code leave}: a term in which the group agreed on its members. 0, and not written, for none
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
+@RecordBuilder
 public record GroupOrder(
     Group group,
     boolean create,
@@ -37,7 +39,8 @@ public record GroupOrder(
     @JsonSetter(nulls = Nulls.AS_EMPTY) boolean leave,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
         boolean dissolve,
-    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY) long term) {
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY) long term)
+    implements GroupOrderBuilder.With {
   /** Checks what arrives from other nodes, and copies the lists. */
   public GroupOrder {
     Objects.requireNonNull(group, "group");
@@ -78,10 +81,5 @@ public record GroupOrder(
    */
   public static GroupOrder leave(Group group, long agreed) {
     return new GroupOrder(group, false, null, null, null, true, false, agreed);
-  }
-
-  /** This order with the lowest term in which the group may continue; 0 for no limit. */
-  public GroupOrder withTerm(long earliest) {
-    return new GroupOrder(group, create, assignments, revoked, lead, leave, dissolve, earliest);
   }
 }

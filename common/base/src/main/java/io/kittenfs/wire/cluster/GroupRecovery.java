@@ -1,5 +1,6 @@
 package io.kittenfs.wire.cluster;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
 
@@ -17,8 +18,10 @@ import java.util.List;
  *     last recovery, or from a backup
  * @param recovered whether the recovery was done, not only examined
  */
+@RecordBuilder
 public record GroupRecovery(
-    int group, int worker, List<Integer> lost, int slots, Replica copy, boolean recovered) {
+    int group, int worker, List<Integer> lost, int slots, Replica copy, boolean recovered)
+    implements GroupRecoveryBuilder.With {
   /** Copies the list. */
   public GroupRecovery {
     lost = List.copyOf(lost);
@@ -66,6 +69,6 @@ public record GroupRecovery(
 
   /** A copy of this record that is marked as recovered. */
   public GroupRecovery done() {
-    return new GroupRecovery(group, worker, lost, slots, copy, true);
+    return withRecovered(true);
   }
 }

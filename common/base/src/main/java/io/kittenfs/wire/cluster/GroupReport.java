@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.kittenfs.model.cluster.Configuration;
 import io.kittenfs.model.cluster.Group;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.UUID;
 
 /**
@@ -32,6 +33,7 @@ import java.util.UUID;
  *     written, from workers that do not report it
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
 public record GroupReport(
     int group,
     long term,
@@ -48,7 +50,8 @@ public record GroupReport(
         boolean failed,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
         boolean renewing,
-    UUID uuid) {
+    UUID uuid)
+    implements GroupReportBuilder.With {
   /** A new leader that is behind by more log entries than this would delay writes. */
   public static final long MAX_LAG = 1_000;
 
@@ -63,36 +66,12 @@ public record GroupReport(
 
   /** This report without the slots, for a worker that does not lead the group. */
   public GroupReport withoutSlots() {
-    return new GroupReport(
-        group,
-        term,
-        null,
-        applied,
-        missingBlobs,
-        problem,
-        agreed,
-        dissolved,
-        divergentSlots,
-        failed,
-        renewing,
-        uuid);
+    return withSlots(null);
   }
 
   /** This report about a copy that the master has found to make no progress. */
   public GroupReport asStalled() {
-    return new GroupReport(
-        group,
-        term,
-        null,
-        applied,
-        missingBlobs,
-        STALLED,
-        agreed,
-        dissolved,
-        divergentSlots,
-        true,
-        renewing,
-        uuid);
+    return with().slots(null).problem(STALLED).failed(true).build();
   }
 
   /** Whether this report is from {@link #asStalled}. */
@@ -102,19 +81,7 @@ public record GroupReport(
 
   /** This report about a copy that must be kept, because it has changes that its group lacks. */
   public GroupReport asDiverged() {
-    return new GroupReport(
-        group,
-        term,
-        slots,
-        applied,
-        missingBlobs,
-        DIVERGED,
-        agreed,
-        dissolved,
-        divergentSlots,
-        false,
-        renewing,
-        uuid);
+    return with().problem(DIVERGED).failed(false).build();
   }
 
   /** Whether this report is from {@link #asDiverged}. */

@@ -1,5 +1,7 @@
 package io.kittenfs.wire.cluster;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
+
 /**
  * The state of a worker's copy of a replicated group: the response to {@code GET
  * /local/groups/{group}/status}. Immutable.
@@ -15,6 +17,7 @@ package io.kittenfs.wire.cluster;
  *     milliseconds
  * @param missingBlobs the number of values that the copy must still fetch from other members
  */
+@RecordBuilder
 public record GroupStatus(
     int group,
     String role,
@@ -23,7 +26,8 @@ public record GroupStatus(
     long applied,
     long committed,
     long leaseMs,
-    long missingBlobs) {
+    long missingBlobs)
+    implements GroupStatusBuilder.With {
   /** The role of a worker whose commands are applied. */
   public static final String LEADER = "leader";
 
@@ -38,6 +42,6 @@ public record GroupStatus(
 
   /** The last state of a copy that takes no part in the group, with the reason. */
   public GroupStatus away(String why) {
-    return new GroupStatus(group, why, term, null, applied, committed, 0, missingBlobs);
+    return with().role(why).leader(null).leaseMs(0).build();
   }
 }

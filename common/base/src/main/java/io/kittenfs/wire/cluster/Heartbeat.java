@@ -8,6 +8,7 @@ import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.model.cluster.PeerId;
 import io.kittenfs.tls.CertificateEnd;
 import io.kittenfs.wire.UsageStats;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -59,6 +60,7 @@ import java.util.stream.Stream;
  *     without such members, and from workers that do not report it
  * @param endingCertificates the certificates that end soon; not written when there is none
  */
+@RecordBuilder
 public record Heartbeat(
     UUID uuid,
     String process,
@@ -83,7 +85,8 @@ public record Heartbeat(
     @JsonInclude(JsonInclude.Include.NON_NULL) Integer format,
     @JsonInclude(JsonInclude.Include.NON_NULL) String zone,
     @JsonInclude(JsonInclude.Include.NON_NULL) Reach reach,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CertificateEnd> endingCertificates) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CertificateEnd> endingCertificates)
+    implements HeartbeatBuilder.With {
 
   /**
    * The view that a worker last received from its master.
@@ -139,44 +142,6 @@ public record Heartbeat(
 
   /** This heartbeat with only the reports that match this condition. */
   public Heartbeat withGroups(Predicate<GroupReport> counts) {
-    return with(view, groups.stream().filter(counts).toList());
-  }
-
-  /** This heartbeat with other reports. */
-  public Heartbeat withGroups(List<GroupReport> others) {
-    return with(view, others);
-  }
-
-  /** This heartbeat with another view. */
-  public Heartbeat withView(ClusterView other) {
-    return with(other, groups);
-  }
-
-  private Heartbeat with(ClusterView otherView, List<GroupReport> otherGroups) {
-    return new Heartbeat(
-        uuid,
-        process,
-        incarnation,
-        index,
-        url,
-        createdAt,
-        figures,
-        otherView,
-        heard,
-        slots,
-        moves,
-        vote,
-        otherGroups,
-        clockOffsetMs,
-        version,
-        disk,
-        traffic,
-        keepsDeleted,
-        certificateEndsAt,
-        starts,
-        format,
-        zone,
-        reach,
-        endingCertificates);
+    return withGroups(groups.stream().filter(counts).toList());
   }
 }

@@ -59,7 +59,7 @@ class GroupTest {
     assertThat(led.leader()).contains(1);
     assertThat(led.led(new Group.Leader(2, 3)).leader()).contains(1);
     assertThat(led.led(new Group.Leader(2, 5)).leader()).contains(2);
-    assertThat(led.preferring(2).leader()).contains(1);
+    assertThat(led.withPreferred(2).leader()).contains(1);
     assertThatThrownBy(() -> group.led(new Group.Leader(3, 5)))
         .isInstanceOf(IllegalArgumentException.class);
   }
@@ -91,20 +91,20 @@ class GroupTest {
   void oneIsToComeOrToGo() throws IOException {
     Group group = group(65_536, "w0-00000000", "w1-00000001", "w2-00000002");
     PeerId other = PeerId.parse("w3-00000003");
-    Group coming = group.changing(Group.Change.adding(other));
-    Group going = group.changing(Group.Change.removing(PeerId.parse("w0-00000000")));
+    Group coming = group.withChange(Group.Change.adding(other));
+    Group going = group.withChange(Group.Change.removing(PeerId.parse("w0-00000000")));
 
     assertThat(coming.wanted()).hasSize(4).contains(other);
     assertThat(coming.staying()).isEqualTo(group.peers());
     assertThat(going.wanted()).isEqualTo(going.staying()).hasSize(2);
-    Group both = group.changing(new Group.Change(other, PeerId.parse("w0-00000000")));
+    Group both = group.withChange(new Group.Change(other, PeerId.parse("w0-00000000")));
     assertThat(both.wanted()).isEqualTo(going.staying());
     assertThat(WireJson.read(WireJson.write(both), Group.class)).isEqualTo(both);
     assertThat(WireJson.read(WireJson.write(coming), Group.class)).isEqualTo(coming);
     assertThat(WireJson.write(going))
         .asString(StandardCharsets.UTF_8)
         .endsWith("\"next\":{\"remove\":\"w0-00000000\"}}");
-    assertThatThrownBy(() -> group.changing(Group.Change.removing(other)))
+    assertThatThrownBy(() -> group.withChange(Group.Change.removing(other)))
         .isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> new Group.Change(null, null))
         .isInstanceOf(IllegalArgumentException.class);

@@ -40,7 +40,7 @@ public final class NearestBytes {
    */
   public ReadOptions question(ReadOptions read) {
     return read.source() == ReadSource.Current.NEAREST && read.wantsContent() && first().isPresent()
-        ? read.from(ReadSource.Current.UNLESS_LARGE)
+        ? read.withSource(ReadSource.Current.UNLESS_LARGE)
         : read;
   }
 

@@ -3,11 +3,11 @@ package io.kittenfs.http.settings;
 import io.kittenfs.access.ClusterSecret;
 import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.tls.TlsFiles;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /**
  * The settings of a node's HTTP service.
@@ -28,6 +28,7 @@ import java.util.function.Consumer;
  * @param tls the files of the node for TLS; with a certificate, it accepts only TLS
  * @param accessLog the file of the access log, or {@code AccessLogFile#STANDARD_OUTPUT}
  */
+@RecordBuilder
 public record HttpSettings(
     String host,
     int port,
@@ -39,7 +40,8 @@ public record HttpSettings(
     TlsFiles tls,
     S3Settings s3,
     Optional<Path> accessLog,
-    ImportState importing) {
+    ImportState importing)
+    implements HttpSettingsBuilder.With {
   /** Copies the set. */
   public HttpSettings {
     allowedHosts = Set.copyOf(allowedHosts);
@@ -64,68 +66,16 @@ public record HttpSettings(
         ImportState.NONE);
   }
 
-  /** The same settings with this secret. */
-  public HttpSettings withSecret(Optional<ClusterSecret> other) {
-    return copy(draft -> draft.secret = other);
-  }
-
-  /** The same settings with these files for TLS. */
-  public HttpSettings withTls(TlsFiles files) {
-    return copy(draft -> draft.tls = files);
-  }
-
-  /** The same settings with these settings for S3. */
-  public HttpSettings withS3(S3Settings other) {
-    return copy(draft -> draft.s3 = other);
-  }
-
-  /** The same settings with this access log. */
-  public HttpSettings withAccessLog(Optional<Path> file) {
-    return copy(draft -> draft.accessLog = file);
-  }
-
   /**
    * The same settings for a service that closes connections without a request as soon as it stops.
    */
   public HttpSettings withoutStopSilence() {
     // Jetty takes zero for no limit.
-    return copy(draft -> draft.stopSilence = Duration.ofMillis(1));
-  }
-
-  /** The same settings for a server with an import. */
-  public HttpSettings with(ImportState state) {
-    return copy(draft -> draft.importing = state);
+    return withStopSilence(Duration.ofMillis(1));
   }
 
   /** The scheme in the URL of this service. */
   public NodeUrl.Scheme scheme() {
     return tls.identity().isPresent() ? NodeUrl.Scheme.HTTPS : NodeUrl.Scheme.HTTP;
-  }
-
-  private HttpSettings copy(Consumer<Draft> change) {
-    Draft draft = new Draft();
-    change.accept(draft);
-    return new HttpSettings(
-        host,
-        port,
-        allowedHosts,
-        idleTimeout,
-        stopTimeout,
-        draft.stopSilence,
-        draft.secret,
-        draft.tls,
-        draft.s3,
-        draft.accessLog,
-        draft.importing);
-  }
-
-  /** The components that a copy can change, starting with their present values. */
-  private final class Draft {
-    Duration stopSilence = stopSilence();
-    Optional<ClusterSecret> secret = secret();
-    TlsFiles tls = tls();
-    S3Settings s3 = s3();
-    Optional<Path> accessLog = accessLog();
-    ImportState importing = importing();
   }
 }

@@ -84,9 +84,9 @@ public record StoreOpener(
 
   private StoreOptions ofCluster() {
     return StoreOptions.clusterStore()
-        .keepingDeleted(keepDeleted)
+        .withKeepDeleted(keepDeleted)
         .withBuckets(buckets)
-        .withFormat(commonFormat);
+        .withCommonFormat(commonFormat);
   }
 
   /** Replaces the database of a copy that is not open. */
@@ -121,6 +121,6 @@ public record StoreOpener(
             objection,
             scheduler);
     return Store.open(
-        directory, engine, options.verifying(verifyRate), logs, space, time, random, peers);
+        directory, engine, options.withVerifyRate(verifyRate), logs, space, time, random, peers);
   }
 }
