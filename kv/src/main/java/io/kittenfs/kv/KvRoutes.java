@@ -129,6 +129,15 @@ public final class KvRoutes {
             KvProtocol.FOREVER,
             KvProtocol.HELD,
             PrefixOperations.SINCE);
+    addHistoryRoutes(routes, prefixes);
+    routes.openTo(Access.PER_KEY).getKey("/explain", this::explain);
+    routes
+        .openTo(Access.KNOWN)
+        .post("/kv:batch", batch::answer)
+        .post("/kv:sign", new KvSign(routes.control())::answer);
+  }
+
+  private void addHistoryRoutes(Routes routes, PrefixOperations prefixes) {
     routes
         .openTo(Access.PER_HISTORY)
         .deleteKey(
@@ -151,11 +160,6 @@ public final class KvRoutes {
             PrefixOperations.SINCE,
             PrefixOperations.REPLACED,
             VersionRoutes.AT);
-    routes.openTo(Access.PER_KEY).getKey("/explain", this::explain);
-    routes
-        .openTo(Access.KNOWN)
-        .post("/kv:batch", batch::answer)
-        .post("/kv:sign", new KvSign(routes.control())::answer);
     routes
         .openTo(Access.ADMINS_AND_THEIR_SESSIONS)
         .getKey("/kv:held", this::getHeld)

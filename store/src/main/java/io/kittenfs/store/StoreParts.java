@@ -139,33 +139,15 @@ final class StoreParts implements Closeable {
     this.reaper =
         new BlobReaper(
             database, files, time, this::makeDurable, isInstalling::get, this::isCaughtUp, upkeep);
-    this.values =
-        new StagedValues(
-            options.inlineMax(),
-            files,
-            ValueWriter.Room.of(space, scheduler),
-            time,
-            random,
-            peers,
-            scheduler);
+    this.values = newValues(options, time);
 
-    this.keeper =
-        new BlobKeeper(
-            peers, values.incoming(), reaper, new BlobScan(database, files), damage, time, upkeep);
+    BlobScan scan = new BlobScan(database, files);
+    this.keeper = new BlobKeeper(peers, values.incoming(), reaper, scan, damage, time, upkeep);
     this.verification =
         new Verification(
             database, databases, files, keeper, damage, this::verifyUsage, clock, options);
     this.recent = new RecentChanges(database);
-    this.log =
-        logs.open(
-            database,
-            new WatchedMachine(
-                new StoreStateMachine(
-                    blob -> keeper.committed(BlobContent.of(blob)),
-                    reaper::remove,
-                    this::reached,
-                    recent),
-                damage));
+    this.log = openLog(logs);
     LiveMoves moves = new LiveMoves();
     ImportSilence silence = new ImportSilence(clock.steady());
     this.view = new StoreView(database::get);
@@ -178,13 +160,9 @@ final class StoreParts implements Closeable {
     RuleUpdates rules = new RuleUpdates(database, log, options);
     GapUpdates gaps = new GapUpdates(database, log, options, clock);
     SlotStatesCache slotStates = new SlotStatesCache(options.slots());
-    this.buckets =
-        new StoreBuckets(
-            rules,
-            gaps,
-            usage,
-            new QuotaGuard(view, log, new OwnedSlots(slotReader), options, scheduler, random),
-            slotStates);
+    QuotaGuard quotas =
+        new QuotaGuard(view, log, new OwnedSlots(slotReader), options, scheduler, random);
+    this.buckets = new StoreBuckets(rules, gaps, usage, quotas, slotStates);
     ClockWatch watch = new ClockWatch(view, log, options, clock, this::wakeJanitor);
     this.janitor =
         new Janitor(
@@ -207,30 +185,60 @@ final class StoreParts implements Closeable {
     this.submitter = new Submitter(watch);
     this.reader =
         new StoreReader(options.slots(), slotStates, database, view, keeper, watch, damage);
-    this.blobs =
-        new SharedBlobs(
-            database,
-            files,
-            values.incoming(),
-            reaper,
-            reader,
-            new PartAssembly(files, values.incoming(), peers, reaper, scheduler));
+    this.blobs = newSharedBlobs();
     this.uploads = new UploadDigests(reader, scheduler);
     Commands commands = new Commands(options, view, reader, submitter, clock);
     this.writer = new StoreWriter(commands, values, space);
     this.removals = new Removals(commands, values, space, reclaimer);
     this.restores = new Restores(commands, writer, values, space);
 
-    this.slots =
-        new Slots(
-            database,
-            slotReader,
-            view,
-            submitter,
-            new OutgoingMoves(submitter, moves, this::export),
-            new IncomingMoves(submitter, values, view, silence),
-            rules,
-            gaps);
+    this.slots = newSlots(moves, silence, rules, gaps);
+  }
+
+  private StagedValues newValues(StoreOptions options, InstantSource time) {
+    return new StagedValues(
+        options.inlineMax(),
+        files,
+        ValueWriter.Room.of(space, scheduler),
+        time,
+        random,
+        peers,
+        scheduler);
+  }
+
+  private CommandLog openLog(LogFactory logs) throws IOException {
+    return logs.open(
+        database,
+        new WatchedMachine(
+            new StoreStateMachine(
+                blob -> keeper.committed(BlobContent.of(blob)),
+                reaper::remove,
+                this::reached,
+                recent),
+            damage));
+  }
+
+  private SharedBlobs newSharedBlobs() {
+    return new SharedBlobs(
+        database,
+        files,
+        values.incoming(),
+        reaper,
+        reader,
+        new PartAssembly(files, values.incoming(), peers, reaper, scheduler));
+  }
+
+  private Slots newSlots(
+      LiveMoves moves, ImportSilence silence, RuleUpdates rules, GapUpdates gaps) {
+    return new Slots(
+        database,
+        slotReader,
+        view,
+        submitter,
+        new OutgoingMoves(submitter, moves, this::export),
+        new IncomingMoves(submitter, values, view, silence),
+        rules,
+        gaps);
   }
 
   /** As {@link Store#open}. */

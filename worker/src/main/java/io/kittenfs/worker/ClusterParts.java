@@ -130,24 +130,18 @@ final class ClusterParts implements Closeable {
   private volatile Map<Integer, Instant> saidToBeDown = Map.of();
 
   /**
-   * @param nodes provides the connections to other nodes
-   * @param tls for connections between members of replicated groups, if it is turned on
    * @param tellMaster called to send a heartbeat soon
-   * @param machine this worker's network, disk and clock
    */
-  ClusterParts(
-      WorkerIdentity identity,
-      NodeClient nodes,
-      NodeTls tls,
-      StoreOpener stores,
-      WorkerDisk disk,
-      WorkerSettings settings,
-      Runnable tellMaster,
-      WorkerMachine machine) {
+  ClusterParts(WorkerParts parts, Runnable tellMaster) {
+    WorkerSettings settings = parts.settings;
+    WorkerMachine machine = parts.machine;
+    StoreOpener stores = parts.stores;
+    NodeClient nodes = parts.client;
+    this.tellMaster = tellMaster;
     this.local = machine.local();
-    this.disk = disk;
-    this.identity = identity;
-    this.tls = tls;
+    this.disk = parts.disk;
+    this.identity = parts.identity;
+    this.tls = parts.tls;
     this.masters =
         Optional.of(settings.masters())
             .filter(urls -> !urls.isEmpty())
@@ -166,37 +160,7 @@ final class ClusterParts implements Closeable {
     this.replicas = new Replicas(identity, maps::group);
 
     Jitter jitter = new Jitter(stores.random());
-    this.manager =
-        new ReplicaManager(
-            replicas,
-            new ReplicaSpace(
-                disk::free,
-                stores.space()::deadBytes,
-                disk.size(),
-                settings.minFree(),
-                disk::objectionToCopies),
-            new VotingNodes(
-                settings.http().host(),
-                settings.raftPort(),
-                settings.trustsNetwork(),
-                this::isOneServer,
-                identity,
-                settings.logKept(),
-                machine.consensus(),
-                tls,
-                stores,
-                group ->
-                    new HttpBlobPeers(
-                        nodes.http(),
-                        group.id(),
-                        () -> addresses(group),
-                        () -> replicas.leaderElsewhere(group.id()),
-                        () -> leads(group.id()),
-                        senders,
-                        () -> fullGroups.contains(group.id())),
-                tellMaster),
-            settings.bodies().withoutImports(),
-            this::resignAll);
+    this.manager = newManager(parts);
     this.latency = new DiskLatency(replicas::pendingWrites);
     this.peers =
         new PeerWatch(
@@ -234,7 +198,6 @@ final class ClusterParts implements Closeable {
     this.stored = new StoredData(identity, replicas, manager, cache, disk, stores);
     this.cacheSweep = new TaskQueue(scheduler, "cache-sweep");
     this.keys = new KeysOfWorker(replicas, identity, new LongAdder(), peers, cache, latency);
-    this.tellMaster = tellMaster;
     this.mover =
         new SlotMover(
             new MovingGroups(replicas, identity, maps, nodes.http(), new CancellableCalls()),
@@ -244,6 +207,40 @@ final class ClusterParts implements Closeable {
             tellMaster,
             jitter,
             scheduler);
+  }
+
+  private ReplicaManager newManager(WorkerParts parts) {
+    WorkerSettings settings = parts.settings;
+    return new ReplicaManager(
+        replicas,
+        new ReplicaSpace(
+            disk::free,
+            parts.stores.space()::deadBytes,
+            disk.size(),
+            settings.minFree(),
+            disk::objectionToCopies),
+        new VotingNodes(
+            settings.http().host(),
+            settings.raftPort(),
+            settings.trustsNetwork(),
+            this::isOneServer,
+            identity,
+            settings.logKept(),
+            parts.machine.consensus(),
+            tls,
+            parts.stores,
+            group ->
+                new HttpBlobPeers(
+                    parts.client.http(),
+                    group.id(),
+                    () -> addresses(group),
+                    () -> replicas.leaderElsewhere(group.id()),
+                    () -> leads(group.id()),
+                    senders,
+                    () -> fullGroups.contains(group.id())),
+            tellMaster),
+        settings.bodies().withoutImports(),
+        this::resignAll);
   }
 
   /** Whether the cluster seems to be this process, with several disks. */

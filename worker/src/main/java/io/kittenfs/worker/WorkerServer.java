@@ -4,17 +4,12 @@ import com.google.common.io.Closer;
 import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.access.http.AdmittedTokens;
 import io.kittenfs.cli.NodeVersion;
-import io.kittenfs.cluster.ClusterClient;
 import io.kittenfs.cluster.Jitter;
 import io.kittenfs.cluster.RoutedKeys;
 import io.kittenfs.cluster.TokenUses;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.files.PrivateDirectory;
-import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.http.server.Port;
 import io.kittenfs.kv.ApiDescription;
-import io.kittenfs.leveldb.Engine;
-import io.kittenfs.store.runtime.ClusterBuckets;
 import io.kittenfs.tasks.Openable;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.text.WireName;
@@ -22,18 +17,13 @@ import io.kittenfs.tls.NodeTls;
 import io.kittenfs.transport.NodeClient;
 import io.kittenfs.wire.cluster.ClusterView;
 import io.kittenfs.worker.disk.DiskHealth;
-import io.kittenfs.worker.disk.StartCheck;
 import io.kittenfs.worker.disk.WorkerDisk;
 import io.kittenfs.worker.groups.Replicas;
-import io.kittenfs.worker.groups.storage.LogMetrics;
 import io.kittenfs.worker.groups.storage.OpenableStore;
-import io.kittenfs.worker.groups.storage.StoreOpener;
 import io.kittenfs.worker.registration.AccessAfterStart;
-import io.kittenfs.worker.registration.CautiousClock;
 import io.kittenfs.worker.registration.Registration;
 import io.kittenfs.worker.registration.RegistrationHooks;
 import io.kittenfs.worker.registration.ReleaseCheck;
-import io.kittenfs.worker.registration.WorkerClock;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import java.io.Closeable;
 import java.io.IOException;
@@ -41,35 +31,123 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
 /** A running worker: its parts wired together. Safe for use by many threads. */
 public final class WorkerServer implements Closeable {
-  private final Closer parts;
-  private final AdvertisedUrl url;
-  private final ClusterParts cluster;
+  private final Closer opened;
+  private final WorkerParts parts;
   private final OpenableStore own;
+  private final ClusterParts cluster;
   private final Port.Service http;
-  private final Optional<Registration> registration;
-  private final int port;
 
-  private WorkerServer(
-      Closer parts,
-      AdvertisedUrl url,
-      OpenableStore own,
-      ClusterParts cluster,
-      Port.Service http,
-      Optional<Registration> registration,
-      int port) {
-    this.own = own;
-    this.registration = registration;
-    this.port = port;
+  /** Empty for a worker without a master, and during the start. */
+  private volatile Optional<Registration> registration = Optional.empty();
+
+  private WorkerServer(Closer opened, WorkerParts parts, Consumer<String> mustStop)
+      throws IOException {
+    this.opened = opened;
     this.parts = parts;
-    this.url = url;
-    this.cluster = cluster;
-    this.http = http;
+    own = opened.register(new OpenableStore(parts.stores::own, parts.scheduler));
+    own.open();
+    cluster =
+        opened.register(
+            new ClusterParts(parts, () -> registration.ifPresent(Registration::heartbeatSoon)));
+    parts.keys = cluster.client();
+    cluster.manager().open();
+    StoredData stored = cluster.stored();
+    opened.register(
+        parts.disk.count(
+            () -> WorkerDisk.sum(stored.spaceUse(own)) + stored.cacheStats().bytes(),
+            parts.scheduler));
+    opened.register(parts.machine.local().add(cluster.keys()));
+    registration = newRegistration(mustStop);
+    http = opened.register(serve());
+    // Closed first, so that others lead while the requests in flight finish.
+    opened.register(cluster::resignAll);
+    LoggerFactory.getLogger(WorkerServer.class)
+        .info(
+            "KittenFS worker {} listens on {}, {}, data in {}, {} LevelDB, fsync {}",
+            NodeVersion.withJava(),
+            parts.url.last(),
+            parts.identity.index().map(index -> "index " + index).orElse("no index yet"),
+            parts.stores.data(),
+            parts.stores.engine().name(),
+            WireName.of(parts.settings.fsync()));
+    registration.map(opened::register).ifPresent(Registration::start);
+    opened.register(parts.stores.limitWaitForClock()::cancel);
+    cluster.start();
+    TokenPurge purge = new TokenPurge(new RoutedKeys(cluster.client()));
+    opened.register(new PurgeOrders(parts.stores.data(), purge, parts.scheduler)).start();
+  }
+
+  private Optional<Registration> newRegistration(Consumer<String> mustStop) {
+    RegistrationHooks hooks =
+        new RegistrationHooks(
+            parts.url::findAgain,
+            () -> cluster.stored().figures(own),
+            () -> cluster.report(own),
+            cluster::replied,
+            mustStop);
+    Registration.Pace pace =
+        Registration.Pace.every(
+            parts.settings.heartbeat(), new Jitter(parts.machine.base().random()));
+    return cluster
+        .masters()
+        .map(
+            masters ->
+                new Registration(
+                    parts.identity,
+                    parts.client,
+                    masters,
+                    hooks,
+                    pace,
+                    parts.clock,
+                    parts.scheduler));
+  }
+
+  private Port.Service serve() {
+    WorkerSettings settings = parts.settings;
+    WorkerFacts facts =
+        new WorkerFacts(
+            parts.identity,
+            parts.url,
+            registration,
+            parts.stores,
+            parts.disk,
+            parts.clock.instant());
+    TokenUses uses =
+        opened.register(
+            new TokenUses(
+                report ->
+                    cluster
+                        .masters()
+                        .ifPresent(
+                            masters ->
+                                TokenUses.send(parts.client.http(), masters.current(), report)),
+                parts.clock,
+                parts.scheduler));
+    AccessAfterStart access =
+        new AccessAfterStart(
+            parts.identity, settings.masters().isEmpty(), parts.scheduler::nanoTime);
+    AccessControl control =
+        new AccessControl(
+            settings.http().secret(),
+            settings.http().s3().root(),
+            new AdmittedTokens(access::tokens, settings.http().s3().openId()),
+            access::rules,
+            uses::add,
+            parts.clock);
+    return parts.port.serve(
+        parts.tls,
+        parts.identity::self,
+        control,
+        routes -> {
+          ApiDescription.addTo(routes);
+          new WorkerRoutes(own, cluster, facts, parts.client).addTo(routes, settings.bodies());
+          cluster.addTo(routes, own);
+        });
   }
 
   /**
@@ -119,188 +197,15 @@ public final class WorkerServer implements Closeable {
       WorkerMachine machine,
       Supervision supervision)
       throws IOException {
-    Closer parts = Closer.create();
+    Closer opened = Closer.create();
     try {
-      return start(settings, clock, mustStop, machine, supervision, parts);
+      return new WorkerServer(
+          opened, new WorkerParts(settings, clock, machine, supervision, opened), mustStop);
     } catch (IOException | RuntimeException e) {
-      try (parts) {
+      try (opened) {
         throw e;
       }
     }
-  }
-
-  private static WorkerServer start(
-      WorkerSettings settings,
-      InstantSource wall,
-      Consumer<String> mustStop,
-      WorkerMachine machine,
-      Supervision supervision,
-      Closer parts)
-      throws IOException {
-    // The port is taken first, so that a node that cannot listen leaves no directory behind.
-    Port port = parts.register(machine.base().listen(settings.http()));
-    Scheduler scheduler = machine.base().scheduler();
-    NodeTls tls = parts.register(new NodeTls(settings.http().tls(), scheduler));
-    AdvertisedUrl url = new AdvertisedUrl(settings, port.url().port());
-    if (!tls.isFor(url.last().host())) {
-      LoggerFactory.getLogger(WorkerServer.class)
-          .warn(
-              "The certificate does not name {}, where other nodes reach this worker, so they"
-                  + " will refuse to connect. Create one that does, or set --advertise to a name"
-                  + " that it has",
-              url.last().host());
-    }
-    // Locked for as long as the process runs, also while the store is closed.
-    Path data = parts.register(settings.data().lock()).directory();
-    Path onDisk = supervision.original().orElse(data);
-    supervision.locked().use(onDisk);
-    StartCheck.check(data);
-    if (supervision.checksPeers()) {
-      requireSupportedPeers(settings, data, machine);
-    }
-    if (settings.http().secret().isPresent()) {
-      settings.data().all().forEach(PrivateDirectory::restrict);
-    }
-    Engine chosen = machine.base().engine(settings.engine(), data);
-    WorkerClock clock = new WorkerClock(wall, scheduler::nanoTime);
-    WorkerIdentity identity =
-        WorkerIdentity.start(data, chosen.name(), clock, machine.base()::newUuid);
-    Engine engine =
-        chosen.sharedBy(() -> machine.local().diskCount() * Math.max(1, identity.groups().size()));
-    if (settings.masters().isEmpty() || identity.index().isEmpty()) {
-      // Without a master, nobody compares this clock. Without an index, the worker gets its first
-      // slots only from a master that has compared it.
-      clock.stopWaiting();
-    }
-    NodeClient client =
-        parts.register(
-            new NodeClient(
-                identity::cluster,
-                settings.http().secret(),
-                machine.base().connect(tls),
-                scheduler));
-    // Stores and the client need each other. This is set before a store of cluster keys opens.
-    AtomicReference<ClusterClient> keys = new AtomicReference<>();
-    CautiousClock cautious =
-        parts.register(new CautiousClock(data, () -> clock.checked(true).forDating(), scheduler));
-    cautious.start();
-    WorkerDisk disk =
-        new WorkerDisk(
-            onDisk,
-            machine.fileSystems(),
-            settings.capacity(),
-            settings.minFree(),
-            supervision.health());
-    // An overlay must not fill the disk that it lies on.
-    SpaceGuard space =
-        new SpaceGuard(
-            onDisk.equals(data)
-                ? disk::free
-                : () -> Math.min(disk.free(), machine.fileSystems().free(data)),
-            settings.minFree());
-    space.obey(supervision.health());
-    StoreOpener stores =
-        new StoreOpener(
-            data,
-            engine,
-            settings.fsync(),
-            settings.verifyRate(),
-            clock,
-            cautious,
-            space,
-            identity::keepDeleted,
-            new ClusterBuckets(
-                identity::rules,
-                bucket -> keys.get().usage(bucket, 1),
-                settings.http().s3().maxRetention()),
-            identity::commonFormat,
-            new LogMetrics(),
-            scheduler,
-            machine.base().random());
-    OpenableStore own = parts.register(new OpenableStore(stores::own, scheduler));
-    own.open();
-    // The registration and the cluster's parts need each other. Nothing uses this reference before
-    // it is set.
-    AtomicReference<Optional<Registration>> registration = new AtomicReference<>(Optional.empty());
-    Runnable tellMaster = () -> registration.get().ifPresent(Registration::heartbeatSoon);
-
-    ClusterParts cluster =
-        parts.register(
-            new ClusterParts(identity, client, tls, stores, disk, settings, tellMaster, machine));
-    keys.set(cluster.client());
-    cluster.manager().open();
-    parts.register(
-        disk.count(
-            () ->
-                WorkerDisk.sum(cluster.stored().spaceUse(own))
-                    + cluster.stored().cacheStats().bytes(),
-            scheduler));
-    parts.register(machine.local().add(cluster.keys()));
-    RegistrationHooks hooks =
-        new RegistrationHooks(
-            url::findAgain,
-            () -> cluster.stored().figures(own),
-            () -> cluster.report(own),
-            cluster::replied,
-            mustStop);
-    Registration.Pace pace =
-        Registration.Pace.every(settings.heartbeat(), new Jitter(machine.base().random()));
-    registration.set(
-        cluster
-            .masters()
-            .map(
-                masters ->
-                    new Registration(identity, client, masters, hooks, pace, clock, scheduler)));
-    WorkerFacts facts =
-        new WorkerFacts(identity, url, registration.get(), stores, disk, clock.instant());
-    TokenUses uses =
-        parts.register(
-            new TokenUses(
-                report ->
-                    cluster
-                        .masters()
-                        .ifPresent(
-                            masters -> TokenUses.send(client.http(), masters.current(), report)),
-                clock,
-                scheduler));
-    AccessAfterStart access =
-        new AccessAfterStart(identity, settings.masters().isEmpty(), scheduler::nanoTime);
-    Port.Service http =
-        parts.register(
-            port.serve(
-                tls,
-                identity::self,
-                new AccessControl(
-                    settings.http().secret(),
-                    settings.http().s3().root(),
-                    new AdmittedTokens(access::tokens, settings.http().s3().openId()),
-                    access::rules,
-                    uses::add,
-                    clock),
-                routes -> {
-                  ApiDescription.addTo(routes);
-                  new WorkerRoutes(own, cluster, facts, client).addTo(routes, settings.bodies());
-                  cluster.addTo(routes, own);
-                }));
-    // Closed first, so that others lead while the requests in flight finish.
-    parts.register(cluster::resignAll);
-    LoggerFactory.getLogger(WorkerServer.class)
-        .info(
-            "KittenFS worker {} listens on {}, {}, data in {}, {} LevelDB, fsync {}",
-            NodeVersion.withJava(),
-            url.last(),
-            identity.index().map(index -> "index " + index).orElse("no index yet"),
-            data,
-            engine.name(),
-            WireName.of(settings.fsync()));
-    registration.get().map(parts::register).ifPresent(Registration::start);
-    parts.register(stores.limitWaitForClock()::cancel);
-    cluster.start();
-    parts
-        .register(
-            new PurgeOrders(data, new TokenPurge(new RoutedKeys(cluster.client())), scheduler))
-        .start();
-    return new WorkerServer(parts, url, own, cluster, http, registration.get(), port.url().port());
   }
 
   /**
@@ -333,7 +238,7 @@ public final class WorkerServer implements Closeable {
 
   /** The URL under which other nodes reach this worker. */
   public String url() {
-    return url.last().toString();
+    return parts.url.last().toString();
   }
 
   /** This worker's view of its cluster. */
@@ -357,7 +262,7 @@ public final class WorkerServer implements Closeable {
 
   /** The port on which this worker listens. */
   int port() {
-    return port;
+    return parts.port.url().port();
   }
 
   /** All routes of this worker, as {@link Port.Service#routes} returns them. */
@@ -379,6 +284,6 @@ public final class WorkerServer implements Closeable {
    */
   @Override
   public void close() throws IOException {
-    parts.close();
+    opened.close();
   }
 }

@@ -1,6 +1,7 @@
 package io.kittenfs.s3.operations;
 
 import com.google.common.base.Ascii;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import com.google.common.io.BaseEncoding;
 import io.kittenfs.access.http.AccessControl;
@@ -72,45 +73,22 @@ public final class Listings {
             new ListScope(bucket.text() + prefix, delimiter),
             after.filter(it -> !it.isEmpty()).map(it -> Key.of(bucket.text() + it)),
             limit + 1);
-    List<String> prefixes = new ArrayList<>();
     Xml answer = Xml.of("ListBucketResult");
     List<ListedKey> page = new ArrayList<>();
     Optional<ListedKey> following = limit == 0 ? Optional.empty() : listing.next();
     for (; following.isPresent() && page.size() < limit; following = listing.next()) {
       page.add(following.get());
     }
-    Map<Key, KeyOutcome> headers = wantsMetadata(parameters) ? headersOf(page) : Map.of();
-    String last = "";
-    for (ListedKey entry : page) {
-      last = entry.key().text().substring(bucket.text().length());
-      if (entry.isPrefix()) {
-        prefixes.add(last);
-      } else {
-        ListingEntry object = entry.entry();
-        answer
-            .begin("Contents")
-            .add("Key", encoding.apply(last))
-            .add("LastModified", object.modifiedAt())
-            .add("ETag", ObjectFields.etag(object))
-            .add("Size", object.size())
-            .add("StorageClass", "STANDARD");
-        if (hasOwner) {
-          addOwner(answer);
-        }
-        if (headers.containsKey(entry.key())) {
-          headers
-              .get(entry.key())
-              .foundInfo()
-              .ifPresent(
-                  value ->
-                      addMetadata(answer, value, showsTags(control, request, entry.key().text())));
-        }
-        answer.end("Contents");
-      }
-    }
-    for (String beginning : prefixes) {
-      answer.begin("CommonPrefixes").add("Prefix", encoding.apply(beginning)).end("CommonPrefixes");
-    }
+    addEntries(
+        answer,
+        request,
+        page,
+        key -> encoding.apply(key.substring(bucket.text().length())),
+        hasOwner);
+    String last =
+        page.isEmpty()
+            ? ""
+            : Iterables.getLast(page).key().text().substring(bucket.text().length());
     answer
         .add("Name", bucket.bucket())
         .add("Prefix", encoding.apply(prefix))
@@ -135,6 +113,41 @@ public final class Listings {
       answer.add("NextMarker", encoding.apply(last));
     }
     answer.write(request, 200);
+  }
+
+  /** Adds the objects of a page, and then its folders. */
+  private void addEntries(
+      Xml answer,
+      S3Request request,
+      List<ListedKey> page,
+      UnaryOperator<String> nameOf,
+      boolean hasOwner)
+      throws IOException {
+    Map<Key, KeyOutcome> headers = wantsMetadata(request.parameters()) ? headersOf(page) : Map.of();
+    for (ListedKey entry : Iterables.filter(page, it -> !it.isPrefix())) {
+      String key = entry.key().text();
+      ListingEntry object = entry.entry();
+      answer
+          .begin("Contents")
+          .add("Key", nameOf.apply(key))
+          .add("LastModified", object.modifiedAt())
+          .add("ETag", ObjectFields.etag(object))
+          .add("Size", object.size())
+          .add("StorageClass", "STANDARD");
+      if (hasOwner) {
+        addOwner(answer);
+      }
+      Optional.ofNullable(headers.get(entry.key()))
+          .flatMap(KeyOutcome::foundInfo)
+          .ifPresent(value -> addMetadata(answer, value, showsTags(control, request, key)));
+      answer.end("Contents");
+    }
+    for (ListedKey folder : Iterables.filter(page, ListedKey::isPrefix)) {
+      answer
+          .begin("CommonPrefixes")
+          .add("Prefix", nameOf.apply(folder.key().text()))
+          .end("CommonPrefixes");
+    }
   }
 
   private Map<Key, KeyOutcome> headersOf(List<ListedKey> page) {

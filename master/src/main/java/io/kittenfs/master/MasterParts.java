@@ -1,0 +1,129 @@
+package io.kittenfs.master;
+
+import com.google.common.io.Closer;
+import io.kittenfs.files.DirectoryLock;
+import io.kittenfs.files.PrivateDirectory;
+import io.kittenfs.files.SpaceGuard;
+import io.kittenfs.http.server.Port;
+import io.kittenfs.leveldb.Engine;
+import io.kittenfs.leveldb.FailoverDatabase;
+import io.kittenfs.machine.Machine;
+import io.kittenfs.master.events.EventHistory;
+import io.kittenfs.master.events.StatsHistory;
+import io.kittenfs.master.health.ConnectionFaults;
+import io.kittenfs.master.node.MasterNode;
+import io.kittenfs.master.node.MasterSettings;
+import io.kittenfs.master.node.MasterStore;
+import io.kittenfs.master.registry.Registry;
+import io.kittenfs.master.routes.MasterProxy;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.ThreadShare;
+import io.kittenfs.tls.NodeTls;
+import io.kittenfs.transport.NodeClient;
+import io.kittenfs.wire.cluster.Traffic;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+
+/** The components of a master, wired together. */
+final class MasterParts {
+  private static final int MAX_CONCURRENT_CALLS = 32;
+  private static final Duration HEALTH_DEADLINE = Duration.ofSeconds(5);
+
+  /** With the usual pause, the master connects to each worker every ten seconds. */
+  private static final int PAUSES_BETWEEN_CHECKS = 50;
+
+  final MasterSettings settings;
+  final InstantSource clock;
+  final Machine machine;
+  final Scheduler scheduler;
+  final Optional<FailoverDatabase.Places> disks;
+  final Port port;
+  final NodeTls tls;
+  final Engine engine;
+  final NodeClient client;
+  final Executor calls;
+  final EventHistory history;
+  final StatsHistory figures;
+  final ConnectionFaults connections;
+  final MasterNode node;
+  final MasterProxy proxy;
+
+  /** The requests that this master has answered. Set as soon as it has routes. */
+  volatile Supplier<Traffic> traffic = () -> Traffic.NONE;
+
+  /**
+   * Takes the port and the directory, but does not open the store.
+   *
+   * @param opened receives all that must be closed
+   */
+  MasterParts(
+      MasterSettings settings,
+      InstantSource clock,
+      Machine machine,
+      Optional<FailoverDatabase.Places> disks,
+      Closer opened)
+      throws IOException {
+    this.settings = settings;
+    this.clock = clock;
+    this.machine = machine;
+    this.disks = disks;
+    // The port is taken first, so that a node that cannot listen leaves no directory behind.
+    port = opened.register(machine.listen(settings.http()));
+    scheduler = machine.scheduler();
+    tls = opened.register(new NodeTls(settings.http().tls(), scheduler));
+    // Held as long as the process runs, also while the store is closed.
+    opened.register(DirectoryLock.acquire(settings.data()));
+    if (settings.http().secret().isPresent()) {
+      PrivateDirectory.restrict(settings.data());
+    }
+    engine = machine.engine(settings.engine(), settings.data());
+    client =
+        opened.register(
+            new NodeClient(
+                this::cluster, settings.http().secret(), machine.connect(tls), scheduler));
+    calls = new ThreadShare(scheduler.threads("master-call"), MAX_CONCURRENT_CALLS);
+    history = new EventHistory(clock);
+    figures = new StatsHistory(clock, () -> traffic.get());
+    connections =
+        new ConnectionFaults(
+            worker -> client.askHealth(worker, HEALTH_DEADLINE),
+            () -> tls.endingSoon(clock.instant()),
+            scheduler::nanoTime,
+            settings.times().pause().multipliedBy(PAUSES_BETWEEN_CHECKS));
+    node = opened.register(new MasterNode(dependenciesOfStore()));
+    proxy = new MasterProxy(node, client.http());
+  }
+
+  private Optional<UUID> cluster() {
+    return node.self().cluster();
+  }
+
+  private MasterStore.Dependencies dependenciesOfStore() throws IOException {
+    return new MasterStore.Dependencies(
+        settings,
+        disks.map(places -> FailoverDatabase.engine(engine, places, scheduler)).orElse(engine),
+        disks.isPresent()
+            ? new SpaceGuard(() -> Long.MAX_VALUE, 0)
+            : SpaceGuard.of(settings.data(), Math.min(settings.minFree(), Registry.MIN_FREE)),
+        clock,
+        machine::newUuid,
+        history,
+        figures,
+        settings.join().at(port.url()),
+        client,
+        () -> proxy.abortAll(),
+        connections,
+        scheduler);
+  }
+
+  /** The directory of this master, on the disk that has the registry now. */
+  Path directory() {
+    return disks.map(places -> places.current().getParent()).orElse(settings.data());
+  }
+}
