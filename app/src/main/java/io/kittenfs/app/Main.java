@@ -17,7 +17,7 @@ import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.CommandContext;
 import io.kittenfs.commands.LocalPath;
-import io.kittenfs.commands.Since;
+import io.kittenfs.commands.TimeOption;
 import io.kittenfs.commands.accounts.TokenCommands;
 import io.kittenfs.commands.accounts.UserCommands;
 import io.kittenfs.commands.backup.Backup;
@@ -126,7 +126,7 @@ public final class Main {
     all.getSubcommands().values().stream()
         .filter(command -> command.getCommand() instanceof ClientCommand)
         .forEach(command -> command.registerConverter(Path.class, new LocalPath(context.files())));
-    all.registerConverter(Since.class, new Since.Converter(context));
+    all.registerConverter(TimeOption.class, new TimeOption.Converter(context));
     all.getHelpSectionMap()
         .put(CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST, new CommandGroups());
     // Picocli passes a handler only to the subcommands that exist when it is set, so set it again.

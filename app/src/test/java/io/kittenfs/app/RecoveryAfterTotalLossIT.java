@@ -3,7 +3,7 @@ package io.kittenfs.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -93,7 +93,7 @@ class RecoveryAfterTotalLossIT {
   void theFileAloneOpensNothing() {
     assertThat(new String(backup, StandardCharsets.ISO_8859_1))
         .doesNotContain(
-            SECRET, "laptop-password", AccessToken.hashOf(job.path("token").asText()).toString());
+            SECRET, "laptop-password", Credential.hashOf(job.path("token").asText()).toString());
     assertThat(new String(ofReader, StandardCharsets.ISO_8859_1)).doesNotContain("sealed", "large");
   }
 

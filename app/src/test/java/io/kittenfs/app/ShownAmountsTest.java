@@ -8,7 +8,7 @@ import com.google.common.collect.Multimaps;
 import com.google.common.graph.Traverser;
 import io.kittenfs.cli.EnvironmentDefaults;
 import io.kittenfs.commands.CommandContext;
-import io.kittenfs.commands.Since;
+import io.kittenfs.commands.TimeOption;
 import io.kittenfs.text.DurationText;
 import io.kittenfs.text.SizeText;
 import io.kittenfs.text.TimeText;
@@ -60,8 +60,8 @@ class ShownAmountsTest {
   private static String refusal(ArgSpec argument, String text) {
     try {
       Object unused =
-          (argument.type() == Since.class
-                  ? new Since.Converter(CommandContext.ofProcess(Map.of()))
+          (argument.type() == TimeOption.class
+                  ? new TimeOption.Converter(CommandContext.ofProcess(Map.of()))
                   : argument.converters()[0])
               .convert(text);
       return "";

@@ -22,7 +22,7 @@ import io.kittenfs.kv.request.TimeToLive;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.VersionId;
-import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.model.history.Removal;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.WireJson;
@@ -182,7 +182,7 @@ record BatchLine(
    * @param maxBytes the size of the largest value that a get returns
    * @throws KittenException the refusal that the line would get as a request of its own
    */
-  KeyCall call(ChangeOptions change, int maxBytes, PrefixRules rules) {
+  KeyCall call(ChangeOptions change, int maxBytes, ClusterSettings rules) {
     if (change.holds() && (!removal.equals(Removal.PRESENT) || isUndo() || holds)) {
       throw new KittenException(
           ErrorCode.FORBIDDEN,

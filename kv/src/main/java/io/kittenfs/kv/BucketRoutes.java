@@ -1,8 +1,8 @@
 package io.kittenfs.kv;
 
-import io.kittenfs.access.AccessToken;
-import io.kittenfs.access.AccessToken.Right;
 import io.kittenfs.access.Action;
+import io.kittenfs.access.Credential;
+import io.kittenfs.access.Credential.Right;
 import io.kittenfs.access.http.Access;
 import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.access.http.KeyActions;
@@ -19,8 +19,8 @@ import io.kittenfs.keys.DueRemovals;
 import io.kittenfs.kv.past.HistoryGaps;
 import io.kittenfs.model.BucketName;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.bucket.LifecycleRule;
 import io.kittenfs.model.bucket.LockRule;
-import io.kittenfs.model.bucket.PrefixRules;
 import io.kittenfs.model.bucket.Quota;
 import io.kittenfs.model.bucket.Setting;
 import io.kittenfs.model.bucket.SettingsChange;
@@ -89,7 +89,7 @@ record BucketRoutes(
   }
 
   private void list(Exchange exchange) throws IOException {
-    Optional<AccessToken> token = control.tokenOf(exchange);
+    Optional<Credential> token = control.tokenOf(exchange);
     token.ifPresent(it -> control.require(it, Right.READ));
     int limit = exchange.query().number("limit", UsagePage.MAX_BUCKETS, 1, UsagePage.MAX_BUCKETS);
     NavigableMap<String, Instant> dates =
@@ -128,7 +128,7 @@ record BucketRoutes(
   }
 
   private List<BucketInfo> describe(
-      NavigableMap<String, Instant> dates, Optional<AccessToken> token) {
+      NavigableMap<String, Instant> dates, Optional<Credential> token) {
     List<BucketInfo> all = new ArrayList<>();
     UsagePage usage = null;
     for (Map.Entry<String, Instant> bucket : dates.entrySet()) {
@@ -157,7 +157,7 @@ record BucketRoutes(
     String name = name(exchange);
     control.requireForKey(exchange, KeyActions.forAll(Action.CREATE_BUCKET), name + "/");
     SettingsChange settings = settingsOfNew(exchange, name);
-    Optional<AccessToken> token = control.tokenOf(exchange);
+    Optional<Credential> token = control.tokenOf(exchange);
     if (settings.needsBucket()) {
       token.ifPresent(it -> control.require(it, Right.ADMIN));
       exchange.notes().administers();
@@ -220,8 +220,8 @@ record BucketRoutes(
   private void countDue(Exchange exchange) throws IOException {
     String name = name(exchange);
     Query query = exchange.query();
-    PrefixRules.Expiry rule =
-        new PrefixRules.Expiry(
+    LifecycleRule rule =
+        new LifecycleRule(
             "",
             name + "/" + query.get("folder").orElse(""),
             query.number("days", 0, 0, MAX_DAYS),
@@ -310,7 +310,7 @@ record BucketRoutes(
     if (!buckets.exists(name) && !buckets.hasOpenHistory(name)) {
       throw missing(name);
     }
-    Optional<AccessToken> token = control.tokenOf(exchange);
+    Optional<Credential> token = control.tokenOf(exchange);
     exchange.notes().administers();
     Optional<BucketDirectory.Obstacle> obstacle =
         buckets.forRequest(exchange.requestId()).delete(name, token);

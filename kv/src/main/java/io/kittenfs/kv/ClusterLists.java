@@ -33,7 +33,7 @@ record ClusterLists(ClusterKeys keys, ListScope scope) implements FolderLists {
 
   @Override
   public Iterator<VersionEntry> history(ListScope.Kind kind) {
-    return entries(scope.isOfOneKey() ? scope : scope.as(kind));
+    return entries(scope.isForOneKey() ? scope : scope.as(kind));
   }
 
   @Override

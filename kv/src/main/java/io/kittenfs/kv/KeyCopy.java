@@ -133,7 +133,8 @@ final class KeyCopy {
         || exchange.contentLength() > 0
         || exchange.header("Transfer-Encoding").isPresent()
         || Iterables.any(
-            ofBodies, name -> exchange.header(name).isPresent() && !isOfBrowser(exchange, name))) {
+            ofBodies,
+            name -> exchange.header(name).isPresent() && !isFromBrowser(exchange, name))) {
       throw invalid(
           "A request with "
               + FROM
@@ -146,7 +147,7 @@ final class KeyCopy {
    * Whether a header is the Cache-Control that browsers add to conditional requests, which does not
    * describe the value.
    */
-  private static boolean isOfBrowser(Exchange exchange, String name) {
+  private static boolean isFromBrowser(Exchange exchange, String name) {
     return name.equals("Cache-Control")
         && exchange.header(name).filter(BROWSER_CACHE_CONTROLS::contains).isPresent();
   }

@@ -93,7 +93,7 @@ final class KeyPages {
    */
   Optional<Key> open(Exchange exchange, String prefix) throws IOException {
     AtomicReference<Key> found = new AtomicReference<>();
-    forwarding.run(() -> found.set(firstThatIsThere(prefix, prefix + INDEX)));
+    forwarding.run(() -> found.set(firstExisting(prefix, prefix + INDEX)));
     if (found.get() == null) {
       if (!exchange.mayList()) {
         throw new KittenException(
@@ -106,16 +106,16 @@ final class KeyPages {
   }
 
   /** The first of these keys that exists, or null. */
-  private Key firstThatIsThere(String... candidates) {
+  private Key firstExisting(String... candidates) {
     for (String key : candidates) {
-      if (isThere(key)) {
+      if (exists(key)) {
         return Key.of(key);
       }
     }
     return null;
   }
 
-  boolean isThere(String key) {
+  boolean exists(String key) {
     return keyOf(key).flatMap(keys::head).isPresent();
   }
 
@@ -128,8 +128,8 @@ final class KeyPages {
 
   /** Whether a browser gets a value or a page for this key. */
   boolean exists(Exchange exchange, String key) throws IOException {
-    return isThere(key)
-        || (key.endsWith("/") && (isThere(key + INDEX) || (exchange.mayList() && hasKeys(key))));
+    return exists(key)
+        || (key.endsWith("/") && (exists(key + INDEX) || (exchange.mayList() && hasKeys(key))));
   }
 
   private boolean hasKeys(String prefix) {

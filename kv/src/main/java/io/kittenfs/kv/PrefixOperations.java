@@ -160,7 +160,7 @@ final class PrefixOperations {
             new FolderRun(
                 FolderRun.Kind.RESTORED,
                 at.isPresent()
-                    ? plans(scope).putBack(at.get(), anyOf(gaps.get()))
+                    ? plans(scope).restoreTo(at.get(), anyOf(gaps.get()))
                     : plans(scope).undo(undo),
                 gaps));
   }

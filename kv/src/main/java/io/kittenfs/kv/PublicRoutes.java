@@ -35,7 +35,7 @@ public final class PublicRoutes {
     PublicRoutes own = new PublicRoutes(routes.control(), rules, forwarding);
     routes
         .openTo(Access.ADMINS_AND_THEIR_SESSIONS)
-        .get(PATH, exchange -> Json.write(exchange, 200, routes.control().rules().open()))
+        .get(PATH, exchange -> Json.write(exchange, 200, routes.control().rules().publicPrefixes()))
         .set(PATH, own::open, "prefix", "list")
         .delete(PATH, own::close, "prefix");
   }
@@ -69,7 +69,7 @@ public final class PublicRoutes {
   }
 
   private void change(Exchange exchange, String prefix, PublicPrefixes wanted) throws IOException {
-    PublicPrefixes now = control.rules().open();
+    PublicPrefixes now = control.rules().publicPrefixes();
     String parent = prefix.substring(0, prefix.length() - 1);
     if (((now.mayReadAll(parent) || now.hasPatternAround(prefix)) && wanted.read().isEmpty())
         || Stream.concat(now.put().stream(), now.delete().stream()).anyMatch(parent::startsWith)

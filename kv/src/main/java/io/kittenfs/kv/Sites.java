@@ -45,7 +45,7 @@ record Sites(ClusterKeys keys, KeyPages pages, AccessControl control, Bulkhead f
         || exchange.query().get(KvProtocol.CONSISTENCY).isPresent()) {
       return Optional.empty();
     }
-    return control.rules().of(key.text()).open().folderOf(key.text());
+    return control.rules().of(key.text()).publicPrefixes().folderOf(key.text());
   }
 
   /**
@@ -64,7 +64,7 @@ record Sites(ClusterKeys keys, KeyPages pages, AccessControl control, Bulkhead f
   }
 
   private boolean redirectToFolder(Exchange exchange, String key) {
-    if (key.endsWith("/") || !pages.isThere(key + "/" + KeyPages.INDEX)) {
+    if (key.endsWith("/") || !pages.exists(key + "/" + KeyPages.INDEX)) {
       return false;
     }
     String path = exchange.rawPath();

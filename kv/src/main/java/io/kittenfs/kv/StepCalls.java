@@ -6,7 +6,7 @@ import io.kittenfs.keys.KeyCall;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.VersionId;
-import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.model.bucket.Versioning;
 import io.kittenfs.model.history.Removal;
 import java.util.Optional;
@@ -16,12 +16,12 @@ import java.util.Optional;
  *
  * @param options the options of each change, without a condition
  */
-record StepCalls(ChangeOptions options, PrefixRules rules) {
+record StepCalls(ChangeOptions options, ClusterSettings rules) {
   /**
    * The options of a deletion whose value must be kept even on a full disk. The value is held,
    * unless versioning is enabled and keeps it anyway.
    */
-  static ChangeOptions holding(ChangeOptions options, Key key, PrefixRules rules) {
+  static ChangeOptions holding(ChangeOptions options, Key key, ClusterSettings rules) {
     return new ChangeOptions(
         options.condition(),
         options.idempotencyKey(),

@@ -1,6 +1,6 @@
 package io.kittenfs.kv;
 
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import io.kittenfs.access.http.Access;
 import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.api.VersionEntry;
@@ -137,7 +137,7 @@ record VersionRoutes(
     List<VersionListing.Item> page = items.subList(0, Math.min(limit, items.size()));
     Optional<VersionListing.Item> last =
         items.size() > limit ? Optional.of(page.get(limit - 1)) : Optional.empty();
-    Optional<AccessToken> token = control.tokenOf(exchange);
+    Optional<Credential> token = control.tokenOf(exchange);
     List<Optional<VersionDetails>> details =
         page.stream()
             .filter(item -> item.entry().isPresent())

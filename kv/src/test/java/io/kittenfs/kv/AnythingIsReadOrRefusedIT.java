@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import com.google.common.io.BaseEncoding;
 import com.google.common.net.PercentEscaper;
-import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.ClusterSecret;
+import io.kittenfs.access.Credential;
 import io.kittenfs.access.http.Access;
 import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.error.KittenException;
@@ -40,12 +40,12 @@ import java.util.concurrent.Callable;
  */
 class AnythingIsReadOrRefusedIT {
   private static final PercentEscaper ESCAPER = new PercentEscaper("", false);
-  private static final List<AccessToken> TOKENS =
+  private static final List<Credential> TOKENS =
       List.of(
-          AccessToken.of(
-              AccessToken.hashOf("kitten"),
+          Credential.of(
+              Credential.hashOf("kitten"),
               "known",
-              List.of(AccessToken.Right.WRITE),
+              List.of(Credential.Right.WRITE),
               List.of(),
               Instant.EPOCH,
               Optional.empty()));

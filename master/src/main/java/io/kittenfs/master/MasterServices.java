@@ -118,7 +118,7 @@ final class MasterServices {
                 machine.maxWaitingEvents(),
                 parts.history,
                 scheduler));
-    buckets = opened.register(new BucketWatch(() -> node.view().prefixRules(), routed, scheduler));
+    buckets = opened.register(new BucketWatch(() -> node.view().settings(), routed, scheduler));
     problems =
         new ProblemWatch(
             node,

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.fixture.Samples;
 import io.kittenfs.master.membership.Liveness;
-import io.kittenfs.wire.cluster.DiskSpace;
+import io.kittenfs.wire.cluster.DiskReport;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -88,7 +88,7 @@ class ClusterProblemsTest {
   @Test
   void aDiskThatStalls() {
     one.disk =
-        new DiskSpace(
+        new DiskReport(
             50,
             900,
             false,

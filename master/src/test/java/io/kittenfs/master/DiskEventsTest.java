@@ -6,9 +6,9 @@ import io.kittenfs.master.events.ClusterEvents;
 import io.kittenfs.master.events.ClusterOverview;
 import io.kittenfs.master.events.EventHistory;
 import io.kittenfs.master.membership.ClusterFactsFixture;
-import io.kittenfs.model.history.GivenUp;
+import io.kittenfs.model.history.EarlyRemovals;
 import io.kittenfs.model.history.Housekeeping;
-import io.kittenfs.wire.cluster.DiskSpace;
+import io.kittenfs.wire.cluster.DiskReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,18 +24,18 @@ class DiskEventsTest {
   private final ClusterEvents events =
       new ClusterEvents(ClusterOverview.of(cluster.facts(), 0), history);
 
-  private void report(GivenUp givenUp) {
+  private void report(EarlyRemovals givenUp) {
     Housekeeping work = Housekeeping.UNKNOWN.with(givenUp);
     cluster.disk(
         1,
-        new DiskSpace(
+        new DiskReport(
             500, 900, false, 0, false, false, null, 0, false, null, false, 0, null, List.of(),
             work));
     events.observe(ClusterOverview.of(cluster.facts(), 0));
   }
 
   private void reportGivenUp(int objects) {
-    report(new GivenUp(objects, 10L * objects, FIRST, FIRST.plusSeconds(objects)));
+    report(new EarlyRemovals(objects, 10L * objects, FIRST, FIRST.plusSeconds(objects)));
   }
 
   private void reportHealth() {

@@ -19,7 +19,7 @@ import io.kittenfs.wire.Releases;
 import io.kittenfs.wire.UsageStats;
 import io.kittenfs.wire.WireJson;
 import io.kittenfs.wire.cluster.ClusterView;
-import io.kittenfs.wire.cluster.DiskSpace;
+import io.kittenfs.wire.cluster.DiskReport;
 import io.kittenfs.wire.cluster.GroupOrder;
 import io.kittenfs.wire.cluster.Heartbeat;
 import io.kittenfs.wire.cluster.HeartbeatReply;
@@ -100,7 +100,7 @@ final class FakeWorker implements AutoCloseable {
    */
   String version;
 
-  DiskSpace disk;
+  DiskReport disk;
 
   /** What it has answered; null when it does not report that. */
   Traffic traffic;

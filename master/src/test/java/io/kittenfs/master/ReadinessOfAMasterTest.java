@@ -3,7 +3,7 @@ package io.kittenfs.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.fixture.Samples;
-import io.kittenfs.wire.cluster.DiskSpace;
+import io.kittenfs.wire.cluster.DiskReport;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ class ReadinessOfAMasterTest {
       cluster.workers.get(1).register(master.server());
       assertThat(problem(master)).contains("512 of 1024 slots cannot be reached", "group 0");
 
-      cluster.workers.get(0).disk = new DiskSpace(5, 900, true, true);
+      cluster.workers.get(0).disk = new DiskReport(5, 900, true, true);
       cluster.heartbeat(0);
       assertThat(problem(master)).contains("512 of 1024 slots take no writes", "group 0");
 

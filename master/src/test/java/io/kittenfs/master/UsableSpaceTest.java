@@ -3,7 +3,7 @@ package io.kittenfs.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.wire.cluster.DiskLoad;
-import io.kittenfs.wire.cluster.DiskSpace;
+import io.kittenfs.wire.cluster.DiskReport;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.TreeMap;
@@ -22,11 +22,11 @@ class UsableSpaceTest {
         FakeCluster cluster = new FakeCluster(master)) {
       cluster.awaitFirstMap(clock, 2);
       cluster.workers.get(0).disk =
-          new DiskSpace(
+          new DiskReport(
               500, 9000, false, 0, false, false, null, 100, false, null, false, 0, null, null,
               null);
       cluster.workers.get(1).disk =
-          new DiskSpace(
+          new DiskReport(
               free, total, false, 0, false, false, null, 100, false, null, false, 0, null, null,
               null);
       cluster.heartbeat(0);
@@ -55,15 +55,15 @@ class UsableSpaceTest {
     try (MasterFixture master = new MasterFixture(data, clock, Duration.ZERO);
         FakeCluster cluster = new FakeCluster(master)) {
       cluster.awaitFirstMap(clock, 2);
-      cluster.workers.get(0).disk = new DiskSpace(500, 9000, false, false);
-      cluster.workers.get(1).disk = new DiskSpace(500, 8000, false, true);
+      cluster.workers.get(0).disk = new DiskReport(500, 9000, false, false);
+      cluster.workers.get(1).disk = new DiskReport(500, 8000, false, true);
       cluster.heartbeat(0);
       assertThat(master.get("/").body().path("usable_bytes").asLong(-1)).isZero();
     }
   }
 
   /** It has room for 400 bytes, on a file system with room for 500. */
-  private static DiskSpace withCapacity(String directory, String fileSystem) {
+  private static DiskReport withCapacity(String directory, String fileSystem) {
     DiskLoad load =
         new DiskLoad(
             directory,
@@ -72,7 +72,7 @@ class UsableSpaceTest {
             400,
             new TreeMap<>(),
             new DiskLoad.FileSystem(fileSystem, 600));
-    return new DiskSpace(
+    return new DiskReport(
         500, 500, false, 0, false, false, null, 100, false, null, false, 0, load, null, null);
   }
 }

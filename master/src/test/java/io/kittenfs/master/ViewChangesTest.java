@@ -2,7 +2,7 @@ package io.kittenfs.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import io.kittenfs.fixture.Samples;
 import io.kittenfs.fixture.Seeds;
 import io.kittenfs.master.node.ViewChanges;
@@ -90,7 +90,7 @@ class ViewChangesTest {
     Map<Integer, Group> groups = new HashMap<>();
     view.groups().forEach(group -> groups.put(group.id(), group));
     SlotTable.Builder slots = view.slots().change();
-    List<AccessToken> tokens = view.tokens();
+    List<Credential> tokens = view.tokens();
     switch (choice % 5) {
       case 0 -> members.put(number, member(number, choice));
       case 1 -> slots.set(number, choice % 3 - 1, view.slots().epoch(number) + choice % 2);
@@ -110,7 +110,7 @@ class ViewChangesTest {
       Map<Integer, Member> members,
       SlotTable slots,
       Map<Integer, Group> groups,
-      List<AccessToken> tokens) {
+      List<Credential> tokens) {
     return new ClusterView(
         CLUSTER,
         version,
@@ -129,12 +129,12 @@ class ViewChangesTest {
         index, new UUID(1, index), "http://a:" + (1 + choice % 9), Instant.EPOCH, false);
   }
 
-  private static AccessToken token(int choice) {
-    return new AccessToken(
+  private static Credential token(int choice) {
+    return new Credential(
         "a",
         "b" + choice,
         null,
-        List.of(AccessToken.Right.READ),
+        List.of(Credential.Right.READ),
         List.of(),
         Instant.EPOCH,
         null,

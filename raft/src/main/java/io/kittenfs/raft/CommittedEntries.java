@@ -80,7 +80,7 @@ final class CommittedEntries implements Consensus.Events {
     } catch (IOException | RuntimeException | Error e) {
       throw failed("Applying entry " + position.index(), e);
     }
-    hear(position);
+    notePosition(position);
     proposer.committed(position, entry, outcomes);
   }
 
@@ -92,7 +92,7 @@ final class CommittedEntries implements Consensus.Events {
     } catch (RuntimeException | Error e) {
       throw failed("Reading the database", e);
     }
-    hear(position);
+    notePosition(position);
     proposer.committed(position, null, List.of());
   }
 
@@ -105,7 +105,7 @@ final class CommittedEntries implements Consensus.Events {
     }
   }
 
-  private void hear(LogPosition position) {
+  private void notePosition(LogPosition position) {
     if (position.index() > heard.index()) {
       expect(position);
       heard = position;
@@ -161,7 +161,7 @@ final class CommittedEntries implements Consensus.Events {
     replacement.run();
     try {
       noticeReplacement();
-      hear(position());
+      notePosition(position());
     } catch (RuntimeException | Error e) {
       throw failed("Reading the database", e);
     }

@@ -48,7 +48,7 @@ public final class DivergenceMark {
    * Marks a copy that follows its leader, but has applied other commands than the leader did; no
    * later entry ends this mark.
    */
-  public void setForGood() {
+  public void setPermanently() {
     setUntil(NEVER);
   }
 

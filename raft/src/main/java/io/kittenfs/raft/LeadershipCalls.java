@@ -28,7 +28,7 @@ final class LeadershipCalls {
   private long led = NONE;
 
   /** The last term that was announced to the listener, until its end is announced as well. */
-  private long told = NONE;
+  private long announcedTerm = NONE;
 
   private boolean succeeded;
   private boolean running;
@@ -58,7 +58,7 @@ final class LeadershipCalls {
   }
 
   private boolean isUpToDate() {
-    return listener == null || (led == told && (led == NONE || succeeded || paused));
+    return listener == null || (led == announcedTerm && (led == NONE || succeeded || paused));
   }
 
   private void proceed() {
@@ -83,8 +83,8 @@ final class LeadershipCalls {
         running = false;
         return false;
       }
-      ends = told != NONE && told != led;
-      term = ends ? told : led;
+      ends = announcedTerm != NONE && announcedTerm != led;
+      term = ends ? announcedTerm : led;
     }
     if (ends) {
       end();
@@ -101,15 +101,15 @@ final class LeadershipCalls {
       LOGGER.error("Ending the leadership of group {} failed", group, e);
     }
     synchronized (this) {
-      told = NONE;
+      announcedTerm = NONE;
     }
   }
 
   private void begin(long term) {
     boolean again;
     synchronized (this) {
-      again = told == term;
-      told = term;
+      again = announcedTerm == term;
+      announcedTerm = term;
       succeeded = false;
     }
     boolean done = false;

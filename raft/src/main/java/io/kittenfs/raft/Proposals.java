@@ -56,7 +56,7 @@ final class Proposals {
   }
 
   /** Whether there is something to propose, and room for it. */
-  boolean canTakeOff() {
+  boolean canSendEntry() {
     return flights.size() < RaftLimits.ENTRIES_IN_FLIGHT
         && (renewal || !commands.isEmpty() || !readers.isEmpty());
   }
@@ -75,7 +75,7 @@ final class Proposals {
   }
 
   /** Creates an entry from the commands that have waited longest. */
-  InFlightEntry takeOff(long term, long writer, long number, long now) {
+  InFlightEntry nextEntry(long term, long writer, long number, long now) {
     List<PendingCommand<?>> batch = new ArrayList<>();
     long bytes = 0;
     while (!commands.isEmpty() && batch.size() < RaftLimits.ENTRY_COMMANDS) {

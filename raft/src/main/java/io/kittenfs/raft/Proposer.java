@@ -317,12 +317,12 @@ final class Proposer {
     while (true) {
       InFlightEntry next;
       synchronized (lock) {
-        if (proposing || role != Role.LEADER || !proposals.canTakeOff() || isGathering()) {
+        if (proposing || role != Role.LEADER || !proposals.canSendEntry() || isGathering()) {
           return;
         }
         proposing = true;
         lastNumber++;
-        next = proposals.takeOff(term, writer, lastNumber, clock.getAsLong());
+        next = proposals.nextEntry(term, writer, lastNumber, clock.getAsLong());
       }
       try {
         consensus.propose(next.entry().encode(), () -> rejected(next));

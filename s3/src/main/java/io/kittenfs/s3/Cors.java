@@ -7,8 +7,8 @@ import io.kittenfs.access.http.CrossOrigin;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.settings.HostNames;
+import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.model.bucket.CorsRule;
-import io.kittenfs.model.bucket.PrefixRules;
 import io.kittenfs.model.bucket.Setting;
 import io.kittenfs.s3.operations.ObjectRoutes;
 import io.kittenfs.s3.protocol.S3Error;
@@ -85,7 +85,7 @@ record Cors(AccessControl control, HostNames names) {
   }
 
   private List<CorsRule> rules(Exchange exchange) {
-    PrefixRules all = control.rules();
+    ClusterSettings all = control.rules();
     if (all.buckets().isEmpty()) {
       return List.of();
     }

@@ -1,7 +1,7 @@
 package io.kittenfs.s3;
 
-import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.Action;
+import io.kittenfs.access.Credential;
 import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.access.http.CrossOrigin;
 import io.kittenfs.http.settings.S3Settings;
@@ -85,7 +85,10 @@ final class Permissions {
   void requireOfOwner(S3Request request, Operation operation, Target target, ClusterKeys keys) {
     if (operation.takesVersion() && operation.isOnObject() && operation.action().verb().reads()) {
       objects.requireForRead(
-          request.signer(), target, Versions.named(request), keys.forRequest(request.requestId()));
+          request.signer(),
+          target,
+          Versions.requestedVersion(request),
+          keys.forRequest(request.requestId()));
     }
   }
 
@@ -130,7 +133,7 @@ final class Permissions {
    * The token as it applies to this request. As in MinIO, a request without a prefix meets no
    * policy condition on the prefix, not even {@code *}.
    */
-  private static AccessToken forRequest(AccessToken token, S3Request request, Operation operation) {
+  private static Credential forRequest(Credential token, S3Request request, Operation operation) {
     boolean lacksPrefix =
         operation == Operation.HEAD_BUCKET
             || (operation.listsKeys() && !request.parameters().has("prefix"));
@@ -138,10 +141,10 @@ final class Permissions {
   }
 
   private PublicPrefixes open(Target target) {
-    return control.rules().ofBucket(target.bucket()).open();
+    return control.rules().ofBucket(target.bucket()).publicPrefixes();
   }
 
-  private void require(S3Request request, AccessToken token, Operation operation, String start) {
+  private void require(S3Request request, Credential token, Operation operation, String start) {
     switch (operation.need()) {
       case TOKEN -> {}
       case ANY_READ -> {
@@ -175,12 +178,12 @@ final class Permissions {
    * Refuses the changes that a token with the right safe_write must not make, because they hold no
    * former state and cannot be undone.
    */
-  private static void requireSafe(AccessToken token, Operation operation, Parameters parameters) {
+  private static void requireSafe(Credential token, Operation operation, Parameters parameters) {
     if (Set.of("tagging", "cors").contains(operation.parameter())) {
       throw S3Error.denied(
           "The right safe_write changes no tags and no settings, because that cannot be undone.");
     }
-    if (UploadIds.isOfAnother(parameters.text("uploadId"), token)) {
+    if (UploadIds.belongsToAnother(parameters.text("uploadId"), token)) {
       throw S3Error.denied("The right safe_write changes no upload that another token began.");
     }
   }

@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.collect.ObjectArrays;
 import com.google.common.reflect.Reflection;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.ClusterSecret;
+import io.kittenfs.access.Credential;
 import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.error.KittenException;
@@ -24,8 +24,8 @@ import io.kittenfs.keys.GroupFeeds;
 import io.kittenfs.keys.InMemoryKeys;
 import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.model.bucket.LockRule;
-import io.kittenfs.model.bucket.PrefixRules;
 import io.kittenfs.model.bucket.PublicPrefixes;
 import io.kittenfs.model.bucket.Setting;
 import io.kittenfs.model.bucket.SettingsChange;
@@ -51,8 +51,9 @@ public final class S3Server implements BeforeAllCallback, AfterAllCallback {
   private final InMemoryKeys keys = new InMemoryKeys(clock);
   private final Optional<ClusterSecret> secret;
   private final S3Settings s3;
-  private volatile List<AccessToken> tokens = List.of();
-  private final AtomicReference<PrefixRules> rules = new AtomicReference<>(PrefixRules.NONE);
+  private volatile List<Credential> tokens = List.of();
+  private final AtomicReference<ClusterSettings> rules =
+      new AtomicReference<>(ClusterSettings.NONE);
   private HttpService service;
 
   private S3Server(Optional<ClusterSecret> secret, S3Settings s3) {
@@ -129,11 +130,11 @@ public final class S3Server implements BeforeAllCallback, AfterAllCallback {
 
   /** Creates the only token, which may read and write keys with these prefixes, or all. */
   Credentials createToken(String... prefixes) {
-    AccessToken token =
-        AccessToken.of(
-            AccessToken.hashOf("token"),
+    Credential token =
+        Credential.of(
+            Credential.hashOf("token"),
             "test",
-            List.of(AccessToken.Right.READ, AccessToken.Right.WRITE),
+            List.of(Credential.Right.READ, Credential.Right.WRITE),
             List.of(prefixes),
             clock.instant(),
             Optional.empty());
@@ -144,7 +145,7 @@ public final class S3Server implements BeforeAllCallback, AfterAllCallback {
   /** Makes this the only public folder. */
   void publish(String prefix) {
     rules.set(
-        PrefixRules.NONE.with(
+        ClusterSettings.NONE.with(
             new SettingsChange(prefix)
                 .set(Setting.PUBLIC_FOLDERS, new PublicPrefixes(List.of(prefix), List.of())),
             Instant.EPOCH,

@@ -344,7 +344,9 @@ final class CostedOperations {
           store(folder, elements);
           test.pause(Duration.ofSeconds(2));
           String past =
-              new PastBucket("box", test.cluster().clock().instant()).shown(Key.of(folder)).text();
+              new PastBucket("box", test.cluster().clock().instant())
+                  .inPastBucket(Key.of(folder))
+                  .text();
           test.pause(Duration.ofSeconds(1));
           store(folder, elements);
           operation.accept(past);

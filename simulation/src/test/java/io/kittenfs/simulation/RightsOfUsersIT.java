@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.io.BaseEncoding;
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.s3.Operation;
@@ -149,7 +149,7 @@ class RightsOfUsersIT {
         .put("secret_key", pair.substring(token.length() + 1))
         .put(
             "access_key",
-            "ASIA" + BaseEncoding.base32().encode(AccessToken.hashOf(token).asBytes(), 0, 10));
+            "ASIA" + BaseEncoding.base32().encode(Credential.hashOf(token).asBytes(), 0, 10));
   }
 
   @Test

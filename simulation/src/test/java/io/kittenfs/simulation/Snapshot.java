@@ -98,7 +98,7 @@ record Snapshot(
           .isEqualTo(Maps.transformValues(objects, Snapshot::digest));
     }
     for (String key : Sets.union(objects.keySet(), store.objects(bucket).keySet())) {
-      Reply read = store.send("GET", "/kv/" + past.shown(Key.of(key)).text());
+      Reply read = store.send("GET", "/kv/" + past.inPastBucket(Key.of(key)).text());
       if (read.status() == 410) {
         HistoryPage after = store.at(bucket, time);
         assertThat(

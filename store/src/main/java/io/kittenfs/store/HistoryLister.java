@@ -140,7 +140,7 @@ final class HistoryLister {
             key.hash());
     HistoryDescription description =
         new HistoryDescription(history, time, () -> view.versioning(key));
-    return scope.isOfOneTime()
+    return scope.isAtOneTime()
         ? description.at(scope.before()).stream()
             .map(entry -> new Described(entry, () -> VersionDetails.NONE))
         : description.below(scope.before(), layers);
@@ -172,7 +172,7 @@ final class HistoryLister {
       byte[] within = rowOf.apply(prefix);
       cursor.seek(Arrays.compareUnsigned(from, prefix) < 0 ? within : rowOf.apply(from));
       while (cursor.nextWithin(within)
-          && (!scope.isOfOneKey() || cursor.key().length == within.length)) {
+          && (!scope.isForOneKey() || cursor.key().length == within.length)) {
         NameEntry entry = Formats.decode(cursor.value(), NameEntry::decode);
         int shown = states.get(entry.slot()).generation();
         if (states.shows(entry.slot(), shown)

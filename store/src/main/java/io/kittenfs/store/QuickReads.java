@@ -26,7 +26,7 @@ final class QuickReads {
 
   private final LongSupplier nanoClock;
   private final LongSupplier diskReads;
-  private volatile long diskReadsThen;
+  private volatile long diskReadsAtLastCheck;
   private volatile long trustedUntil;
   private volatile double slowShare;
   private volatile long pausedSince;
@@ -66,8 +66,8 @@ final class QuickReads {
       // too, and another thread would not help then.
       long reads = diskReads.getAsLong();
       pausedSince = now;
-      isPaused = reads < 0 || reads != diskReadsThen;
-      diskReadsThen = reads;
+      isPaused = reads < 0 || reads != diskReadsAtLastCheck;
+      diskReadsAtLastCheck = reads;
       trustedUntil = now + PAUSE_NANOS / 10;
     }
   }

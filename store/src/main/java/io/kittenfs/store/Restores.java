@@ -27,7 +27,7 @@ import io.kittenfs.store.record.HistoryEntry;
 import io.kittenfs.store.record.KeyHistory;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.Overhead;
-import io.kittenfs.store.record.Stored;
+import io.kittenfs.store.record.PutOutcome;
 import io.kittenfs.store.record.StoredRecord;
 import io.kittenfs.store.value.StagedValue;
 import java.io.IOException;
@@ -43,7 +43,7 @@ import java.util.function.Supplier;
 record Restores(Commands commands, StoreWriter writer, StagedValues values, SpaceGuard space) {
 
   /** The entry that an undo would bring back, as far as this copy knows. */
-  Optional<HistoryEntry> wanted(Key key, Optional<VersionId> id) {
+  Optional<HistoryEntry> entryToRestore(Key key, Optional<VersionId> id) {
     return commands
         .reader()
         .entryWithinRead(
@@ -70,7 +70,7 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
   /** What an undo would add to its bucket; empty for nothing. */
   Optional<QuotaGuard.Demand> demand(Key key, Optional<VersionId> id, String author) {
     // The bytes of a held value count against the quota already; only the object is new.
-    return wanted(key, id)
+    return entryToRestore(key, id)
         .filter(entry -> entry.isForUndo() || needsCopy(entry, author))
         .map(
             entry ->
@@ -96,19 +96,19 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
         hasVersions(key)
             ? commands.reader().recordWithinRead(key.hash()).map(StoredRecord::metadata)
             : Optional.empty();
-    Optional<HistoryEntry> wanted = wanted(key, id);
+    Optional<HistoryEntry> entryToRestore = entryToRestore(key, id);
     List<?> content =
         id.isPresent()
             ? List.of("undo", options.condition(), id.get())
             : List.of("undo", options.condition());
-    if (wanted.filter(HistoryEntry::isMarker).isPresent()) {
+    if (entryToRestore.filter(HistoryEntry::isMarker).isPresent()) {
       throw new KittenException(
           ErrorCode.CONFLICT,
           "This version is a deletion. Choose an earlier one, or delete the key.");
     }
-    if (wanted.filter(entry -> needsCopy(entry, options.author())).isPresent()) {
+    if (entryToRestore.filter(entry -> needsCopy(entry, options.author())).isPresent()) {
       return copy(
-          wanted.get(),
+          entryToRestore.get(),
           options,
           content,
           id.isPresent() ? options.condition() : orUnchanged(options.condition(), present),
@@ -125,7 +125,8 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
     // The id 0 means the newest former value, so a version that is not found gets at least the id
     // 1, which no entry has.
     long number =
-        id.map(any -> wanted.map(HistoryEntry::id).orElse(Math.max(1, any.value()))).orElse(0L);
+        id.map(any -> entryToRestore.map(HistoryEntry::id).orElse(Math.max(1, any.value())))
+            .orElse(0L);
     return commands.prepared(
         change,
         commands.timed(
@@ -187,7 +188,7 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
     }
   }
 
-  private Metadata await(Supplier<Stored> result, PutRequest request, boolean isNarrowed) {
+  private Metadata await(Supplier<PutOutcome> result, PutRequest request, boolean isNarrowed) {
     try {
       return result.get().metadata();
     } catch (SlotFrozenException e) {
@@ -208,7 +209,7 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
   private StagedValue copyOfBytes(HistoryEntry old) {
     Key key = old.metadata().key();
     StoreReader.Records same =
-        hash -> wanted(key, Optional.of(new VersionId(old.id()))).map(HistoryEntry::record);
+        hash -> entryToRestore(key, Optional.of(new VersionId(old.id()))).map(HistoryEntry::record);
     try (OpenValue value =
             commands.reader().get(key.hash(), same).orElseThrow(RestoreCommand::changedMeanwhile);
         ValueWriter copy = values.newValue()) {

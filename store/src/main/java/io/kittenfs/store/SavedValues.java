@@ -12,7 +12,7 @@ import io.kittenfs.store.command.PutCommand;
 import io.kittenfs.store.command.RepairCommand;
 import io.kittenfs.store.command.SavedObjectCommand;
 import io.kittenfs.store.command.StoreCommand;
-import io.kittenfs.store.record.Stored;
+import io.kittenfs.store.record.PutOutcome;
 import io.kittenfs.wire.Releases;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,13 +37,13 @@ record SavedValues(Commands commands) {
   }
 
   /** The command that stores a value with given times; the put itself if no times are given. */
-  StoreCommand<Stored> command(GivenTimes times, PutCommand put) {
+  StoreCommand<PutOutcome> command(GivenTimes times, PutCommand put) {
     return dated(
         times.version().isEmpty() || commands.view().hasFormat6() ? times : times.withoutOrigin(),
         put);
   }
 
-  private StoreCommand<Stored> dated(GivenTimes times, PutCommand put) {
+  private StoreCommand<PutOutcome> dated(GivenTimes times, PutCommand put) {
     if (times.isEmpty()) {
       return put;
     }
@@ -73,7 +73,7 @@ record SavedValues(Commands commands) {
    * value's own date does not, since a clock that was ahead has then assigned the id. The other ids
    * of that backup lie near it, so the store skips past them as well.
    */
-  private StoreCommand<Stored> adding(GivenTimes times, PutCommand put) {
+  private StoreCommand<PutOutcome> adding(GivenTimes times, PutCommand put) {
     if (!hasFormat7()) {
       return new AddVersionCommand(times.withoutFormat7(), put);
     }

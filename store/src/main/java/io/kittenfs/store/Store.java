@@ -34,8 +34,8 @@ import io.kittenfs.store.feed.StoreFeed;
 import io.kittenfs.store.record.Checkpoint;
 import io.kittenfs.store.record.Counters;
 import io.kittenfs.store.record.KeyHistory;
+import io.kittenfs.store.record.PutOutcome;
 import io.kittenfs.store.record.StoreTotals;
-import io.kittenfs.store.record.Stored;
 import io.kittenfs.store.record.StoredRecord;
 import io.kittenfs.store.runtime.StoreClock;
 import io.kittenfs.store.runtime.StoreOptions;
@@ -118,7 +118,7 @@ public final class Store implements Closeable {
    * a request that holds the replaced value. Continuations of the result run on the thread of the
    * log, and must not block.
    */
-  public CompletableFuture<Stored> tryPut(Key key, PutRequest request) {
+  public CompletableFuture<PutOutcome> tryPut(Key key, PutRequest request) {
     return parts.writer.begin(key, request);
   }
 
@@ -165,8 +165,8 @@ public final class Store implements Closeable {
    * @throws SlotFrozenException when the key's slot currently refuses writes; nothing changed. Only
    *     after this refusal may the same value be put again; otherwise {@link #discard} it
    */
-  public Stored put(Key key, PutRequest request) {
-    Stored stored = parts.writer.put(key, request).run();
+  public PutOutcome put(Key key, PutRequest request) {
+    PutOutcome stored = parts.writer.put(key, request).run();
     parts.uploads.stored(key);
     return stored;
   }
@@ -374,7 +374,7 @@ public final class Store implements Closeable {
         .buckets
         .quotas()
         .ofPut(key, RepresentationFields.NONE, 0, false)
-        .filter(any -> parts.slots.isHere(key.hash().slot(parts.slotReader.slots())))
+        .filter(any -> parts.slots.isOwned(key.hash().slot(parts.slotReader.slots())))
         .flatMap(any -> parts.restores.demand(key, id, author));
   }
 

@@ -7,7 +7,7 @@ import io.kittenfs.model.Metadata;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.history.Removal;
 import io.kittenfs.store.blob.OpenValue;
-import io.kittenfs.store.record.Stored;
+import io.kittenfs.store.record.PutOutcome;
 import io.kittenfs.store.record.StoredRecord;
 import java.util.Optional;
 
@@ -37,13 +37,13 @@ public final class StoreBatch {
   }
 
   /** As {@link Store#put}. */
-  public PreparedWrite<Stored> put(Key key, PutRequest request) {
+  public PreparedWrite<PutOutcome> put(Key key, PutRequest request) {
     return parts
         .writer
         .put(key, request)
         .then(
             result -> {
-              Stored stored = result.get();
+              PutOutcome stored = result.get();
               parts.uploads.stored(key);
               return stored;
             });

@@ -314,15 +314,15 @@ final class StoreParts implements Closeable {
           ErrorCode.CONFLICT, "This copy is already being replaced. Wait until that is done.");
     }
     return new SnapshotInstall(
-        databases, files, space, values.incoming(), this::goOnWith, () -> isInstalling.set(false));
+        databases, files, space, values.incoming(), this::switchTo, () -> isInstalling.set(false));
   }
 
   /** Switches to the database of another copy, and drops what was known about the old one. */
-  private void goOnWith(StoreDatabases.Next next, IoAction check) throws IOException {
+  private void switchTo(StoreDatabases.Next next, IoAction check) throws IOException {
     reaper.whileRemovingNone(
         () -> {
           check.run();
-          databases.goOnWith(next, database);
+          databases.switchTo(next, database);
           recent.restart();
           damage.forget();
           checkpoints.clear();

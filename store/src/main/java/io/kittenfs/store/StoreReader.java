@@ -304,7 +304,7 @@ final class StoreReader {
   ListingPage listHistory(ListScope scope, Optional<Key> after, int limit, long bytes) {
     return log.read(
         () -> {
-          if (scope.isOfOneTime()) {
+          if (scope.isAtOneTime()) {
             watch.requireRightDates();
           }
           long now = clock.millisForExpiry();

@@ -29,8 +29,8 @@ import io.kittenfs.store.command.TagCommand;
 import io.kittenfs.store.command.TagVersionCommand;
 import io.kittenfs.store.command.TouchCommand;
 import io.kittenfs.store.record.Layer;
+import io.kittenfs.store.record.PutOutcome;
 import io.kittenfs.store.record.StoreView;
-import io.kittenfs.store.record.Stored;
 import io.kittenfs.store.record.StoredRecord;
 import io.kittenfs.store.runtime.Submitter;
 import io.kittenfs.store.value.StagedValue;
@@ -93,12 +93,12 @@ final class StoreWriter {
   }
 
   /** As {@link Store#put}. */
-  PreparedWrite<Stored> put(Key key, PutRequest request) {
+  PreparedWrite<PutOutcome> put(Key key, PutRequest request) {
     StagedValue value = request.value();
     return cleaningUp(value, () -> prepare(key, request))
         .then(
             result -> {
-              Stored stored = cleaningUp(value, result);
+              PutOutcome stored = cleaningUp(value, result);
               if (stored.isRepeated()) {
                 values.discard(value);
               } else {
@@ -126,7 +126,7 @@ final class StoreWriter {
     }
   }
 
-  private PreparedWrite<Stored> prepare(Key key, PutRequest request) {
+  private PreparedWrite<PutOutcome> prepare(Key key, PutRequest request) {
     StagedValue value = request.value();
     submitter.requireWritable();
     values.checkSpace();
@@ -141,7 +141,7 @@ final class StoreWriter {
   }
 
   /** As {@link Store#tryPut}. */
-  CompletableFuture<Stored> begin(Key key, PutRequest request) {
+  CompletableFuture<PutOutcome> begin(Key key, PutRequest request) {
     Preconditions.checkArgument(!request.holds(), "a safe write has to wait for a read");
     checkWritable(key, request);
     space.check(0);
@@ -156,10 +156,10 @@ final class StoreWriter {
     view.writable(key.hash().slot(slots));
   }
 
-  private StoreCommand<Stored> command(Key key, PutRequest request, boolean holds, long now) {
+  private StoreCommand<PutOutcome> command(Key key, PutRequest request, boolean holds, long now) {
     KeyHash hash = key.hash();
     int slot = hash.slot(slots);
-    StoreCommand<Stored> plain =
+    StoreCommand<PutOutcome> plain =
         saved.command(
             request.times(),
             new PutCommand(
@@ -171,15 +171,15 @@ final class StoreWriter {
                 request.condition(),
                 request.ttl(),
                 now));
-    StoreCommand<Stored> put =
+    StoreCommand<PutOutcome> put =
         commands.retiring(holds ? Layer.HELD : Layer.KEPT, request.author(), plain);
     // Remember the result only once the master has sent the --keep-deleted time: until then, the
     // janitor would not remove it.
-    StoreCommand<Stored> remembered =
+    StoreCommand<PutOutcome> remembered =
         request.once().isPresent() && keepDeleted.get().isPresent()
             ? new IdempotentPut(slot, request.once().get().id(hash), request.digest(), now, put)
             : put;
-    StoreCommand<Stored> joined =
+    StoreCommand<PutOutcome> joined =
         request.joins().isPresent() && view.counted().hasBegun()
             ? new JoinCommand(request.joins().get(), key, remembered)
             : remembered;

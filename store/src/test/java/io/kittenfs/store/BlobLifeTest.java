@@ -18,7 +18,7 @@ import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.store.blob.OpenValue;
 import io.kittenfs.store.blob.ValueWriter;
 import io.kittenfs.store.command.SweepCommand;
-import io.kittenfs.store.record.Stored;
+import io.kittenfs.store.record.PutOutcome;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.store.transfer.StoreExport;
 import io.kittenfs.store.transfer.StoreImport;
@@ -73,7 +73,7 @@ class BlobLifeTest {
     return value;
   }
 
-  private Stored put(int content) {
+  private PutOutcome put(int content) {
     return TestStores.put(store, "key", large(content), new Precondition.None());
   }
 

@@ -16,7 +16,7 @@ import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.store.blob.ValueWriter;
-import io.kittenfs.store.record.Stored;
+import io.kittenfs.store.record.PutOutcome;
 import io.kittenfs.store.runtime.StoreClock;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.store.transfer.StoreExport;
@@ -162,7 +162,7 @@ class ClockFarAheadTest {
 
   @Test
   void aKeyDoesNotExpireByIt() {
-    Stored stored = put(Duration.ofSeconds(10));
+    PutOutcome stored = put(Duration.ofSeconds(10));
     farAhead();
     assertThat(store.metadata(KEY)).contains(stored.metadata());
     assertThat(store.list("", Optional.empty(), 10).entries()).hasSize(1);
@@ -182,7 +182,7 @@ class ClockFarAheadTest {
     assertThat(store.metadata(KEY)).isEmpty();
   }
 
-  private Stored put(Duration ttl) {
+  private PutOutcome put(Duration ttl) {
     try (ValueWriter writer = store.newValue()) {
       writer.write(new byte[5], 0, 5);
       return store.put(

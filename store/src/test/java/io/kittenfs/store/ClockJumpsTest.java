@@ -26,7 +26,7 @@ import io.kittenfs.model.history.GivenTimes;
 import io.kittenfs.model.history.GivenVersion;
 import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.store.blob.ValueWriter;
-import io.kittenfs.store.record.Stored;
+import io.kittenfs.store.record.PutOutcome;
 import io.kittenfs.store.runtime.StoreClock;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.tasks.SystemScheduler;
@@ -91,7 +91,7 @@ class ClockJumpsTest {
     store
         .slots()
         .rules()
-        .obey(
+        .applyRules(
             new WriteRules(
                 1, ImmutableSortedMap.of(), ImmutableSortedMap.of("docs", Versioning.ENABLED)));
   }
@@ -109,7 +109,7 @@ class ClockJumpsTest {
   @CanIgnoreReturnValue
   private Instant put(String key, String value) {
     pass(Duration.ofSeconds(1));
-    Stored unused = TestStores.put(store, key, value);
+    PutOutcome unused = TestStores.put(store, key, value);
     return pass(Duration.ofSeconds(1));
   }
 
@@ -260,7 +260,7 @@ class ClockJumpsTest {
             ended);
     try (ValueWriter writer = store.newValue()) {
       writer.write(value.getBytes(StandardCharsets.UTF_8), 0, value.length());
-      Stored unused =
+      PutOutcome unused =
           store.put(
               Key.of("docs/y"),
               new PutRequest(

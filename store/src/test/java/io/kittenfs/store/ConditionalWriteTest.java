@@ -7,7 +7,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
-import io.kittenfs.store.record.Stored;
+import io.kittenfs.store.record.PutOutcome;
 import io.kittenfs.store.runtime.StoreOptions;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -85,7 +85,7 @@ class ConditionalWriteTest {
 
   @Test
   void theRefusalTellsThePresentTag() {
-    Stored stored = TestStores.put(store, "key", "value");
+    PutOutcome stored = TestStores.put(store, "key", "value");
     assertThatThrownBy(() -> TestStores.put(store, "key", new byte[1], new Precondition.Absent()))
         .isInstanceOfSatisfying(
             PreconditionFailedException.class,
@@ -115,7 +115,7 @@ class ConditionalWriteTest {
     now.set(Instant.parse("2020-01-01T00:00:00Z"));
     try (Store clocked =
         TestStores.open(place, io.kittenfs.leveldb.EngineChoice.AUTO, options, now::get)) {
-      Stored stored = TestStores.put(clocked, "key", "1");
+      PutOutcome stored = TestStores.put(clocked, "key", "1");
       assertThat(stored.created()).isTrue();
       assertThat(stored.metadata().version()).isGreaterThan(before);
     }

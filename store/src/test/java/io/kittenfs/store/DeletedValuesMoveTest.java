@@ -86,7 +86,7 @@ class DeletedValuesMoveTest {
     assertThat(destination.slots().incoming().sealImport(move))
         .isEqualTo(source.slots().digest(SLOT));
     long last = source.slots().outgoing().release(List.of(move));
-    destination.slots().incoming().own(List.of(move), last);
+    destination.slots().incoming().takeOwnership(List.of(move), last);
     source.slots().outgoing().confirm(List.of(move));
 
     assertThat(restored(first)).isEqualTo(large);

@@ -77,7 +77,7 @@ class DissolvedGroupTest {
     assertThat(store.slots().isDissolved()).isTrue();
     assertThat(store.slots().status(SLOT).role()).isEqualTo(SlotRole.NONE);
     // The source learns this, and takes the slot back.
-    assertThat(store.slots().incoming().own(List.of(arrival), 1)).isEmpty();
+    assertThat(store.slots().incoming().takeOwnership(List.of(arrival), 1)).isEmpty();
   }
 
   @Test

@@ -36,7 +36,7 @@ class DurableMoveTest {
       SlotArrival arrival = new SlotArrival(SLOT, 2, 5);
       slots.incoming().beginImport(arrival, 0);
       slots.incoming().sealImport(arrival);
-      slots.incoming().own(List.of(arrival), 1);
+      slots.incoming().takeOwnership(List.of(arrival), 1);
       long owned = durable.get();
       // The format, the beginning of the import, and its seal.
       assertThat(owned).isGreaterThan(3);

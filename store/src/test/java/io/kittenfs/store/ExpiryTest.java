@@ -17,8 +17,8 @@ import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.cluster.SlotArrival;
 import io.kittenfs.store.blob.ValueWriter;
+import io.kittenfs.store.record.PutOutcome;
 import io.kittenfs.store.record.RowKeys;
-import io.kittenfs.store.record.Stored;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.store.transfer.StoreExport;
 import io.kittenfs.store.transfer.StoreImport;
@@ -59,11 +59,11 @@ class ExpiryTest {
     store.close();
   }
 
-  private static Stored put(Store store, String key, int size, Optional<Duration> ttl) {
+  private static PutOutcome put(Store store, String key, int size, Optional<Duration> ttl) {
     return put(store, key, size, new Precondition.None(), ttl);
   }
 
-  private static Stored put(
+  private static PutOutcome put(
       Store store, String key, int size, Precondition condition, Optional<Duration> ttl) {
     try (ValueWriter writer = store.newValue()) {
       writer.write(new byte[size], 0, size);
@@ -84,7 +84,7 @@ class ExpiryTest {
 
   @Test
   void theKeyIsThereUntilItsTimeIsOver() {
-    Stored stored = put(store, "key", 5, Optional.of(TTL));
+    PutOutcome stored = put(store, "key", 5, Optional.of(TTL));
     assertThat(stored.metadata().expires()).contains(START.plus(TTL));
     assertThat(put(store, "other", 5, Optional.empty()).metadata().expires()).isEmpty();
     after(TTL.minusMillis(1));
@@ -113,7 +113,7 @@ class ExpiryTest {
 
   @Test
   void aConditionThatFoundItGoneKeepsItGone() {
-    Stored stored = put(store, "key", 5, Optional.of(TTL));
+    PutOutcome stored = put(store, "key", 5, Optional.of(TTL));
     after(TTL);
     Precondition same = new Precondition.Matches(List.of(stored.metadata().etag()));
     assertThatThrownBy(() -> put(store, "key", 5, same, Optional.empty()))
@@ -130,9 +130,9 @@ class ExpiryTest {
 
   @Test
   void writesTakeAnExpiredKeyForAbsent() {
-    Stored first = put(store, "key", 5, Optional.of(TTL));
+    PutOutcome first = put(store, "key", 5, Optional.of(TTL));
     after(TTL);
-    Stored second = put(store, "key", 5, new Precondition.Absent(), Optional.of(TTL));
+    PutOutcome second = put(store, "key", 5, new Precondition.Absent(), Optional.of(TTL));
     assertThat(second.created()).isTrue();
     assertThat(second.metadata().created()).isEqualTo(now.get());
     assertThat(second.metadata().version()).isGreaterThan(first.metadata().version());
@@ -180,7 +180,7 @@ class ExpiryTest {
 
   @Test
   void aTimeHasWholeMilliseconds() {
-    Stored stored = put(store, "key", 5, Optional.of(TTL.plusNanos(999_999)));
+    PutOutcome stored = put(store, "key", 5, Optional.of(TTL.plusNanos(999_999)));
     assertThat(stored.metadata().expires()).contains(START.plus(TTL));
     assertThat(store.metadata(Key.of("key"))).contains(stored.metadata());
   }
@@ -232,7 +232,7 @@ class ExpiryTest {
       destination
           .slots()
           .incoming()
-          .own(List.of(move), source.slots().outgoing().release(List.of(move)));
+          .takeOwnership(List.of(move), source.slots().outgoing().release(List.of(move)));
       assertThat(destination.metadata(Key.of(key))).isEmpty();
       await().until(() -> destination.stats().keys() == 0);
     }

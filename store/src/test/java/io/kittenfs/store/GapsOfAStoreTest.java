@@ -100,7 +100,7 @@ class GapsOfAStoreTest {
       store
           .slots()
           .rules()
-          .obey(
+          .applyRules(
               new WriteRules(
                   1, ImmutableSortedMap.of(), ImmutableSortedMap.of("box", Versioning.ENABLED)));
       List<Instant> times =
@@ -117,7 +117,7 @@ class GapsOfAStoreTest {
       store
           .slots()
           .rules()
-          .obey(
+          .applyRules(
               new WriteRules(
                   2, ImmutableSortedMap.of(), ImmutableSortedMap.of("top0", Versioning.ENABLED)));
       assertThat(isKnown(store, "top0/secret", times.get(0))).isFalse();

@@ -140,7 +140,7 @@ class HistoryModelTest {
                   each ->
                       each.slots()
                           .rules()
-                          .obey(
+                          .applyRules(
                               new WriteRules(
                                   step,
                                   ImmutableSortedMap.of(),
@@ -310,7 +310,7 @@ class HistoryModelTest {
         other
             .slots()
             .incoming()
-            .own(List.of(arrival), store.slots().outgoing().release(List.of(arrival)));
+            .takeOwnership(List.of(arrival), store.slots().outgoing().release(List.of(arrival)));
         store.slots().outgoing().confirm(List.of(arrival));
         Store source = store;
         store = other;

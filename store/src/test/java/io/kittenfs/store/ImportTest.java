@@ -9,7 +9,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
-import io.kittenfs.store.record.Stored;
+import io.kittenfs.store.record.PutOutcome;
 import io.kittenfs.store.transfer.StoreExport;
 import io.kittenfs.store.transfer.StoreImport;
 import java.io.ByteArrayInputStream;
@@ -67,7 +67,7 @@ class ImportTest {
 
   @Test
   void bringsKeysValuesTypesAndTimes() throws IOException {
-    Stored small = TestStores.put(source, "small", "value");
+    PutOutcome small = TestStores.put(source, "small", "value");
     TestStores.put(source, "empty", "");
     TestStores.put(source, "large", new byte[200_000], new Precondition.None());
     importAll(exported(), false);

@@ -103,7 +103,7 @@ class InstallUnderReadersTest {
       assertThat(value.equals(value("one", key)) || value.equals(value("other", key)))
           .as("the value of %s is that of a store", key(key))
           .isTrue();
-      assertThat(copy.slots().isHere(Key.of(key(key)).hash().slot(OPTIONS.slots()))).isTrue();
+      assertThat(copy.slots().isOwned(Key.of(key(key)).hash().slot(OPTIONS.slots()))).isTrue();
     }
     return null;
   }

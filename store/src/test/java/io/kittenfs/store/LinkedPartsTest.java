@@ -11,7 +11,7 @@ import io.kittenfs.model.PartKey;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.store.blob.OpenValue;
-import io.kittenfs.store.record.Stored;
+import io.kittenfs.store.record.PutOutcome;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.store.transfer.StoreExport;
 import io.kittenfs.store.transfer.StoreImport;
@@ -89,7 +89,7 @@ class LinkedPartsTest {
   }
 
   private void complete() throws IOException {
-    Stored stored =
+    PutOutcome stored =
         store.put(
             WHOLE,
             new PutRequest(

@@ -21,7 +21,7 @@ import io.kittenfs.model.history.Removal;
 import io.kittenfs.store.blob.ValueWriter;
 import io.kittenfs.store.database.RowWalk;
 import io.kittenfs.store.record.IndexState;
-import io.kittenfs.store.record.Stored;
+import io.kittenfs.store.record.PutOutcome;
 import io.kittenfs.store.runtime.StoreOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -139,7 +139,7 @@ class ListIndexesTest {
   }
 
   @CanIgnoreReturnValue
-  private static Stored put(Store store, Key key, String value, Optional<Duration> ttl) {
+  private static PutOutcome put(Store store, Key key, String value, Optional<Duration> ttl) {
     try (ValueWriter writer = store.newValue()) {
       writer.write(value.getBytes(StandardCharsets.UTF_8), 0, value.length());
       return store.put(

@@ -12,7 +12,7 @@ import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.cluster.SlotRange;
 import io.kittenfs.store.blob.ValueWriter;
-import io.kittenfs.store.record.Stored;
+import io.kittenfs.store.record.PutOutcome;
 import io.kittenfs.store.value.StagedValue;
 import java.time.Duration;
 import java.time.Instant;
@@ -91,7 +91,7 @@ final class ModelKeys {
       assertThatThrownBy(() -> store.put(key, request))
           .isInstanceOf(PreconditionFailedException.class);
     } else {
-      Stored stored = store.put(key, request);
+      PutOutcome stored = store.put(key, request);
       assertThat(stored.created()).isEqualTo(!present.containsKey(key));
       assertThat(stored.metadata().version())
           .as("the version of a key rises, wherever it is")

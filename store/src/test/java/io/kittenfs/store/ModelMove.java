@@ -195,7 +195,7 @@ final class ModelMove {
     AttemptResult now = attempt;
     long last = lastVersion;
     if (importLost) {
-      assertThat(now.to().own(List.of(now.arrival()), last)).isEmpty();
+      assertThat(now.to().takeOwnership(List.of(now.arrival()), last)).isEmpty();
       stores.call(() -> now.from().reclaim(List.of(now.arrival())));
       owner = now.source();
       epoch += 2;
@@ -203,7 +203,7 @@ final class ModelMove {
       return;
     }
     List<SlotArrival> owned = new ArrayList<>();
-    stores.call(() -> owned.addAll(now.to().own(List.of(now.arrival()), last)));
+    stores.call(() -> owned.addAll(now.to().takeOwnership(List.of(now.arrival()), last)));
     assertThat(owned).containsExactly(now.arrival());
     owner = 1 - now.source();
     epoch = now.arrival().epoch();

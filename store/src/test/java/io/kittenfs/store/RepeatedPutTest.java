@@ -16,7 +16,7 @@ import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.cluster.SlotArrival;
 import io.kittenfs.model.history.GivenTimes;
 import io.kittenfs.store.blob.ValueWriter;
-import io.kittenfs.store.record.Stored;
+import io.kittenfs.store.record.PutOutcome;
 import io.kittenfs.store.runtime.StoreOptions;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -64,7 +64,7 @@ class RepeatedPutTest {
     other.close();
   }
 
-  private Stored put(Store store, int size, Precondition condition, String once) {
+  private PutOutcome put(Store store, int size, Precondition condition, String once) {
     try (ValueWriter writer = store.newValue()) {
       writer.write(new byte[size], 0, size);
       return store.put(
@@ -86,14 +86,14 @@ class RepeatedPutTest {
 
   @Test
   void theResultIsTheSameWhateverHappenedSince() throws IOException {
-    Stored first = put(store, 5, NEW, "a");
+    PutOutcome first = put(store, 5, NEW, "a");
     assertThat(put(store, 5, NEW, "a").metadata()).isEqualTo(first.metadata());
     assertThatThrownBy(() -> put(store, 5, NEW, "b"))
         .isInstanceOf(PreconditionFailedException.class);
     delete();
     store.close();
     store = open("store");
-    Stored again = put(store, 5, NEW, "a");
+    PutOutcome again = put(store, 5, NEW, "a");
     assertThat(again.metadata()).isEqualTo(first.metadata());
     assertThat(again.created()).isTrue();
     assertThat(store.metadata(Key.of(key))).isEmpty();
@@ -102,7 +102,7 @@ class RepeatedPutTest {
 
   @Test
   void itMovesWithTheSlot() throws IOException {
-    Stored first = put(store, 5, NEW, "a");
+    PutOutcome first = put(store, 5, NEW, "a");
     SlotArrival move = SlotFixture.move(store, other, SLOT);
     store.slots().outgoing().confirm(List.of(move));
     assertThat(put(other, 5, NEW, "a").metadata()).isEqualTo(first.metadata());

@@ -129,7 +129,7 @@ class ReplicaEqualityTest {
                   TestStores.receiver(files).incoming(),
                   (next, check) -> {
                     check.run();
-                    databases.goOnWith(next, database);
+                    databases.switchTo(next, database);
                   },
                   () -> {})) {
         snapshot.writeRows(rows);

@@ -7,7 +7,7 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
-import io.kittenfs.store.record.Stored;
+import io.kittenfs.store.record.PutOutcome;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -32,7 +32,7 @@ class RoundTripTest {
   }
 
   private static void check(Store store, String key, byte[] value) throws IOException {
-    Stored stored = TestStores.put(store, key, value, new Precondition.None());
+    PutOutcome stored = TestStores.put(store, key, value, new Precondition.None());
     assertThat(stored.metadata().size()).isEqualTo(value.length);
     assertThat(TestStores.get(store, key).orElseThrow()).isEqualTo(value);
     Metadata metadata = store.metadata(Key.of(key)).orElseThrow();

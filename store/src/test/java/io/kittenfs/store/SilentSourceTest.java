@@ -92,7 +92,7 @@ class SilentSourceTest {
 
     letTimePassUntilImportEnds(SLOT);
 
-    assertThat(destination.slots().incoming().own(List.of(move), lastVersion)).isEmpty();
+    assertThat(destination.slots().incoming().takeOwnership(List.of(move), lastVersion)).isEmpty();
     if (last == LastStep.RELEASED) {
       source.slots().outgoing().reclaim(List.of(move));
     }

@@ -18,7 +18,7 @@ import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.cluster.SlotArrival;
 import io.kittenfs.model.cluster.SlotDigest;
 import io.kittenfs.store.blob.ValueWriter;
-import io.kittenfs.store.record.Stored;
+import io.kittenfs.store.record.PutOutcome;
 import io.kittenfs.store.transfer.SlotImport;
 import io.kittenfs.store.transfer.StoreExport;
 import io.kittenfs.store.value.StagedValue;
@@ -72,7 +72,7 @@ class SlotBetweenStoresTest {
     destination.close();
   }
 
-  private static Stored put(Store store, String key, int size, Optional<Duration> ttl) {
+  private static PutOutcome put(Store store, String key, int size, Optional<Duration> ttl) {
     return store.put(
         Key.of(key),
         new PutRequest(
@@ -82,7 +82,7 @@ class SlotBetweenStoresTest {
             ttl));
   }
 
-  private static Stored put(Store store, String key, int size) {
+  private static PutOutcome put(Store store, String key, int size) {
     return put(store, key, size, Optional.empty());
   }
 
@@ -177,7 +177,7 @@ class SlotBetweenStoresTest {
     destination
         .slots()
         .incoming()
-        .own(List.of(move), source.slots().outgoing().release(List.of(move)));
+        .takeOwnership(List.of(move), source.slots().outgoing().release(List.of(move)));
     assertThat(TestStores.get(destination, first).orElseThrow()).hasSize(11);
     assertThat(TestStores.get(destination, second)).isEmpty();
     assertThat(TestStores.get(destination, third).orElseThrow()).hasSize(300);
@@ -307,7 +307,7 @@ class SlotBetweenStoresTest {
     destination
         .slots()
         .incoming()
-        .own(List.of(move), source.slots().outgoing().release(List.of(move)));
+        .takeOwnership(List.of(move), source.slots().outgoing().release(List.of(move)));
     refuses(ErrorCode.UNKNOWN_IMPORT, () -> SlotFixture.take(destination, move, stale));
     assertThat(TestStores.get(destination, first).orElseThrow()).hasSize(80);
   }

@@ -79,7 +79,7 @@ final class SlotFixture {
     sendChanges(source, destination, move, 0, 100);
     destination.slots().incoming().sealImport(move);
     long last = source.slots().outgoing().release(List.of(move));
-    destination.slots().incoming().own(List.of(move), last);
+    destination.slots().incoming().takeOwnership(List.of(move), last);
     return move;
   }
 }

@@ -78,7 +78,7 @@ class SlotStepsTest {
 
   /** Whether the slot is here, or was here in this epoch. */
   private boolean own(long epoch, long move) {
-    return !slots.incoming().own(List.of(arrival(epoch, move)), 1).isEmpty();
+    return !slots.incoming().takeOwnership(List.of(arrival(epoch, move)), 1).isEmpty();
   }
 
   private SlotArrival moving() {
@@ -390,8 +390,8 @@ class SlotStepsTest {
       assertThat(other.slots().owned()).isEmpty();
       long last = slots.outgoing().release(arrivals);
       assertThat(slots.outgoing().release(arrivals)).isEqualTo(last);
-      assertThat(other.slots().incoming().own(arrivals, last)).isEqualTo(arrivals);
-      assertThat(other.slots().incoming().own(arrivals, last)).isEqualTo(arrivals);
+      assertThat(other.slots().incoming().takeOwnership(arrivals, last)).isEqualTo(arrivals);
+      assertThat(other.slots().incoming().takeOwnership(arrivals, last)).isEqualTo(arrivals);
       assertThat(other.slots().owned())
           .containsExactly(new SlotRange(0, 0, 6), new SlotRange(SLOT, SLOT, 6));
       assertThat(TestStores.put(other, SlotFixture.key(SLOT, 0), "v").metadata().version())
@@ -427,7 +427,7 @@ class SlotStepsTest {
     SlotArrival known = new SlotArrival(0, 6, 9);
     SlotArrival unknown = new SlotArrival(1, 6, 9);
     slots.incoming().importEmpty(List.of(known), SOURCE);
-    assertThat(slots.incoming().own(List.of(known, unknown), 0)).containsExactly(known);
+    assertThat(slots.incoming().takeOwnership(List.of(known, unknown), 0)).containsExactly(known);
     assertThat(slots.incoming().importEmpty(List.of(unknown), SOURCE))
         .as("it never can be")
         .isEmpty();

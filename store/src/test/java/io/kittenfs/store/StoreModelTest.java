@@ -14,7 +14,7 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
-import io.kittenfs.store.record.Stored;
+import io.kittenfs.store.record.PutOutcome;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.store.transfer.StoreExport;
 import io.kittenfs.store.transfer.StoreImport;
@@ -147,7 +147,7 @@ class StoreModelTest {
       byte[] value = new byte[step.size()];
       random.nextBytes(value);
       try {
-        Stored stored = TestStores.put(store, step.key(), value, condition);
+        PutOutcome stored = TestStores.put(store, step.key(), value, condition);
         assertThat(allowed).isTrue();
         assertThat(stored.created()).isEqualTo(!model.containsKey(Key.of(step.key())));
         assertThat(etags.add(stored.metadata().etag())).as("an ETag never repeats").isTrue();

@@ -21,7 +21,7 @@ import io.kittenfs.store.blob.BlobFiles;
 import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.store.blob.StagedValues;
 import io.kittenfs.store.blob.ValueWriter;
-import io.kittenfs.store.record.Stored;
+import io.kittenfs.store.record.PutOutcome;
 import io.kittenfs.store.runtime.StoreClock;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.store.value.BlobId;
@@ -124,7 +124,7 @@ public final class TestStores {
   }
 
   /** Puts text, whatever the key has. */
-  public static Stored put(Store store, String key, String value) {
+  public static PutOutcome put(Store store, String key, String value) {
     return put(store, key, value.getBytes(StandardCharsets.UTF_8), new Precondition.None());
   }
 
@@ -140,7 +140,7 @@ public final class TestStores {
   }
 
   /** Puts bytes if the condition holds. */
-  public static Stored put(Store store, String key, byte[] value, Precondition condition) {
+  public static PutOutcome put(Store store, String key, byte[] value, Precondition condition) {
     try (ValueWriter writer = store.newValue()) {
       writer.write(value, 0, value.length);
       return store.put(

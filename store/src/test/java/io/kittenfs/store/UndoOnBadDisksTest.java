@@ -58,7 +58,7 @@ class UndoOnBadDisksTest {
   }
 
   private void enter(SpaceGuard.State state) {
-    space.obey(
+    space.setHealthCheck(
         new SpaceGuard.Health() {
           @Override
           public SpaceGuard.State state() {

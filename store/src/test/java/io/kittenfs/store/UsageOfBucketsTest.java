@@ -236,7 +236,10 @@ class UsageOfBucketsTest {
         steps -> {
           List<Step> taken = new ArrayList<>();
           try (Store store = open(true)) {
-            store.slots().rules().obey(new WriteRules(1, ImmutableSortedMap.of("box", QUOTA)));
+            store
+                .slots()
+                .rules()
+                .applyRules(new WriteRules(1, ImmutableSortedMap.of("box", QUOTA)));
             for (Step step : steps.stream().filter(it -> it.kind() != Kind.COUNT_AGAIN).toList()) {
               if (isRefused(store, step)) {
                 assertThat(step.kind())

@@ -77,7 +77,7 @@ class VersionsOfAStoreTest {
     store
         .slots()
         .rules()
-        .obey(
+        .applyRules(
             new WriteRules(
                 1, ImmutableSortedMap.of(), ImmutableSortedMap.of("box", Versioning.ENABLED)));
   }
@@ -146,7 +146,7 @@ class VersionsOfAStoreTest {
     store
         .slots()
         .rules()
-        .obey(
+        .applyRules(
             new WriteRules(
                 2,
                 ImmutableSortedMap.of(),
@@ -180,7 +180,7 @@ class VersionsOfAStoreTest {
     store
         .slots()
         .rules()
-        .obey(
+        .applyRules(
             new WriteRules(
                 2, ImmutableSortedMap.of(), ImmutableSortedMap.of("plain", Versioning.ENABLED)));
     GivenVersion before =
@@ -199,7 +199,7 @@ class VersionsOfAStoreTest {
     store
         .slots()
         .rules()
-        .obey(
+        .applyRules(
             new WriteRules(
                 2, ImmutableSortedMap.of(), ImmutableSortedMap.of("box", Versioning.SUSPENDED)));
     put(KEY, 2, Optional.of(Duration.ofMillis(1)), GivenTimes.NONE, false);

@@ -48,13 +48,13 @@ final class Adoption {
   /** The status reported for a value that cannot be read on this worker. */
   private static final int UNREADABLE = ErrorCode.INTERNAL.status();
 
-  private final StoreAccess own;
+  private final StoreAccess nodeLocal;
   private final ClusterKeys keys;
   private final InstantSource clock;
   private final Lock lock = new ReentrantLock();
 
-  Adoption(StoreAccess own, ClusterKeys keys, InstantSource clock) {
-    this.own = own;
+  Adoption(StoreAccess nodeLocal, ClusterKeys keys, InstantSource clock) {
+    this.nodeLocal = nodeLocal;
     this.keys = keys;
     this.clock = clock;
   }
@@ -66,7 +66,7 @@ final class Adoption {
           ErrorCode.CONFLICT, "An adoption is running already. Wait until it ends.");
     }
     try {
-      own.with(store -> Json.write(exchange, 200, adopt(store)));
+      nodeLocal.with(store -> Json.write(exchange, 200, adopt(store)));
     } finally {
       lock.unlock();
     }
@@ -189,19 +189,19 @@ final class Adoption {
   }
 
   /** Whether the cluster has the same value and keeps it at least as long. */
-  private boolean isInCluster(Metadata own) throws KeyRefusedException {
+  private boolean isInCluster(Metadata nodeLocal) throws KeyRefusedException {
     try {
-      return keys.head(own.key())
-          .filter(there -> there.digest().equals(Optional.of(own.digest())))
-          .filter(there -> there.expires().map(end -> endsBy(own, end)).orElse(true))
+      return keys.head(nodeLocal.key())
+          .filter(there -> there.digest().equals(Optional.of(nodeLocal.digest())))
+          .filter(there -> there.expires().map(end -> endsBy(nodeLocal, end)).orElse(true))
           .isPresent();
     } catch (KittenException e) {
-      throw refusal(own.key(), e);
+      throw refusal(nodeLocal.key(), e);
     }
   }
 
-  private static boolean endsBy(Metadata own, Instant end) {
-    return own.expires().filter(mine -> end.isAfter(mine.minus(SAME_TIME))).isPresent();
+  private static boolean endsBy(Metadata nodeLocal, Instant end) {
+    return nodeLocal.expires().filter(mine -> end.isAfter(mine.minus(SAME_TIME))).isPresent();
   }
 
   /** This key cannot be adopted; others may be. */

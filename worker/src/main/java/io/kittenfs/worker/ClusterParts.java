@@ -38,7 +38,7 @@ import io.kittenfs.wire.cluster.Traffic;
 import io.kittenfs.worker.blobs.GroupBlobRoutes;
 import io.kittenfs.worker.blobs.HttpBlobPeers;
 import io.kittenfs.worker.blobs.ReplicaAddresses;
-import io.kittenfs.worker.blobs.SenderPlaces;
+import io.kittenfs.worker.blobs.SenderLimit;
 import io.kittenfs.worker.cache.CacheSweep;
 import io.kittenfs.worker.cache.FileCache;
 import io.kittenfs.worker.disk.WorkerDisk;
@@ -98,7 +98,7 @@ final class ClusterParts implements Closeable {
   private final SpaceGuard guard;
   private final LocalWorkers local;
   private final ClusterClient client;
-  private final Runnable tellMaster;
+  private final Runnable requestHeartbeat;
   private final SlotMover mover;
   private final boolean startsWithoutMaster;
   private final Optional<String> zone;
@@ -113,7 +113,7 @@ final class ClusterParts implements Closeable {
   private final RandomGenerator random;
   private final NodeTls tls;
   private final Scheduler scheduler;
-  private final SenderPlaces senders = new SenderPlaces();
+  private final SenderLimit senders = new SenderLimit();
 
   /** The requests for keys that this worker has answered; null before it has routes. */
   private volatile Supplier<Traffic> traffic = () -> null;
@@ -127,17 +127,17 @@ final class ClusterParts implements Closeable {
   private volatile boolean isFull;
 
   /** When the master last heard from each worker that is down, by index. */
-  private volatile Map<Integer, Instant> saidToBeDown = Map.of();
+  private volatile Map<Integer, Instant> downWorkers = Map.of();
 
   /**
    * @param tellMaster called to send a heartbeat soon
    */
-  ClusterParts(WorkerParts parts, Runnable tellMaster) {
+  ClusterParts(WorkerParts parts, Runnable requestHeartbeat) {
     WorkerSettings settings = parts.settings;
     WorkerMachine machine = parts.machine;
     StoreOpener stores = parts.stores;
     NodeClient nodes = parts.client;
-    this.tellMaster = tellMaster;
+    this.requestHeartbeat = requestHeartbeat;
     this.local = machine.local();
     this.disk = parts.disk;
     this.identity = parts.identity;
@@ -182,9 +182,7 @@ final class ClusterParts implements Closeable {
             () -> masters.stream().map(MasterChoice::current).map(NodeAddress::ofMaster).toList(),
             local,
             new UnreachableWorkers(
-                clock,
-                index -> Optional.ofNullable(saidToBeDown.get(index)),
-                ClusterClient.TIMEOUT),
+                clock, index -> Optional.ofNullable(downWorkers.get(index)), ClusterClient.TIMEOUT),
             jitter);
     this.guard = stores.space();
     this.cache =
@@ -204,7 +202,7 @@ final class ClusterParts implements Closeable {
             settings.moveRate(),
             new MovePace(settings.movePause(), this::requestsThatSlowMoves, scheduler::nanoTime),
             machine.observer(),
-            tellMaster,
+            requestHeartbeat,
             jitter,
             scheduler);
   }
@@ -238,7 +236,7 @@ final class ClusterParts implements Closeable {
                     () -> leads(group.id()),
                     senders,
                     () -> fullGroups.contains(group.id())),
-            tellMaster),
+            requestHeartbeat),
         settings.bodies().withoutImports(),
         this::resignAll);
   }
@@ -285,7 +283,7 @@ final class ClusterParts implements Closeable {
         && !isFull
         && !disk.hasFailed()
         && group.leaving().filter(peer -> identity.hasIndex(peer.worker())).isEmpty()
-        && own.skew().filter(skew -> skew.isApart(!leads)).isEmpty();
+        && own.skew().filter(skew -> skew.isTooLargeToLead(!leads)).isEmpty();
   }
 
   /** The present addresses of a group's other copies. */
@@ -378,7 +376,7 @@ final class ClusterParts implements Closeable {
   }
 
   void replied(HeartbeatReply reply) {
-    saidToBeDown = reply.down();
+    downWorkers = reply.down();
     List<Object> settings =
         Arrays.asList(identity.view().rules(), reply.commonFormat(), reply.keepDeletedMs());
     if (!settings.equals(settingsOfStores)) {
@@ -422,7 +420,7 @@ final class ClusterParts implements Closeable {
         .addTo(ofNodes.reportingProgress(scheduler, () -> false, LOCAL_COPY_TIMEOUT));
     new GroupScrubRoutes(replicas, manager, scrubs).addTo(ofNodes);
     new GroupRegistryRoutes(replicas, scheduler::nanoTime).addTo(ofNodes);
-    new MoveRoutes(replicas::ofGroup, tellMaster)
+    new MoveRoutes(replicas::ofGroup, requestHeartbeat)
         .addTo(ofNodes.reportingProgress(scheduler, this::isPassingOn, SYNC_TIMEOUT));
     peers.addTo(ofNodes);
     ofNodes.serve(Endpoints.REQUEST_HEARTBEAT, this::heartbeat);
@@ -434,7 +432,7 @@ final class ClusterParts implements Closeable {
   }
 
   private void heartbeat(Exchange exchange) {
-    tellMaster.run();
+    requestHeartbeat.run();
     exchange.status(202);
   }
 

@@ -193,7 +193,7 @@ record KeysOfWorker(
   /** A page of the keys of a store, in the form that other nodes receive. */
   static ListingPage page(
       Store store, ListScope scope, Optional<Key> after, int limit, long bytes) {
-    if (scope.isOfHistory()) {
+    if (scope.coversHistory()) {
       return store.listHistory(scope, after, limit, bytes);
     }
     Listing listing = store.list(scope, after, limit, bytes);

@@ -14,7 +14,7 @@ final class SlotEvents {
   private static final Logger LOGGER = LoggerFactory.getLogger(SlotEvents.class);
 
   /** The slots as last logged; null before the first line. */
-  private BitSet told;
+  private BitSet loggedSlots;
 
   private BitSet seen;
 
@@ -22,20 +22,20 @@ final class SlotEvents {
   synchronized void observe(List<SlotRange> owned) {
     BitSet now = new BitSet();
     owned.forEach(range -> now.set(range.from(), range.to() + 1));
-    if (told == null) {
+    if (loggedSlots == null) {
       LOGGER.info("This worker owns {} slots", now.cardinality());
-      told = now;
-    } else if (now.equals(seen) && !now.equals(told)) {
+      loggedSlots = now;
+    } else if (now.equals(seen) && !now.equals(loggedSlots)) {
       BitSet taken = (BitSet) now.clone();
-      taken.andNot(told);
-      BitSet given = (BitSet) told.clone();
+      taken.andNot(loggedSlots);
+      BitSet given = (BitSet) loggedSlots.clone();
       given.andNot(now);
       LOGGER.info(
           "This worker received {} slots, gave {} away and owns {}",
           taken.cardinality(),
           given.cardinality(),
           now.cardinality());
-      told = now;
+      loggedSlots = now;
     }
     seen = now;
   }

@@ -3,14 +3,14 @@ package io.kittenfs.worker;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.SpaceGuard;
 import io.kittenfs.model.cluster.SpaceUse;
-import io.kittenfs.model.history.GivenUp;
+import io.kittenfs.model.history.EarlyRemovals;
 import io.kittenfs.model.history.Housekeeping;
 import io.kittenfs.store.Store;
 import io.kittenfs.wire.UsageStats;
 import io.kittenfs.wire.cluster.CacheStats;
 import io.kittenfs.wire.cluster.DiskFault;
 import io.kittenfs.wire.cluster.DiskLoad;
-import io.kittenfs.wire.cluster.DiskSpace;
+import io.kittenfs.wire.cluster.DiskReport;
 import io.kittenfs.worker.cache.FileCache;
 import io.kittenfs.worker.disk.WorkerDisk;
 import io.kittenfs.worker.groups.Replica;
@@ -48,7 +48,7 @@ final class StoredData {
    * The totals of the values kept for undo that were erased early to make room; null while there
    * are none.
    */
-  private final AtomicReference<GivenUp> givenUp = new AtomicReference<>();
+  private final AtomicReference<EarlyRemovals> givenUp = new AtomicReference<>();
 
   StoredData(
       WorkerIdentity identity,
@@ -68,7 +68,7 @@ final class StoredData {
     guard.onGivenUp(
         size ->
             givenUp.accumulateAndGet(
-                GivenUp.of(size, clock.instant()),
+                EarlyRemovals.of(size, clock.instant()),
                 (earlier, one) -> earlier == null ? one : earlier.plus(one)));
   }
 
@@ -119,14 +119,14 @@ final class StoredData {
   }
 
   /** The part of a heartbeat that describes the disk. */
-  DiskSpace diskSpace(
+  DiskReport diskSpace(
       OpenableStore own,
       boolean isFull,
       boolean hasStalled,
       boolean isEncrypted,
       List<DiskFault> faults) {
     SpaceUse use = spaceUse(own);
-    return new DiskSpace(
+    return new DiskReport(
         disk.free(),
         disk.size(),
         disk.checkNearlyFull(guard.keptBytes() + guard.deadBytes(), guard.backlogBytes()),

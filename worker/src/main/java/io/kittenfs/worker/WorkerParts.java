@@ -102,7 +102,7 @@ final class WorkerParts {
                 ? disk::free
                 : () -> Math.min(disk.free(), machine.fileSystems().free(data)),
             settings.minFree());
-    space.obey(supervision.health());
+    space.setHealthCheck(supervision.health());
     stores = storeOpener(data, engine, cautious, space);
   }
 

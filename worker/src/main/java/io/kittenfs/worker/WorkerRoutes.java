@@ -19,7 +19,7 @@ import io.kittenfs.text.WireName;
 import io.kittenfs.transport.NodeClient;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.cluster.ClusterMap;
-import io.kittenfs.wire.cluster.Starts;
+import io.kittenfs.wire.cluster.StartHistory;
 import io.kittenfs.wire.cluster.WorkerEntries;
 import io.kittenfs.worker.groups.Replica;
 import io.kittenfs.worker.groups.storage.OpenableStore;
@@ -37,14 +37,15 @@ import java.util.Optional;
 final class WorkerRoutes {
   private static final Duration MASTER_DEADLINE = Duration.ofSeconds(10);
 
-  private final OpenableStore own;
+  private final OpenableStore nodeLocal;
   private final ClusterParts cluster;
   private final WorkerIdentity identity;
   private final WorkerFacts facts;
   private final NodeClient client;
 
-  WorkerRoutes(OpenableStore own, ClusterParts cluster, WorkerFacts facts, NodeClient client) {
-    this.own = own;
+  WorkerRoutes(
+      OpenableStore nodeLocal, ClusterParts cluster, WorkerFacts facts, NodeClient client) {
+    this.nodeLocal = nodeLocal;
     this.cluster = cluster;
     this.identity = facts.identity();
     this.facts = facts;
@@ -54,8 +55,9 @@ final class WorkerRoutes {
   /** Adds the routes. */
   void addTo(Routes routes, BodyRules bodies) {
     CloneRoutes clones =
-        new CloneRoutes(own, new PeerDirectory(identity, client, facts::master), client);
-    ValueHandler values = new ValueHandler(new StoreKeys(own, bodies), routes.control()::showsTags);
+        new CloneRoutes(nodeLocal, new PeerDirectory(identity, client, facts::master), client);
+    ValueHandler values =
+        new ValueHandler(new StoreKeys(nodeLocal, bodies), routes.control()::showsTags);
     routes
         .openTo(Access.NODES)
         .delete("/clear", this::clear)
@@ -65,7 +67,7 @@ final class WorkerRoutes {
         .command("/worker/{index}", this::open)
         .changingGet("/clone/{index}", clones::cloneFrom, "replace")
         .get("/export", clones::export)
-        .get("/entries", exchange -> own.with(store -> entries(exchange, store)))
+        .get("/entries", exchange -> nodeLocal.with(store -> entries(exchange, store)))
         .delete("/entries/{hash}", this::deleteHash)
         .get("/gets", this::gets);
     routes
@@ -89,8 +91,8 @@ final class WorkerRoutes {
         .getOrPage("/", this::self, () -> facts.master().map(url -> url + "/").orElse("/kv/"))
         .get("/getindex", exchange -> answer(exchange, identity.index().orElse(null)))
         .get("/map", exchange -> answer(exchange, ClusterMap.of(identity.view())))
-        .get("/stats", exchange -> answer(exchange, facts.stats(own, cluster)))
-        .getMetrics("/metrics", () -> facts.stats(own, cluster), facts.stores().commits());
+        .get("/stats", exchange -> answer(exchange, facts.stats(nodeLocal, cluster)))
+        .getMetrics("/metrics", () -> facts.stats(nodeLocal, cluster), facts.stores().commits());
     routes
         .openTo(Access.EVERYBODY)
         .getHealth(exchange -> answer(exchange, identity.health()))
@@ -125,10 +127,10 @@ final class WorkerRoutes {
   }
 
   private String problem() {
-    if (!own.isOpen()) {
+    if (!nodeLocal.isOpen()) {
       return "This worker's store is closed. Open it with POST /worker/INDEX on this worker.";
     }
-    if (cluster.stored().hasFailed(own) || facts.disk().hasFailed()) {
+    if (cluster.stored().hasFailed(nodeLocal) || facts.disk().hasFailed()) {
       return "This worker's disk failed, so it refuses writes. See its log for the cause, repair"
           + " the disk, then restart the worker.";
     }
@@ -155,7 +157,7 @@ final class WorkerRoutes {
       return "This worker's copies of groups "
           + closed
           + " are not open. "
-          + (cluster.waitsForMaster() ? Starts.WAITING_COPIES : "GET /stats shows why.");
+          + (cluster.waitsForMaster() ? StartHistory.WAITING_COPIES : "GET /stats shows why.");
     }
     // An acting master reports groups without a leader itself, and an election must not make all
     // workers unready.
@@ -166,16 +168,16 @@ final class WorkerRoutes {
         : "No master acts, and the groups "
             + leaderless
             + " have no leader. "
-            + Starts.WAITING_COPIES;
+            + StartHistory.WAITING_COPIES;
   }
 
   /** Answers a worker whose {@code --master} is the URL of this worker. */
   private void refuseHeartbeat(Exchange exchange) {
-    String own =
+    String nodeLocal =
         facts.master().map(url -> " The master of this worker is at " + url + ".").orElse("");
     throw new KittenException(
         ErrorCode.NOT_FOUND,
-        "This is a worker, not a master. Set --master to the URL of the master." + own);
+        "This is a worker, not a master. Set --master to the URL of the master." + nodeLocal);
   }
 
   /** Describes this worker. */
@@ -184,7 +186,7 @@ final class WorkerRoutes {
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("node", "worker");
     document.put("index", identity.index().orElse(null));
-    document.put("state", own.isOpen() ? "open" : "closed");
+    document.put("state", nodeLocal.isOpen() ? "open" : "closed");
     document.put("version", NodeVersion.text());
     facts.master().ifPresent(master -> document.put("master", master.toString()));
     document.put("cluster", identity.cluster().orElse(null));
@@ -197,12 +199,12 @@ final class WorkerRoutes {
   }
 
   private void clear(Exchange exchange) throws IOException {
-    own.with(store -> answer(exchange, Map.of("cleared", store.clear())));
+    nodeLocal.with(store -> answer(exchange, Map.of("cleared", store.clear())));
   }
 
   private void open(Exchange exchange) throws IOException {
     identity.claim(NamedIds.workerInPath(exchange));
-    own.open();
+    nodeLocal.open();
     cluster.manager().open();
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("index", identity.index().orElseThrow());
@@ -219,7 +221,7 @@ final class WorkerRoutes {
   }
 
   private void close(Exchange exchange) throws IOException {
-    own.close();
+    nodeLocal.close();
     cluster.manager().closeReplicas();
     Map<String, Object> document = new HashMap<>();
     document.put("index", identity.index().orElse(null));
@@ -233,7 +235,7 @@ final class WorkerRoutes {
 
   private void deleteHash(Exchange exchange) throws IOException {
     String hash = exchange.pathParameter("hash");
-    own.with(
+    nodeLocal.with(
         store -> {
           NodeLocalEntries.delete(store, hash);
           exchange.status(204);
@@ -246,7 +248,7 @@ final class WorkerRoutes {
     if (master.isPresent()) {
       Json.writeBytes(exchange, 200, client.gets(master.get(), limit, MASTER_DEADLINE));
     } else {
-      own.with(store -> answer(exchange, ownEntry(exchange, store)));
+      nodeLocal.with(store -> answer(exchange, ownEntry(exchange, store)));
     }
   }
 

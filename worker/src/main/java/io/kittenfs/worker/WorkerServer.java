@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
 public final class WorkerServer implements Closeable {
   private final Closer opened;
   private final WorkerParts parts;
-  private final OpenableStore own;
+  private final OpenableStore nodeLocal;
   private final ClusterParts cluster;
   private final Port.Service http;
 
@@ -49,8 +49,8 @@ public final class WorkerServer implements Closeable {
       throws IOException {
     this.opened = opened;
     this.parts = parts;
-    own = opened.register(new OpenableStore(parts.stores::own, parts.scheduler));
-    own.open();
+    nodeLocal = opened.register(new OpenableStore(parts.stores::openNodeLocal, parts.scheduler));
+    nodeLocal.open();
     cluster =
         opened.register(
             new ClusterParts(parts, () -> registration.ifPresent(Registration::heartbeatSoon)));
@@ -59,7 +59,7 @@ public final class WorkerServer implements Closeable {
     StoredData stored = cluster.stored();
     opened.register(
         parts.disk.count(
-            () -> WorkerDisk.sum(stored.spaceUse(own)) + stored.cacheStats().bytes(),
+            () -> WorkerDisk.sum(stored.spaceUse(nodeLocal)) + stored.cacheStats().bytes(),
             parts.scheduler));
     opened.register(parts.machine.local().add(cluster.keys()));
     registration = newRegistration(mustStop);
@@ -86,8 +86,8 @@ public final class WorkerServer implements Closeable {
     RegistrationHooks hooks =
         new RegistrationHooks(
             parts.url::findAgain,
-            () -> cluster.stored().figures(own),
-            () -> cluster.report(own),
+            () -> cluster.stored().figures(nodeLocal),
+            () -> cluster.report(nodeLocal),
             cluster::replied,
             mustStop);
     Registration.Pace pace =
@@ -145,8 +145,9 @@ public final class WorkerServer implements Closeable {
         control,
         routes -> {
           ApiDescription.addTo(routes);
-          new WorkerRoutes(own, cluster, facts, parts.client).addTo(routes, settings.bodies());
-          cluster.addTo(routes, own);
+          new WorkerRoutes(nodeLocal, cluster, facts, parts.client)
+              .addTo(routes, settings.bodies());
+          cluster.addTo(routes, nodeLocal);
         });
   }
 
@@ -252,7 +253,7 @@ public final class WorkerServer implements Closeable {
 
   /** As {@link StoredData#hasFailed}. */
   boolean hasFailed() {
-    return cluster.stored().hasFailed(own);
+    return cluster.stored().hasFailed(nodeLocal);
   }
 
   /** This worker's stores of cluster keys. */

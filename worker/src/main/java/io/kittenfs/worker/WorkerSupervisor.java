@@ -402,7 +402,7 @@ public final class WorkerSupervisor implements Closeable {
 
   private void refused(String reason) {
     isRefused = true;
-    isRemoved = WorkerIdentity.isOfRemoved(overlay.map(Overlay::path).orElse(data));
+    isRemoved = WorkerIdentity.wasRemoved(overlay.map(Overlay::path).orElse(data));
     health.set(new Finding(Cause.REFUSED, reason));
     // On another thread, because the listener may close this supervisor.
     machine.base().scheduler().threads("refused").execute(() -> listener.mustStop(reason));

@@ -17,7 +17,7 @@ import io.kittenfs.transport.TestClients;
 import io.kittenfs.wire.cluster.ClusterView;
 import io.kittenfs.worker.blobs.HttpBlobPeers;
 import io.kittenfs.worker.blobs.ReplicaAddresses;
-import io.kittenfs.worker.blobs.SenderPlaces;
+import io.kittenfs.worker.blobs.SenderLimit;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -45,7 +45,7 @@ class FilesBetweenMembersTest {
   @TempDir Path directory;
   private final BlobContent blob = GroupMember.blob(LARGE);
   private final NodeClient client = TestClients.of(Optional::empty);
-  private final SenderPlaces places = new SenderPlaces();
+  private final SenderLimit places = new SenderLimit();
   private GroupMember one;
   private GroupMember other;
 

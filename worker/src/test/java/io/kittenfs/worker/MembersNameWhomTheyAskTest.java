@@ -12,7 +12,7 @@ import io.kittenfs.transport.NodeClient;
 import io.kittenfs.transport.TestClients;
 import io.kittenfs.worker.blobs.HttpBlobPeers;
 import io.kittenfs.worker.blobs.ReplicaAddresses;
-import io.kittenfs.worker.blobs.SenderPlaces;
+import io.kittenfs.worker.blobs.SenderLimit;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.Arrays;
@@ -82,7 +82,7 @@ class MembersNameWhomTheyAskTest {
                 () -> new ReplicaAddresses(1, List.of(node), List.of(), List.of()),
                 () -> Optional.of(node),
                 () -> true,
-                new SenderPlaces(),
+                new SenderLimit(),
                 () -> false));
   }
 

@@ -46,6 +46,6 @@ class MisdirectedMoveTest {
             Integer.parseInt(asked.get("/getindex").text().strip()),
             new CancellableCalls(),
             refusal -> {});
-    return destination.own(List.of(new SlotArrival(7, 2, 5)), 9, 0);
+    return destination.takeOwnership(List.of(new SlotArrival(7, 2, 5)), 9, 0);
   }
 }

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.common.collect.ObjectArrays;
-import io.kittenfs.access.AccessToken;
-import io.kittenfs.access.AccessToken.Right;
+import io.kittenfs.access.Credential;
+import io.kittenfs.access.Credential.Right;
 import io.kittenfs.access.http.GuardedRoutes;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -75,9 +75,9 @@ class RoutesOfAWorkerAreGuardedTest {
     master.close();
   }
 
-  private static AccessToken token(String token, Right right, String... prefixes) {
-    return AccessToken.of(
-        AccessToken.hashOf(token),
+  private static Credential token(String token, Right right, String... prefixes) {
+    return Credential.of(
+        Credential.hashOf(token),
         token,
         List.of(right),
         List.of(prefixes),

@@ -1,6 +1,6 @@
 package io.kittenfs.worker;
 
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.fixture.Samples;
@@ -34,7 +34,7 @@ final class SmallMaster implements AutoCloseable {
   private final Map<Integer, Member> members = new TreeMap<>();
   private final Map<Integer, SlotReport> reports = new TreeMap<>();
   private SlotTable slots = SlotTable.EMPTY;
-  private List<AccessToken> tokens = List.of();
+  private List<Credential> tokens = List.of();
   private boolean assigns = true;
   private int version;
   private final HttpService service;
@@ -78,7 +78,7 @@ final class SmallMaster implements AutoCloseable {
   }
 
   /** Reports these tokens to the workers. */
-  synchronized void tell(List<AccessToken> known) {
+  synchronized void tell(List<Credential> known) {
     tokens = known;
     version++;
   }

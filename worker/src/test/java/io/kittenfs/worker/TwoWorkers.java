@@ -99,7 +99,7 @@ final class TwoWorkers implements AutoCloseable {
     from.slots().outgoing().freeze(move);
     assertThat(to.slots().incoming().sealImport(move)).isEqualTo(from.slots().digest(slot));
     long last = from.slots().outgoing().release(List.of(move));
-    to.slots().incoming().own(List.of(move), last);
+    to.slots().incoming().takeOwnership(List.of(move), last);
     from.slots().outgoing().confirm(List.of(move));
   }
 

@@ -46,7 +46,7 @@ record FoundDisk(
         WorkerIdentity.saved(worker),
         Files.exists(path.resolve("master")),
         !home.facts().isEmpty(),
-        WorkerIdentity.isOfRemoved(worker),
+        WorkerIdentity.wasRemoved(worker),
         Files.exists(path.resolve(ReplaceDisk.MARKER)),
         Files.isWritable(existingPart(path)),
         FileSystems.OF_SYSTEM.name(existingPart(path)));

@@ -3,7 +3,7 @@ package io.kittenfs.app.disks;
 import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.CommandContext;
 import io.kittenfs.commands.CommandFailure;
-import io.kittenfs.commands.Since;
+import io.kittenfs.commands.TimeOption;
 import io.kittenfs.files.SyncedFile;
 import io.kittenfs.wire.WireJson;
 import io.kittenfs.worker.PurgeOrders;
@@ -58,7 +58,7 @@ public final class PurgeToken implements Callable<Integer> {
       paramLabel = "TIME",
       description =
           "When it was stolen, such as 2026-03-01T12:00:00Z or 2d. What it stored earlier stays.")
-  private Since since;
+  private TimeOption since;
 
   @Option(names = "--dry-run", description = "Only count.")
   private boolean isDryRun;

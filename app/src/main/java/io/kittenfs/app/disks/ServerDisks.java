@@ -87,7 +87,7 @@ public final class ServerDisks {
       }
       return;
     }
-    requireApart(paths);
+    requireSeparate(paths);
     this.found = List.copyOf(atEach(paths, "is not used", this::examine).values());
     if (found.size() < paths.size() && found.stream().allMatch(FoundDisk::isEmpty)) {
       throw KittenException.invalid(
@@ -145,7 +145,7 @@ public final class ServerDisks {
     }
   }
 
-  private static void requireApart(List<Path> paths) {
+  private static void requireSeparate(List<Path> paths) {
     for (int one = 0; one < paths.size(); one++) {
       for (int other = 0; other < paths.size(); other++) {
         if (one != other && paths.get(one).startsWith(paths.get(other))) {
@@ -190,7 +190,7 @@ public final class ServerDisks {
   /**
    * The directories that get a worker as soon as they can have one, by the number of their disk.
    */
-  public SortedMap<Integer, Path> named() {
+  public SortedMap<Integer, Path> directoriesForWorkers() {
     SortedMap<Integer, Path> all = used();
     awaited.forEach(entry -> all.put(entry.number(), Path.of(entry.path())));
     return all;

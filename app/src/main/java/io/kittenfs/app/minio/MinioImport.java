@@ -19,7 +19,7 @@ import io.kittenfs.commands.FailureLog;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.bucket.BucketSettings;
-import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.model.bucket.Setting;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.backup.RestoreReport;
@@ -101,7 +101,7 @@ public final class MinioImport {
   /** Proves every object as the import would, and writes nothing. */
   public void check() throws IOException {
     forEach(MinioImport::prove);
-    requireWhole("Nothing was written.");
+    requireComplete("Nothing was written.");
     messages.println("Checked: " + result());
   }
 
@@ -143,7 +143,7 @@ public final class MinioImport {
         null,
         false);
     forEach((version, bucket) -> version.store(keys, bucket));
-    requireWhole("The import is not complete; repeat it to continue.");
+    requireComplete("The import is not complete; repeat it to continue.");
     // The other settings come last: a quota may be exceeded, lifecycle rules count versions, and
     // imported objects must cause no events.
     send(keys, UnaryOperator.identity(), users, false);
@@ -228,7 +228,7 @@ public final class MinioImport {
     return room.sum();
   }
 
-  private void requireWhole(String outcome) throws IOException {
+  private void requireComplete(String outcome) throws IOException {
     if (!failures.isStopped() && drives.fingerprint() != survey.fingerprint) {
       throw new CommandFailure(
           "MinIO has written meanwhile. Stop it, and import into an empty store.");
@@ -247,14 +247,19 @@ public final class MinioImport {
       SavedSettings.Users added,
       boolean isDryRun)
       throws IOException {
-    PrefixRules rules =
-        PrefixRules.NONE.with(
+    ClusterSettings rules =
+        ClusterSettings.NONE.with(
             new TreeMap<>(Maps.transformValues(survey.buckets, part::apply)), begun);
     RestoreReport report =
         keys.read(
             Transport.post(
                     "/settings:restore",
-                    new SavedSettings(null, rules.open(), rules.expiries(), rules.further(), added))
+                    new SavedSettings(
+                        null,
+                        rules.publicPrefixes(),
+                        rules.expiries(),
+                        rules.newerSettings(),
+                        added))
                 .with("force", true)
                 .with("dry_run", Boolean.toString(isDryRun)),
             RestoreReport.class);

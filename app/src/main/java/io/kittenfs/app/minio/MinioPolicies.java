@@ -3,15 +3,15 @@ package io.kittenfs.app.minio;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import io.kittenfs.access.Grants;
 import io.kittenfs.access.policy.PolicyStatement;
 import io.kittenfs.access.policy.UserPolicy;
 import io.kittenfs.app.minio.drives.Findings;
 import io.kittenfs.app.minio.drives.Loss;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.bucket.PrefixRules;
-import io.kittenfs.text.Stars;
+import io.kittenfs.model.bucket.ClusterSettings;
+import io.kittenfs.text.Wildcards;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ final class MinioPolicies {
     this.files = files;
     this.findings = findings;
     this.now = now;
-    UserPolicy.all(PrefixRules.NONE).forEach((name, text) -> all.put(name, parse(text)));
+    UserPolicy.all(ClusterSettings.NONE).forEach((name, text) -> all.put(name, parse(text)));
     files.below("policies").forEach(this::add);
   }
 
@@ -85,7 +85,7 @@ final class MinioPolicies {
    * A user with those of its policies that KittenFS can enforce. Each Deny of any of them holds, so
    * a policy is left out if it allows something that another one denies.
    */
-  AccessToken attach(AccessToken user, Collection<String> names) {
+  Credential attach(Credential user, Collection<String> names) {
     String owner = user.accessKey();
     if (names.stream().anyMatch(name -> files.isUnknown("policies/" + name))) {
       findings.lose(
@@ -113,7 +113,7 @@ final class MinioPolicies {
     return user.with(user.account().withPolicies(kept));
   }
 
-  private void requireObeyed(AccessToken user, String name, List<JsonNode> denials) {
+  private void requireObeyed(Credential user, String name, List<JsonNode> denials) {
     if (unsupported.contains(name)) {
       throw KittenException.invalid("That policy stays behind.");
     }
@@ -124,7 +124,7 @@ final class MinioPolicies {
                   user.account()
                       .withPolicies(List.of(name))
                       .withPolicy(denials.isEmpty() ? null : new PolicyDocument(denials).text())),
-              PrefixRules.NONE.withPolicies(
+              ClusterSettings.NONE.withPolicies(
                   supported.containsKey(name) ? Map.of(name, supported.get(name)) : Map.of(), now));
     } catch (KittenException e) {
       throw KittenException.invalid(
@@ -158,6 +158,7 @@ final class MinioPolicies {
   private static boolean names(PolicyDocument policy, String action) {
     return policy.allowances().stream()
         .flatMap(statement -> new PolicyStatement("", statement).actions().stream())
-        .anyMatch(pattern -> Stars.match(Ascii.toLowerCase(pattern), Ascii.toLowerCase(action)));
+        .anyMatch(
+            pattern -> Wildcards.match(Ascii.toLowerCase(pattern), Ascii.toLowerCase(action)));
   }
 }

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
-import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.Account;
 import io.kittenfs.access.ChosenKeys;
+import io.kittenfs.access.Credential;
 import io.kittenfs.app.minio.drives.Findings;
 import io.kittenfs.app.minio.drives.Loss;
 import io.kittenfs.app.minio.drives.MinioDrives;
@@ -45,7 +45,7 @@ final class MinioUsers {
   private final IamFiles files;
   private final MinioPolicies policies;
   private final MinioGroups groups;
-  private final Map<String, AccessToken> users = new TreeMap<>();
+  private final Map<String, Credential> users = new TreeMap<>();
 
   MinioUsers(MinioDrives drives, Findings findings, Instant now, RandomGenerator random)
       throws IOException {
@@ -68,7 +68,7 @@ final class MinioUsers {
       findings.count("group " + group, "KittenFS has no groups; members get the group's policies.");
     }
     forEach("users", (name, stored) -> users.put(name, withPolicies(token(stored))));
-    List<AccessToken> all = new ArrayList<>(users.values());
+    List<Credential> all = new ArrayList<>(users.values());
     forEach("service-accounts", (name, stored) -> all.add(serviceAccount(stored, root)));
     all.removeIf(token -> token.isExpired(now));
     return new SavedSettings.Users(all, policies.supported());
@@ -91,16 +91,16 @@ final class MinioUsers {
    * The token for some credentials. Its id is the same in each run, so that a second import adds
    * nothing.
    */
-  private AccessToken token(JsonNode credentials) {
-    AccessToken made =
-        AccessToken.ofKeys(
+  private Credential token(JsonNode credentials) {
+    Credential made =
+        Credential.ofKeys(
             new ChosenKeys(
                 credentials.path("accessKey").asText(), credentials.path("secretKey").asText()),
             now,
             random);
     Instant end = Instant.parse(credentials.path("expiration").asText(Instant.EPOCH.toString()));
-    return new AccessToken(
-            AccessToken.hashOf(deployment + made.accessKey())
+    return new Credential(
+            Credential.hashOf(deployment + made.accessKey())
                 .toString()
                 .substring(0, made.id().length()),
             made.name(),
@@ -116,7 +116,7 @@ final class MinioUsers {
                 credentials.path("status").asText().matches("off|disabled")));
   }
 
-  private AccessToken withPolicies(AccessToken user) {
+  private Credential withPolicies(Credential user) {
     String name = user.accessKey();
     List<String> owners = new ArrayList<>(List.of("users/" + name));
     groups.of(name).forEach(group -> owners.add("groups/" + group));
@@ -141,7 +141,7 @@ final class MinioUsers {
     return policies.attach(user, attached);
   }
 
-  private AccessToken serviceAccount(JsonNode credentials, Optional<String> root) {
+  private Credential serviceAccount(JsonNode credentials, Optional<String> root) {
     String parent = credentials.path("parentUser").asText();
     JsonNode claims =
         WireJson.parse(
@@ -166,11 +166,11 @@ final class MinioUsers {
               StandardCharsets.UTF_8);
       policies.requireSupported(credentials.path("accessKey").asText(), policy);
     }
-    AccessToken token = token(credentials);
+    Credential token = token(credentials);
     return token.with(
         token
             .account()
-            .withParent(users.containsKey(parent) ? users.get(parent).id() : AccessToken.ROOT)
+            .withParent(users.containsKey(parent) ? users.get(parent).id() : Credential.ROOT)
             .withPolicy(policy)
             .withNotes(
                 Maps.toMap(

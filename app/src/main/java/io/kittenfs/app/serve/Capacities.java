@@ -1,6 +1,6 @@
 package io.kittenfs.app.serve;
 
-import io.kittenfs.cli.Readings;
+import io.kittenfs.cli.ArgumentEcho;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.text.SizeText;
 import java.nio.file.Path;
@@ -50,7 +50,7 @@ record Capacities(Map<Path, String> byDirectory) {
   }
 
   /** Explains the size in an entry of the flag. */
-  static final class Entry implements CommandLine.ITypeConverter<String>, Readings.Explaining {
+  static final class Entry implements CommandLine.ITypeConverter<String>, ArgumentEcho.Explaining {
     @Override
     public String convert(String text) {
       return text;

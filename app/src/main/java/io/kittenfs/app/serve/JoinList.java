@@ -74,7 +74,7 @@ record JoinList(List<String> masters) {
   }
 
   /** The addresses with this host, or with another name for it. */
-  List<NodeUrl> named(String host) {
+  List<NodeUrl> addressesOf(String host) {
     Optional<InetAddress> address = resolve(host);
     return urls(false).stream()
         .filter(

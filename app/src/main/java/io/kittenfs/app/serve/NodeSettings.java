@@ -222,7 +222,7 @@ record NodeSettings(
     int raftPort = worker(new Home.Node(disks.home(), port), masters, List.of()).raftPort();
     List<WorkerSettings> workers = new ArrayList<>();
     disks
-        .named()
+        .directoriesForWorkers()
         .forEach(
             (number, directory) -> {
               Path data = directory.resolve("worker");

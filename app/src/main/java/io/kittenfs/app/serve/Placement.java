@@ -72,7 +72,8 @@ record Placement(
     }
     boolean isList = join.contains(",");
     JoinList list = parse(join, isList ? given : usualPort);
-    List<NodeUrl> here = advertise.isPresent() ? list.named(advertise.get()) : list.here(host);
+    List<NodeUrl> here =
+        advertise.isPresent() ? list.addressesOf(advertise.get()) : list.here(host);
     if (!isList) {
       int workerPort = port == null ? usualPort + 1 : port;
       return new Placement(

@@ -69,8 +69,8 @@ final class StartReport implements KittenServer.Listener {
     FirstSteps steps = new FirstSteps(out, nodes);
     if (list.isPresent()) {
       steps.printCopies(server.view(), url);
-    } else if (nodes.disks().named().size() > 1) {
-      printDisks(server.view().copies(), nodes.disks().named().size());
+    } else if (nodes.disks().directoriesForWorkers().size() > 1) {
+      printDisks(server.view().copies(), nodes.disks().directoriesForWorkers().size());
     }
     Optional<ChosenKeys> root = S3Options.root(nodes.variables());
     if (root.isPresent()) {

@@ -116,8 +116,8 @@ class BackupOnABadDayTest {
       add(tar, value, inner);
       add(
           tar,
-          new TarArchiveEntry(Part.PRESENT.list()),
-          WireJson.write(new Line(Key.of(key), "1", GivenTimes.NONE).json()));
+          new TarArchiveEntry(Section.PRESENT.list()),
+          WireJson.write(new KeyLine(Key.of(key), "1", GivenTimes.NONE).json()));
     }
 
     assertThat(cluster.run("restore", outer.toString())).as(cluster::messages).isZero();

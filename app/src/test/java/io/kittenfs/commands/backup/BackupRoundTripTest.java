@@ -55,7 +55,7 @@ class BackupRoundTripTest {
                     "\\",
                     "%",
                     "+",
-                    Part.PRESENT.list(),
+                    Section.PRESENT.list(),
                     choices.text(1, 40))));
   }
 

@@ -2,8 +2,8 @@ package io.kittenfs.commands.accounts;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
-import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.Action;
+import io.kittenfs.access.Credential;
 import io.kittenfs.api.Token;
 import io.kittenfs.client.Body;
 import io.kittenfs.client.internal.Call;
@@ -62,7 +62,7 @@ final class RightFlags {
               command,
               "--rights",
               Objects.requireNonNullElse(rights, List.of("read", "write")),
-              AccessToken.Right.values()));
+              Credential.Right.values()));
     }
     if (!grants.isEmpty()) {
       if (!folders.isEmpty() || !grants.stream().allMatch(text -> text.contains(":"))) {

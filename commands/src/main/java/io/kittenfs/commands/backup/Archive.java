@@ -49,12 +49,14 @@ final class Archive implements Closeable {
   static final String DIGEST = FIELD + "digest";
 
   /**
-   * The header with the version id of a value in {@link Part#HISTORY}. The versions of a key are
+   * The header with the version id of a value in {@link Section#HISTORY}. The versions of a key are
    * sorted by id, the newest first.
    */
   static final String VERSION = FIELD + "version";
 
-  /** The header that names the run of a value: see {@link Part#run}. Omitted in the first run. */
+  /**
+   * The header that names the run of a value: see {@link Section#run}. Omitted in the first run.
+   */
   static final String RUN = FIELD + "run";
 
   static final String FIRST_RUN = "1";
@@ -62,14 +64,15 @@ final class Archive implements Closeable {
   private final String name;
   private final Closer spools = Closer.create();
   private final Set<String> runs = new LinkedHashSet<>();
-  private final Map<Part, KeyList> lists = new EnumMap<>(Part.class);
+  private final Map<Section, KeyList> lists = new EnumMap<>(Section.class);
   private Path file;
   private FileTime written;
   private Optional<Manifest> manifest = Optional.of(Manifest.OF_EARLIER_RELEASE);
 
   private Archive(String name) {
     this.name = name;
-    Stream.of(Part.values()).forEach(part -> lists.put(part, spools.register(new KeyList(name))));
+    Stream.of(Section.values())
+        .forEach(part -> lists.put(part, spools.register(new KeyList(name))));
   }
 
   /** The time in a header field, which may be null. */
@@ -110,12 +113,12 @@ final class Archive implements Closeable {
           runs.add(runOf(entry));
         } else if (entry.getName().equals(MANIFEST)) {
           manifest = Manifest.read(tar.readAllBytes(), entry.getExtraPaxHeader(DIGEST));
-        } else if (entry.getName().equals(Part.HELD.list())) {
-          lists.get(Part.HELD).addAll(tar);
-        } else if (entry.getName().equals(Part.HISTORY.list())) {
-          lists.get(Part.HISTORY).addAll(tar);
-        } else if (entry.getName().equals(Part.PRESENT.list())) {
-          lists.get(Part.PRESENT).addAll(tar);
+        } else if (entry.getName().equals(Section.HELD.list())) {
+          lists.get(Section.HELD).addAll(tar);
+        } else if (entry.getName().equals(Section.HISTORY.list())) {
+          lists.get(Section.HISTORY).addAll(tar);
+        } else if (entry.getName().equals(Section.PRESENT.list())) {
+          lists.get(Section.PRESENT).addAll(tar);
           written = entry.getLastModifiedTime();
           return;
         }
@@ -165,10 +168,10 @@ final class Archive implements Closeable {
   }
 
   /** Opens each run of a part. */
-  List<Values> values(Part part, Closer closer) throws IOException {
+  List<Values> values(Section part, Closer closer) throws IOException {
     List<Values> opened = new ArrayList<>();
     for (String run : runs) {
-      if (Part.ofRun(run) == part) {
+      if (Section.ofRun(run) == part) {
         opened.add(closer.register(new Values(run)));
       }
     }
@@ -176,7 +179,7 @@ final class Archive implements Closeable {
   }
 
   /** Opens the list of a part. */
-  KeyList.Reader list(Part part) throws IOException {
+  KeyList.Reader list(Section part) throws IOException {
     return lists.get(part).open();
   }
 
@@ -207,7 +210,7 @@ final class Archive implements Closeable {
     }
 
     /** Moves to the value of the wanted key and version, and returns whether this run has it. */
-    boolean find(Line wanted) throws IOException {
+    boolean find(KeyLine wanted) throws IOException {
       for (; entry != null; entry = next(tar)) {
         String key = entry.getExtraPaxHeader(KEY);
         int order =
@@ -223,7 +226,7 @@ final class Archive implements Closeable {
     }
 
     /** Reads the value that was found. */
-    SavedValue read(Line line) throws IOException {
+    SavedValue read(KeyLine line) throws IOException {
       return SavedValue.read(line, entry, tar);
     }
 

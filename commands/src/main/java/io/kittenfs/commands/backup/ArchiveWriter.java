@@ -39,7 +39,7 @@ final class ArchiveWriter {
    *
    * @throws CommandFailure when it does not arrive whole; further values can be added
    */
-  void add(String run, Line line, Value value) throws IOException {
+  void add(String run, KeyLine line, Value value) throws IOException {
     if (Stream.of("Content-Length", "ETag", "Repr-Digest")
         .map(value::header)
         .anyMatch(Optional::isEmpty)) {
@@ -50,7 +50,7 @@ final class ArchiveWriter {
     long size = value.size();
     String key = line.key().text();
     // Former values get other names, or tar would unpack them over the present value.
-    Part part = Part.ofRun(run);
+    Section part = Section.ofRun(run);
     TarArchiveEntry entry =
         entry(
             name(
@@ -60,7 +60,7 @@ final class ArchiveWriter {
                   case HISTORY -> "kittenfs-history/" + line.id() + "/" + key;
                 }),
             size);
-    if (part == Part.HISTORY) {
+    if (part == Section.HISTORY) {
       entry.addPaxHeader(Archive.VERSION, line.id());
     }
     if (!run.equals(Archive.FIRST_RUN)) {
@@ -117,9 +117,9 @@ final class ArchiveWriter {
     tar.write(json);
     tar.closeArchiveEntry();
     if (former.bytes().size() > 0) {
-      add(Part.HISTORY.list(), former.bytes());
+      add(Section.HISTORY.list(), former.bytes());
     }
-    add(Part.PRESENT.list(), keys.bytes());
+    add(Section.PRESENT.list(), keys.bytes());
     tar.finish();
   }
 

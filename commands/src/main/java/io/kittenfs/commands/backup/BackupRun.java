@@ -127,7 +127,7 @@ final class BackupRun {
   }
 
   private interface LineReader {
-    void read(Line line, long size) throws IOException;
+    void read(KeyLine line, long size) throws IOException;
   }
 
   private void list(LineReader reader) throws IOException {
@@ -135,7 +135,7 @@ final class BackupRun {
         folder,
         entry -> {
           if (isWanted(entry.key())) {
-            reader.read(Line.of(entry), entry.size());
+            reader.read(KeyLine.of(entry), entry.size());
           }
         });
   }
@@ -146,11 +146,11 @@ final class BackupRun {
   }
 
   private KeyList.Reader before() throws IOException {
-    return since.isPresent() ? since.get().list(Part.PRESENT) : new KeyList(NAME).open();
+    return since.isPresent() ? since.get().list(Section.PRESENT) : new KeyList(NAME).open();
   }
 
   /** Whether the earlier backup has this version in a first run, where all releases find it. */
-  private static boolean has(KeyList.Reader before, Line wanted) throws IOException {
+  private static boolean has(KeyList.Reader before, KeyLine wanted) throws IOException {
     return before
         .find(wanted.key())
         .filter(line -> line.isSaved() && line.ofFirstRun().isEmpty())
@@ -170,10 +170,10 @@ final class BackupRun {
       list(
           (listed, size) -> {
             while (known.isBefore(listed.key())) {
-              Line gone = known.read().orElseThrow();
+              KeyLine gone = known.read().orElseThrow();
               steps.add(() -> next.add(gone));
             }
-            Optional<Line> line = known.find(listed.key());
+            Optional<KeyLine> line = known.find(listed.key());
             if (number == 1 && has(before, listed)) {
               unchanged++;
               steps.add(() -> next.add(listed));
@@ -191,7 +191,7 @@ final class BackupRun {
     }
   }
 
-  private static void addTo(KeyList list, Optional<Line> line) throws IOException {
+  private static void addTo(KeyList list, Optional<KeyLine> line) throws IOException {
     if (line.isPresent()) {
       list.add(line.get());
     }
@@ -201,19 +201,23 @@ final class BackupRun {
    * Whether a saved key has changed since. A key that has failed was already reported, and a key
    * beside a damaged record has no ETag to compare.
    */
-  private static boolean isOutdated(Line known, Line listed) {
+  private static boolean isOutdated(KeyLine known, KeyLine listed) {
     return known.isSaved() && listed.isSaved() && !known.etag().equals(listed.etag());
   }
 
   /** Saves the value of a key, and returns the line that the key has afterwards. */
-  private Optional<Line> save(
-      ArchiveWriter archive, int run, Line listed, Optional<Line> former, ReadAhead.Request request)
+  private Optional<KeyLine> save(
+      ArchiveWriter archive,
+      int run,
+      KeyLine listed,
+      Optional<KeyLine> former,
+      ReadAhead.Request request)
       throws IOException {
     Key key = listed.key();
     requests++;
     try (Value value = request.open()) {
       // Prefer the listed times, which have milliseconds, unless the key has changed since.
-      Line line =
+      KeyLine line =
           listed.etag().equals(value.header("ETag").orElse(null)) ? listed : line(key, value);
       archive.add(Integer.toString(run), line, value);
       saved += former.isEmpty() ? 1 : 0;
@@ -228,12 +232,12 @@ final class BackupRun {
         return former;
       }
       failures.add("kv:" + key.text(), e);
-      return former.or(() -> Optional.of(Line.ofUnsaved(key)));
+      return former.or(() -> Optional.of(KeyLine.ofUnsaved(key)));
     }
   }
 
-  private static Line line(Key key, Value value) {
-    return new Line(
+  private static KeyLine line(Key key, Value value) {
+    return new KeyLine(
             key,
             value.header("ETag").orElse(null),
             new GivenTimes(

@@ -24,7 +24,7 @@ record Chain(List<Archive> archives, Predicate<String> isWanted) {
   /** Receives a key, and the newest backup that has its value. */
   interface Visitor {
     /** Returns whether to go on. */
-    boolean visit(Line line, Optional<Archive.Values> source) throws IOException;
+    boolean visit(KeyLine line, Optional<Archive.Values> source) throws IOException;
   }
 
   /**
@@ -42,14 +42,14 @@ record Chain(List<Archive> archives, Predicate<String> isWanted) {
   }
 
   /** Visits a part of the last backup. All runs are sorted, so each is read once. */
-  void visit(Part part, Visitor visitor) throws IOException {
+  void visit(Section part, Visitor visitor) throws IOException {
     try (Closer closer = Closer.create();
         KeyList.Reader list = last().list(part)) {
       List<Archive.Values> runs = new ArrayList<>();
       for (Archive archive : archives) {
         runs.addAll(archive.values(part, closer));
       }
-      for (Optional<Line> line = list.read(); line.isPresent(); line = list.read()) {
+      for (Optional<KeyLine> line = list.read(); line.isPresent(); line = list.read()) {
         if (isWanted.test(line.get().key().text())
             && !visitor.visit(line.get(), find(runs, line.get()))) {
           return;
@@ -58,7 +58,7 @@ record Chain(List<Archive> archives, Predicate<String> isWanted) {
     }
   }
 
-  private static Optional<Archive.Values> find(List<Archive.Values> runs, Line line)
+  private static Optional<Archive.Values> find(List<Archive.Values> runs, KeyLine line)
       throws IOException {
     Optional<Archive.Values> source = Optional.empty();
     for (Archive.Values run : runs) {
@@ -70,7 +70,7 @@ record Chain(List<Archive> archives, Predicate<String> isWanted) {
   }
 
   /** Fails unless the files belong together, and have the values of all wanted keys. */
-  Contents requireWhole() throws IOException {
+  Contents requireComplete() throws IOException {
     for (int number = 1; number < archives.size(); number++) {
       requireOrder(archives.get(number - 1), archives.get(number));
     }
@@ -80,12 +80,12 @@ record Chain(List<Archive> archives, Predicate<String> isWanted) {
     Set<Archive> unused = new LinkedHashSet<>(archives);
     unused.removeIf(archive -> archive.equals(last()) || !archive.hasValues());
     long held =
-        count(Part.HELD, line -> true, unused)
-            + count(Part.HISTORY, line -> line.is(GivenVersion.Kind.HELD), unused);
+        count(Section.HELD, line -> true, unused)
+            + count(Section.HISTORY, line -> line.is(GivenVersion.Kind.HELD), unused);
     return new Contents(
-        count(Part.PRESENT, line -> true, unused),
+        count(Section.PRESENT, line -> true, unused),
         held,
-        count(Part.HISTORY, line -> line.is(GivenVersion.Kind.VERSION), unused),
+        count(Section.HISTORY, line -> line.is(GivenVersion.Kind.VERSION), unused),
         unused);
   }
 
@@ -111,8 +111,8 @@ record Chain(List<Archive> archives, Predicate<String> isWanted) {
       return;
     }
     Predicate<String> isLeftOut = isWanted.and(last.scope().negate());
-    try (KeyList.Reader list = earlier.list(Part.PRESENT)) {
-      for (Optional<Line> line = list.read(); line.isPresent(); line = list.read()) {
+    try (KeyList.Reader list = earlier.list(Section.PRESENT)) {
+      for (Optional<KeyLine> line = list.read(); line.isPresent(); line = list.read()) {
         if (isLeftOut.test(line.get().key().text())) {
           throw new CommandFailure(
               ClientCommand.printable(
@@ -138,7 +138,8 @@ record Chain(List<Archive> archives, Predicate<String> isWanted) {
    * Counts lines of a part. Fails if the chain lacks a value for them, since a backup made with
    * {@code --since} has only some of its values.
    */
-  private long count(Part part, Predicate<Line> which, Set<Archive> unused) throws IOException {
+  private long count(Section part, Predicate<KeyLine> which, Set<Archive> unused)
+      throws IOException {
     AtomicLong all = new AtomicLong();
     AtomicLong missing = new AtomicLong();
     visit(

@@ -44,7 +44,7 @@ final class HistoryCheck {
     this.named = named;
     this.isOnlyMissing = isOnlyMissing;
     this.now = now;
-    for (Part part : List.of(Part.PRESENT, Part.HISTORY)) {
+    for (Section part : List.of(Section.PRESENT, Section.HISTORY)) {
       try (KeyList.Reader lines = chain.last().list(part)) {
         lines.forEach(
             line ->
@@ -68,7 +68,7 @@ final class HistoryCheck {
     return lock.isHeld() || lock.periodAt(now).isPresent();
   }
 
-  private boolean isWanted(Line line) {
+  private boolean isWanted(KeyLine line) {
     return line.isVersion() && chain.isWanted().test(line.key().text());
   }
 
@@ -83,8 +83,8 @@ final class HistoryCheck {
    */
   void require(Map<String, BucketSettings> coming) throws IOException {
     requireAdmin();
-    try (KeyList.Reader saved = chain.last().list(Part.HISTORY);
-        KeyList.Reader present = chain.last().list(Part.PRESENT)) {
+    try (KeyList.Reader saved = chain.last().list(Section.HISTORY);
+        KeyList.Reader present = chain.last().list(Section.PRESENT)) {
       for (String folder : buckets.keySet()) {
         String name = folder.substring(0, folder.length() - 1);
         List<BucketSettings> both =
@@ -168,7 +168,7 @@ final class HistoryCheck {
               .peek()
               .filter(line -> line.key().equals(key) && line.id().compareTo(there.version()) >= 0)
               .isPresent()) {
-        Line line = saved.read().orElseThrow();
+        KeyLine line = saved.read().orElseThrow();
         if (isWanted(line) && !line.id().equals(there.version())) {
           incomplete = line.key().text();
         }

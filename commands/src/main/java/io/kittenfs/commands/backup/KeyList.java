@@ -49,7 +49,7 @@ final class KeyList implements Closeable {
     return out;
   }
 
-  void add(Line line) throws IOException {
+  void add(KeyLine line) throws IOException {
     out().write(JSON.writeValueAsString(line.json()).getBytes(StandardCharsets.UTF_8));
     out().write('\n');
   }
@@ -85,7 +85,7 @@ final class KeyList implements Closeable {
   /** Reads the list once. Not thread-safe. */
   final class Reader implements Closeable {
     private final BufferedReader lines;
-    private Optional<Line> next;
+    private Optional<KeyLine> next;
 
     private Reader() throws IOException {
       lines =
@@ -94,12 +94,12 @@ final class KeyList implements Closeable {
       next = parse();
     }
 
-    private Optional<Line> parse() throws IOException {
+    private Optional<KeyLine> parse() throws IOException {
       try {
         String line = lines.readLine();
         return line == null
             ? Optional.empty()
-            : Optional.of(Line.of(JSON.readValue(line, Line.Json.class)));
+            : Optional.of(KeyLine.of(JSON.readValue(line, KeyLine.Json.class)));
       } catch (CharacterCodingException | JsonProcessingException | KittenException e) {
 
         throw new CommandFailure("The list of objects in " + backup + " is damaged.");
@@ -107,8 +107,8 @@ final class KeyList implements Closeable {
     }
 
     /** The next key; empty after the last one. */
-    Optional<Line> read() throws IOException {
-      Optional<Line> line = next;
+    Optional<KeyLine> read() throws IOException {
+      Optional<KeyLine> line = next;
       if (line.isPresent()) {
         next = parse();
       }
@@ -116,14 +116,14 @@ final class KeyList implements Closeable {
     }
 
     /** Reads all lines that are left. */
-    void forEach(Sequence.Visitor<? super Line> visitor) throws IOException {
+    void forEach(Sequence.Visitor<? super KeyLine> visitor) throws IOException {
       while (hasNext()) {
         visitor.visit(read().orElseThrow());
       }
     }
 
     /** The line that {@link #read} returns next. */
-    Optional<Line> peek() {
+    Optional<KeyLine> peek() {
       return next;
     }
 
@@ -137,7 +137,7 @@ final class KeyList implements Closeable {
     }
 
     /** Reads up to a key, and returns its line if the list has it. */
-    Optional<Line> find(Key key) throws IOException {
+    Optional<KeyLine> find(Key key) throws IOException {
       while (isBefore(key)) {
         next = parse();
       }
@@ -145,7 +145,7 @@ final class KeyList implements Closeable {
     }
 
     /** Reads a list of histories up to a version of a key, and returns whether the list has it. */
-    boolean has(Line wanted) throws IOException {
+    boolean has(KeyLine wanted) throws IOException {
       while (isBefore(wanted.key())
           || next.filter(
                   line -> line.key().equals(wanted.key()) && line.id().compareTo(wanted.id()) > 0)

@@ -152,9 +152,9 @@ public final class Restore extends ClientCommand {
   }
 
   private static Sequence<String> namesBelow(String folder, Archive backup) {
-    Sequence<Line> all =
+    Sequence<KeyLine> all =
         visitor -> {
-          try (KeyList.Reader lines = backup.list(Part.PRESENT)) {
+          try (KeyList.Reader lines = backup.list(Section.PRESENT)) {
             lines.forEach(visitor);
           }
         };
@@ -213,8 +213,8 @@ public final class Restore extends ClientCommand {
     String saved = backup.manifest().orElse(Manifest.DAMAGED).folder();
     String outer = saved.startsWith(folder) ? saved : folder;
     Optional<String> missed = Optional.empty();
-    try (KeyList.Reader list = backup.list(Part.PRESENT)) {
-      for (Optional<Line> line = list.read(); line.isPresent(); line = list.read()) {
+    try (KeyList.Reader list = backup.list(Section.PRESENT)) {
+      for (Optional<KeyLine> line = list.read(); line.isPresent(); line = list.read()) {
         String key = line.get().key().text();
         if (!key.startsWith(folder)) {
           continue;
@@ -233,7 +233,7 @@ public final class Restore extends ClientCommand {
   }
 
   private Chain.Contents examine(Chain chain, FailureLog failures) throws IOException {
-    Chain.Contents contents = chain.requireWhole();
+    Chain.Contents contents = chain.requireComplete();
     if (only != null) {
       if (contents.keys() + contents.held() + contents.versions() == 0) {
         throw new CommandFailure(
@@ -260,7 +260,7 @@ public final class Restore extends ClientCommand {
   /** Also reads values that a later backup replaces, since an earlier one can be restored alone. */
   private void check(Chain chain, Chain.Contents contents, FailureLog failures) throws IOException {
     for (Archive archive : chain.archives()) {
-      for (Part part : Part.values()) {
+      for (Section part : Section.values()) {
         new Chain(List.of(archive), chain.isWanted())
             .visit(
                 part,
@@ -310,10 +310,10 @@ public final class Restore extends ClientCommand {
         new RestoreTarget(keys, this::requireConsent, context().clock(), isOnlyMissing, isDryRun);
     RestoreRun run = new RestoreRun(chain, failures);
     // First, because only a key that does not exist takes a held value.
-    Multiset<Outcome> held = run.forEach(Part.HELD, any -> true, target::hold);
+    Multiset<Outcome> held = run.forEach(Section.HELD, any -> true, target::hold);
     Multiset<Outcome> present =
         run.forEach(
-            Part.PRESENT,
+            Section.PRESENT,
             any -> true,
             value -> {
               Outcome outcome =
@@ -324,18 +324,19 @@ public final class Restore extends ClientCommand {
               return outcome;
             });
     held.addAll(
-        run.forEach(Part.HISTORY, line -> line.is(GivenVersion.Kind.HELD), target::addFormer));
+        run.forEach(Section.HISTORY, line -> line.is(GivenVersion.Kind.HELD), target::addFormer));
     // Restore the marker at the top of each history first, or the cluster would add a marker of its
     // own above an older entry.
-    Predicate<Line> isNewest =
+    Predicate<KeyLine> isNewest =
         line -> line.times().version().flatMap(GivenVersion::ended).isEmpty();
-    Predicate<Line> isMarker = line -> !isWithoutVersions && line.is(GivenVersion.Kind.MARKER);
+    Predicate<KeyLine> isMarker = line -> !isWithoutVersions && line.is(GivenVersion.Kind.MARKER);
     Multiset<Outcome> markers =
-        run.forEach(Part.HISTORY, isMarker.and(isNewest), target::addFormer);
-    markers.addAll(run.forEach(Part.HISTORY, isMarker.and(isNewest.negate()), target::addFormer));
+        run.forEach(Section.HISTORY, isMarker.and(isNewest), target::addFormer);
+    markers.addAll(
+        run.forEach(Section.HISTORY, isMarker.and(isNewest.negate()), target::addFormer));
     Multiset<Outcome> versions =
         run.forEach(
-            Part.HISTORY,
+            Section.HISTORY,
             line -> !isWithoutVersions && line.is(GivenVersion.Kind.VERSION),
             target::addFormer);
     messages()

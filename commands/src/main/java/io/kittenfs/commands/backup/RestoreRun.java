@@ -44,11 +44,11 @@ final class RestoreRun {
     this.failures = failures;
   }
 
-  static String name(Line line, Part part) {
-    boolean isHeld = part == Part.HELD || line.is(GivenVersion.Kind.HELD);
+  static String name(KeyLine line, Section part) {
+    boolean isHeld = part == Section.HELD || line.is(GivenVersion.Kind.HELD);
     return (isHeld
             ? "The held version of kv:"
-            : part == Part.HISTORY ? "Version " + line.id() + " of kv:" : "kv:")
+            : part == Section.HISTORY ? "Version " + line.id() + " of kv:" : "kv:")
         + line.key().text();
   }
 
@@ -58,7 +58,7 @@ final class RestoreRun {
   }
 
   /** Applies a step to some values of a part. */
-  Multiset<Outcome> forEach(Part part, Predicate<Line> which, Step step) throws IOException {
+  Multiset<Outcome> forEach(Section part, Predicate<KeyLine> which, Step step) throws IOException {
     Multiset<Outcome> outcomes = ConcurrentHashMultiset.create();
     AtomicReference<OfKey> last = new AtomicReference<>(OfKey.NONE);
     try (BoundedPool threads = new BoundedPool(PARALLELISM, 2 * PARALLELISM)) {

@@ -81,14 +81,14 @@ final class SavedHistory {
     heldLeftOut = 0;
     try (KeyList.Reader known = soFar.open();
         KeyList.Reader before =
-            since.isPresent() ? since.get().list(Part.HISTORY) : new KeyList(NAME).open();
+            since.isPresent() ? since.get().list(Section.HISTORY) : new KeyList(NAME).open();
         ReadAhead steps = new ReadAhead(keys)) {
       list(folder, true, unused -> {})
-          .filter(it -> isWanted.test(it.entry().key()) && belongsHere(it.entry()))
+          .filter(it -> isWanted.test(it.entry().key()) && isSavedAsHistory(it.entry()))
           .forEach(
               listed -> {
                 VersionEntry entry = listed.entry();
-                Line line = Line.of(entry).with(entry, listed.details());
+                KeyLine line = KeyLine.of(entry).with(entry, listed.details());
                 noteBucket(line);
                 if (!line.hasValue() || known.has(line) || before.has(line)) {
                   steps.add(() -> add(next, line));
@@ -121,7 +121,7 @@ final class SavedHistory {
                 });
   }
 
-  private void noteBucket(Line line) {
+  private void noteBucket(KeyLine line) {
     BucketName.of(line.key())
         .filter(any -> line.isVersion())
         .ifPresent(name -> buckets.add(name + "/"));
@@ -184,7 +184,7 @@ final class SavedHistory {
     while (lines.isBefore(key)) {
       named.add(lines.read().orElseThrow());
     }
-    Optional<Line> line = lines.find(key);
+    Optional<KeyLine> line = lines.find(key);
     if (line.isPresent()) {
       boolean isSame = line.get().etag().equals(RemoteKeys.entry(entry.value()).etag());
       named.add(
@@ -209,7 +209,7 @@ final class SavedHistory {
               while (lines.isBefore(Key.of(entry.key()))) {
                 described.add(lines.read().orElseThrow());
               }
-              Optional<Line> line =
+              Optional<KeyLine> line =
                   entry.latest() ? lines.find(Key.of(entry.key())) : Optional.empty();
               if (line.isPresent()) {
                 described.add(
@@ -266,23 +266,23 @@ final class SavedHistory {
    * Whether an entry belongs to the saved history. The present value is in another part, and a
    * value that undo keeps without holding it is not saved.
    */
-  private static boolean belongsHere(VersionEntry entry) {
+  private static boolean isSavedAsHistory(VersionEntry entry) {
     return entry.kind() == VersionEntry.Kind.UNDO
         ? entry.held()
         : entry.kind() == VersionEntry.Kind.MARKER || !entry.latest();
   }
 
-  private void add(KeyList list, Line line) throws IOException {
+  private void add(KeyList list, KeyLine line) throws IOException {
     list.add(line);
     held += line.is(GivenVersion.Kind.HELD) ? 1 : 0;
     versions += line.is(GivenVersion.Kind.VERSION) ? 1 : 0;
   }
 
   private void save(
-      ArchiveWriter archive, int number, Line line, ReadAhead.Request request, KeyList list)
+      ArchiveWriter archive, int number, KeyLine line, ReadAhead.Request request, KeyList list)
       throws IOException {
     try (Value value = request.open()) {
-      archive.add(Part.HISTORY.run(number), line, value);
+      archive.add(Section.HISTORY.run(number), line, value);
       bytes += value.size();
       add(list, line);
     } catch (CommandFailure e) {
@@ -290,7 +290,7 @@ final class SavedHistory {
         throw e;
       }
       if (!e.is(ErrorCode.NOT_FOUND)) {
-        failures.add(RestoreRun.name(line, Part.HISTORY), e);
+        failures.add(RestoreRun.name(line, Section.HISTORY), e);
       } else if (line.is(GivenVersion.Kind.HELD) && (heldLeftOut > 0 || isStillListed(line))) {
         heldLeftOut++;
       }
@@ -301,7 +301,7 @@ final class SavedHistory {
    * Whether a version that was not found is still listed, which means that the token may not read
    * it. Otherwise it was removed meanwhile.
    */
-  private boolean isStillListed(Line line) throws IOException {
+  private boolean isStillListed(KeyLine line) throws IOException {
     LongAdder found = new LongAdder();
     new KeyVersions(keys)
         .historyOf(line.key().text())

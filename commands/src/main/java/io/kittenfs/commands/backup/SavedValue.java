@@ -58,7 +58,8 @@ record SavedValue(
    *
    * @throws CommandFailure when it is damaged
    */
-  static SavedValue read(Line line, TarArchiveEntry entry, InputStream content) throws IOException {
+  static SavedValue read(KeyLine line, TarArchiveEntry entry, InputStream content)
+      throws IOException {
     Map<String, String> fields =
         StoredFields.read(name -> entry.getExtraPaxHeader(Archive.FIELD + name));
     line.fields()
@@ -88,7 +89,7 @@ record SavedValue(
   }
 
   /** A delete marker, which has a line in the list but no tar entry. */
-  static SavedValue marker(Line line) {
+  static SavedValue marker(KeyLine line) {
     return new SavedValue(
         line.key().text(), Map.of(), line.times(), "", Body.of(new byte[0]), Optional.empty());
   }

@@ -82,11 +82,11 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
       if (rest.isPresent()) {
         RestoreReport planned = send(rest.get(), isForced, true);
         if (!planned.needsForce().isEmpty()) {
-          tell(planned, true, messages);
+          print(planned, true, messages);
           rest = Optional.empty();
         }
       }
-      tell(send(saved.beforeKeys(), isForced, isDryRun), isDryRun, messages);
+      print(send(saved.beforeKeys(), isForced, isDryRun), isDryRun, messages);
       return rest;
     } catch (CommandFailure e) {
       if (e.concernsAllKeys()) {
@@ -105,7 +105,7 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
   /** Restores what {@link #restore} has left for now. */
   void restoreRest(SavedSettings rest, boolean isDryRun, PrintWriter messages) throws IOException {
     try {
-      tell(send(rest, true, isDryRun), isDryRun, messages);
+      print(send(rest, true, isDryRun), isDryRun, messages);
     } catch (CommandFailure e) {
       failures.add("Quotas and event rules", e.getMessage() + " Then repeat this with --settings.");
       omissions.add("quotas and event rules");
@@ -166,7 +166,7 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
     return keys.read(isDryRun ? call.with("dry_run", true) : call, RestoreReport.class);
   }
 
-  private void tell(RestoreReport report, boolean isDryRun, PrintWriter messages) {
+  private void print(RestoreReport report, boolean isDryRun, PrintWriter messages) {
     List<String> restored = report.restored();
     if (!restored.isEmpty()) {
       messages.println(

@@ -28,7 +28,7 @@ record SettingsDocument(@JsonValue Map<String, Object> members) {
    * The parsed settings; empty if this release cannot read them, in which case the master reports
    * why.
    */
-  private Optional<SavedSettings> known() {
+  private Optional<SavedSettings> parsed() {
     try {
       return Optional.of(WireJson.read(WireJson.write(members), SavedSettings.class));
     } catch (IOException e) {
@@ -39,19 +39,19 @@ record SettingsDocument(@JsonValue Map<String, Object> members) {
   /** The settings of the buckets that have versions. */
   Map<String, BucketSettings> withVersions() {
     return Maps.filterValues(
-        known().map(SavedSettings::buckets).orElse(Map.of()),
+        parsed().map(SavedSettings::buckets).orElse(Map.of()),
         it -> it.versioning() != Versioning.OFF);
   }
 
   boolean hasTokens() {
-    return known().map(SavedSettings::sealedTokens).isPresent();
+    return parsed().map(SavedSettings::sealedTokens).isPresent();
   }
 
   /**
    * The settings that are restored after the keys: quotas and event rules. Empty if there are none.
    */
   Optional<SavedSettings> afterKeys() {
-    return known()
+    return parsed()
         .filter(
             it ->
                 it.hasQuotas()
@@ -78,14 +78,14 @@ record SettingsDocument(@JsonValue Map<String, Object> members) {
       rest.put(
           "buckets",
           Maps.transformValues(
-              known().orElseThrow().buckets(),
+              parsed().orElseThrow().buckets(),
               bucket -> bucket.with(Setting.QUOTA, Quota.NONE).with(Setting.EVENTS, List.of())));
     }
     return new SettingsDocument(rest);
   }
 
   boolean isEmpty() {
-    return known()
+    return parsed()
         .filter(
             it ->
                 it.sealedTokens() == null

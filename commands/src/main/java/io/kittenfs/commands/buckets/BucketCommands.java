@@ -7,7 +7,7 @@ import io.kittenfs.commands.CommandContext;
 import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.Sequence;
-import io.kittenfs.commands.Since;
+import io.kittenfs.commands.TimeOption;
 import io.kittenfs.commands.selection.KeyVersions;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.BucketName;
@@ -260,7 +260,7 @@ public final class BucketCommands {
       description = "Prints the name under which any client reads a bucket as it was at a time.")
   private static final class At extends ForOne {
     @Parameters(index = "1", paramLabel = "TIME", description = "Such as yesterday.")
-    private Since time;
+    private TimeOption time;
 
     At(CommandContext context) {
       super(context);

@@ -6,8 +6,8 @@ import com.google.common.collect.Multimap;
 import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.Display;
 import io.kittenfs.model.bucket.BucketSettings;
+import io.kittenfs.model.bucket.LifecycleRule;
 import io.kittenfs.model.bucket.LockRule;
-import io.kittenfs.model.bucket.PrefixRules;
 import io.kittenfs.model.bucket.Quota;
 import io.kittenfs.model.bucket.Setting;
 import io.kittenfs.model.bucket.Usage;
@@ -78,8 +78,8 @@ final class BucketText {
       lines.put("lock", lock(settings.lock()));
       lines.putAll("lock", aboutLock);
     }
-    settings.open().read().forEach(prefix -> lines.put("public", "read kv:" + prefix));
-    settings.open().list().forEach(prefix -> lines.put("public", "list kv:" + prefix));
+    settings.publicPrefixes().read().forEach(prefix -> lines.put("public", "read kv:" + prefix));
+    settings.publicPrefixes().list().forEach(prefix -> lines.put("public", "list kv:" + prefix));
     settings.expiries().forEach(rule -> lines.put("lifecycle", lifecycle(rule)));
     settings
         .get(Setting.CORS)
@@ -163,7 +163,7 @@ final class BucketText {
     return limit == 0 ? 100 : (long) (100.0 * used / limit);
   }
 
-  private static String lifecycle(PrefixRules.Expiry rule) {
+  private static String lifecycle(LifecycleRule rule) {
     List<String> actions = new ArrayList<>();
     ImmutableMap.of(
             "objects",

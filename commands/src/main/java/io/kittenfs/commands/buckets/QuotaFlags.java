@@ -1,8 +1,8 @@
 package io.kittenfs.commands.buckets;
 
 import com.google.common.base.Ascii;
+import io.kittenfs.cli.ArgumentEcho;
 import io.kittenfs.cli.ByteSize;
-import io.kittenfs.cli.Readings;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.text.SizeText;
 import java.util.Optional;
@@ -29,7 +29,7 @@ final class QuotaFlags {
   private String objects;
 
   /** Converts a size into the value of a query parameter. */
-  static final class Size implements ITypeConverter<String>, Readings.Explaining {
+  static final class Size implements ITypeConverter<String>, ArgumentEcho.Explaining {
     /** Warns of a small number, whose unit was most likely forgotten. */
     @Override
     public Optional<String> remark(String text) {

@@ -1,6 +1,6 @@
 package io.kittenfs.commands.buckets;
 
-import io.kittenfs.cli.Readings;
+import io.kittenfs.cli.ArgumentEcho;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.text.DurationText;
 import java.util.Optional;
@@ -34,7 +34,7 @@ final class VersionFlags {
   private String lockDays;
 
   /** Converts a number of days into the value of a query parameter. */
-  static class Days implements ITypeConverter<String>, Readings.Explaining {
+  static class Days implements ITypeConverter<String>, ArgumentEcho.Explaining {
     @Override
     public String convert(String text) {
       return text.equalsIgnoreCase("forever") ? "forever" : number(text, "forever");

@@ -6,7 +6,7 @@ import io.kittenfs.commands.CommandContext;
 import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.FailureLog;
 import io.kittenfs.commands.RemoteKeys;
-import io.kittenfs.commands.Since;
+import io.kittenfs.commands.TimeOption;
 import io.kittenfs.commands.selection.KeyVersions;
 import io.kittenfs.commands.selection.PatternCheck;
 import io.kittenfs.commands.selection.RemoteLists;
@@ -71,7 +71,7 @@ public final class Rm extends ClientCommand {
       description =
           "Only versions below a folder that were stored in this time, such as 10m, or since one such"
               + " as 2026-03-01T12:00:00Z.")
-  private Since since;
+  private TimeOption since;
 
   @Option(
       names = "--held",
@@ -210,14 +210,16 @@ public final class Rm extends ClientCommand {
     if (isOnlyOld) {
       return removeOldVersions(keys, folder);
     }
-    return (selection.needsNames() || asks()) ? byName(keys, folder) : atOnce(keys, folder);
+    return (selection.needsNames() || needsConfirmation())
+        ? byName(keys, folder)
+        : atOnce(keys, folder);
   }
 
   private boolean removeOldVersions(RemoteKeys keys, String place) throws IOException {
-    return new OldVersions(this, keys, selection, asks()).remove(place);
+    return new OldVersions(this, keys, selection, needsConfirmation()).remove(place);
   }
 
-  private boolean asks() {
+  private boolean needsConfirmation() {
     return !isSure && !isForced && !selection.isDryRun();
   }
 
@@ -246,13 +248,13 @@ public final class Rm extends ClientCommand {
         return false;
       }
       requireNoLocks(folder, work.count(Note.LOCKED));
-      if (asks()) {
+      if (needsConfirmation()) {
         confirm(keys, folder, found.getCount(), found.getSum());
       }
       FolderWork.Result done =
-          asks() && (isForever || isOnlyHeld)
+          needsConfirmation() && (isForever || isOnlyHeld)
               ? work.runUnlessGrown(keys, plan(keys, folder, start))
-              : work.run(keys, asks());
+              : work.run(keys, needsConfirmation());
       if (done.overtaken() > 0) {
         throw new CommandFailure(
             "Not deleted: %,d objects that others changed after they were counted. Repeat this to delete them, too."

@@ -99,7 +99,7 @@ final class TokenTrace {
     if (before == null && !forgottenUntil.isBefore(since) && !hasEnded) {
       return isOvertaken ? Verdict.OVERTAKEN : Verdict.LOST;
     }
-    if (isAsBefore()) {
+    if (isAlreadyRestored()) {
       return Verdict.REVERTED;
     }
     return isOvertaken ? Verdict.OVERTAKEN : before == null ? Verdict.DELETE : Verdict.RESTORE;
@@ -110,7 +110,7 @@ final class TokenTrace {
    * restored value moves to the top of the history and keeps its date, so digests and dates are
    * compared.
    */
-  private boolean isAsBefore() {
+  private boolean isAlreadyRestored() {
     if (before == null) {
       return present == null || (isOvertaken && present.modifiedAt().isBefore(begun));
     }

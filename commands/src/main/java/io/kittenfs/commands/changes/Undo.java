@@ -6,7 +6,7 @@ import io.kittenfs.commands.CommandContext;
 import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.FailureLog;
 import io.kittenfs.commands.RemoteKeys;
-import io.kittenfs.commands.Since;
+import io.kittenfs.commands.TimeOption;
 import io.kittenfs.commands.selection.KeyVersions;
 import io.kittenfs.commands.selection.PastKeys;
 import io.kittenfs.commands.selection.PatternCheck;
@@ -53,7 +53,7 @@ public final class Undo extends ClientCommand {
       description =
           "Only objects below a folder that were deleted in this time, such as 10m, or since one"
               + " such as 2026-03-01T12:00:00Z.")
-  private Since since;
+  private TimeOption since;
 
   @Option(
       names = "--replaced",
@@ -67,7 +67,7 @@ public final class Undo extends ClientCommand {
       paramLabel = "TIME",
       description =
           "Put an object or all of a folder back to how it was at this time, such as Tuesday, '2026-03-01 12:00' or '2d ago'. Objects that did not exist then are deleted.")
-  private Since at;
+  private TimeOption at;
 
   @Option(
       names = "--version-id",
@@ -98,7 +98,7 @@ public final class Undo extends ClientCommand {
   @Override
   protected int run(RemoteKeys keys) throws IOException {
     if (author != null) {
-      return undoToken(keys);
+      return undoChangesOfToken(keys);
     }
     if (place == null) {
       throw wrong("Missing required parameter: 'kv:KEY'");
@@ -127,7 +127,7 @@ public final class Undo extends ClientCommand {
     return ExitCode.OK;
   }
 
-  private int undoToken(RemoteKeys keys) throws IOException {
+  private int undoChangesOfToken(RemoteKeys keys) throws IOException {
     String folder = place == null ? "" : keyOrFolder(place);
     if (since == null
         || at != null

@@ -5,7 +5,7 @@ import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.FailureLog;
 import io.kittenfs.commands.RemoteKeys;
-import io.kittenfs.commands.Since;
+import io.kittenfs.commands.TimeOption;
 import io.kittenfs.commands.selection.KeyVersions;
 import io.kittenfs.commands.selection.PastKeys;
 import io.kittenfs.commands.selection.RemoteLists;
@@ -25,7 +25,7 @@ import java.util.Objects;
 import picocli.CommandLine.ExitCode;
 
 /** Puts a key or a folder back to how it was at a time: {@code kittenfs undo --at}. */
-record UndoToTime(ClientCommand command, RemoteKeys keys, Selection selection, Since at) {
+record UndoToTime(ClientCommand command, RemoteKeys keys, Selection selection, TimeOption at) {
 
   /**
    * What became of the keys.
@@ -50,7 +50,7 @@ record UndoToTime(ClientCommand command, RemoteKeys keys, Selection selection, S
     Totals totals;
     try (FolderWork work = new FolderWork(command, selection, place)) {
       RemoteLists lists = new RemoteLists(keys, place);
-      Iterator<FolderStep> plan = new FolderPlans(lists).putBack(time, lists::isInGap);
+      Iterator<FolderStep> plan = new FolderPlans(lists).restoreTo(time, lists::isInGap);
       if (asks || selection.needsNames() || !place.endsWith("/")) {
         work.addAll(plan);
         if (asks) {

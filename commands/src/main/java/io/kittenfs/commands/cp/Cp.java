@@ -6,8 +6,8 @@ import io.kittenfs.commands.CommandContext;
 import io.kittenfs.commands.FailureLog;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.Sequence;
-import io.kittenfs.commands.Since;
 import io.kittenfs.commands.StandardOutput;
+import io.kittenfs.commands.TimeOption;
 import io.kittenfs.commands.selection.PastKeys;
 import io.kittenfs.commands.selection.PatternCheck;
 import io.kittenfs.commands.selection.Selection;
@@ -53,7 +53,7 @@ public final class Cp extends ClientCommand {
       paramLabel = "TIME",
       description =
           "Copy the objects as they were at this time, such as Tuesday, '2026-03-01 12:00' or '2d ago'.")
-  private Since at;
+  private TimeOption at;
 
   @Mixin private CopyFlags flags;
 

@@ -52,7 +52,7 @@ public record Download(
 
   @Override
   public boolean isNeeded() throws IOException {
-    return !isThere();
+    return !exists();
   }
 
   @Override
@@ -85,7 +85,7 @@ public record Download(
   }
 
   /** Whether there is nothing to do. */
-  boolean isThere() throws IOException {
+  boolean exists() throws IOException {
     return (folder.isEmpty() || folder.get().has(file)) && hasValue(file, entry);
   }
 

@@ -28,12 +28,12 @@ record RemoteCopy(RemoteKeys keys, RemoteKeys.Entry source, String target, boole
 
   @Override
   public boolean isNeeded() throws IOException {
-    return isMove || (hasTarget() && !isThere(present()));
+    return isMove || (hasTarget() && !exists(present()));
   }
 
   @Override
   public boolean run() throws IOException {
-    boolean isCopied = hasTarget() && copyUnlessThere();
+    boolean isCopied = hasTarget() && copyIfMissing();
     if (isMove) {
       try {
         keys.delete(source);
@@ -53,9 +53,9 @@ record RemoteCopy(RemoteKeys keys, RemoteKeys.Entry source, String target, boole
    * Copies unless the target has the value. Storing the same value again would push the earlier one
    * out of undo.
    */
-  private boolean copyUnlessThere() throws IOException {
+  private boolean copyIfMissing() throws IOException {
     Optional<Present> present = present();
-    if (isThere(present)) {
+    if (exists(present)) {
       return false;
     }
     GivenTimes times = isMove ? source.times() : GivenTimes.NONE;
@@ -102,7 +102,7 @@ record RemoteCopy(RemoteKeys keys, RemoteKeys.Entry source, String target, boole
     return time.truncatedTo(ChronoUnit.SECONDS);
   }
 
-  private boolean isThere(Optional<Present> present) throws IOException {
+  private boolean exists(Optional<Present> present) throws IOException {
     Optional<Instant> expires = isMove ? source.times().expires() : Optional.empty();
     return present.isPresent()
         && source.hasDigest(present.get().digest())

@@ -75,7 +75,7 @@ public final class TargetFolder {
   /** Whether a result of {@link #place} exists under exactly that name. */
   public boolean has(Path file) throws IOException {
     for (Path part = file; !isRoot(part); part = part.getParent()) {
-      if (!Files.exists(part, LinkOption.NOFOLLOW_LINKS) || !isSpelledSo(part)) {
+      if (!Files.exists(part, LinkOption.NOFOLLOW_LINKS) || !hasExactName(part)) {
         return false;
       }
     }
@@ -97,7 +97,7 @@ public final class TargetFolder {
       }
       boolean isWritten = write.run();
       // On Linux, exFAT drops a final dot without an error.
-      if (isWritten && !isRoot(file) && file.toString().endsWith(".") && !isSpelledSo(file)) {
+      if (isWritten && !isRoot(file) && file.toString().endsWith(".") && !hasExactName(file)) {
         Files.delete(file);
         throw new CommandFailure("cannot be a file below " + root);
       }
@@ -147,14 +147,14 @@ public final class TargetFolder {
   }
 
   private static void requireOwnName(Path file) throws IOException {
-    if (Files.exists(file, LinkOption.NOFOLLOW_LINKS) && !isSpelledSo(file)) {
+    if (Files.exists(file, LinkOption.NOFOLLOW_LINKS) && !hasExactName(file)) {
       throw new CommandFailure(
           "the file system takes " + file + " for another name, which is there already");
     }
   }
 
   /** Whether the folder of an existing file lists it under this name. */
-  private static boolean isSpelledSo(Path file) throws IOException {
+  private static boolean hasExactName(Path file) throws IOException {
     String name = file.getFileName().toString();
     if (Files.isSymbolicLink(file)) {
       return isListed(file);

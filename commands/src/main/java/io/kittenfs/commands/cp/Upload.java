@@ -37,10 +37,10 @@ record Upload(RemoteKeys keys, Path file, String key, long size, RemoteKeys.Entr
   public boolean isNeeded() throws IOException {
     return there == null
         || !Files.isRegularFile(file)
-        || !isThere(MoreFiles.asByteSource(file).hash(Hashing.sha256()));
+        || !exists(MoreFiles.asByteSource(file).hash(Hashing.sha256()));
   }
 
-  private boolean isThere(HashCode digest) {
+  private boolean exists(HashCode digest) {
     return there != null
         && there.times().expires().isEmpty()
         && there.digest().equals(digest.toString());
@@ -51,7 +51,7 @@ record Upload(RemoteKeys keys, Path file, String key, long size, RemoteKeys.Entr
     Path source = Spool.rereadable(file);
     List<Object> before = stamp(source);
     Body body = Body.of(source);
-    if (isThere(HashCode.fromBytes(body.sha256().orElseThrow()))) {
+    if (exists(HashCode.fromBytes(body.sha256().orElseThrow()))) {
       return false;
     }
     try {

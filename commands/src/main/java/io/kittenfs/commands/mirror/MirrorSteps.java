@@ -41,7 +41,7 @@ final class MirrorSteps {
   private boolean isRetryDue;
 
   /** How many names that only the copy has were kept, because the source may have lost them. */
-  private long spared;
+  private long keptBecauseOfDoubt;
 
   MirrorSteps(
       Feed feed,
@@ -74,7 +74,7 @@ final class MirrorSteps {
     Instant askedAt = clock.instant();
     Feed.Page page = next(waits);
     Map<String, Optional<RemoteKeys.Entry>> changes = new HashMap<>();
-    for (Change change : wanted(page)) {
+    for (Change change : changesInScope(page)) {
       changes.put(name(change), change.value().map(RemoteKeys::entry));
     }
     // A name that has failed may be one that could not be deleted.
@@ -82,10 +82,10 @@ final class MirrorSteps {
       expectExtras();
     }
     if (!changes.isEmpty() || !saved.exists()) {
-      announce(changes);
+      printChanges(changes);
     }
     copier.apply(changes);
-    if (page.isComplete() && scope.deletes() && extras != Extras.NONE && spared == 0) {
+    if (page.isComplete() && scope.deletes() && extras != Extras.NONE && keptBecauseOfDoubt == 0) {
       prune(page.cursor());
     }
     if (page.isComplete() && isRetryDue) {
@@ -101,7 +101,7 @@ final class MirrorSteps {
    * Saves the state before any change. That checks that the copy is still the same, and records
    * what the copy is about to get.
    */
-  private void announce(Map<String, Optional<RemoteKeys.Entry>> changes) throws IOException {
+  private void printChanges(Map<String, Optional<RemoteKeys.Entry>> changes) throws IOException {
     try {
       save(cursor, completeAt);
     } catch (IOException e) {
@@ -119,7 +119,7 @@ final class MirrorSteps {
     return change.key().substring(feed.prefix().length());
   }
 
-  private List<Change> wanted(Feed.Page page) {
+  private List<Change> changesInScope(Feed.Page page) {
     return page.changes().stream().filter(change -> !scope.skips(name(change))).toList();
   }
 
@@ -157,7 +157,7 @@ final class MirrorSteps {
       messages.println(
           "The source does not know all changes since the last run, so all objects must be compared.");
       extras = Extras.MAYBE_LOST;
-      spared = 0;
+      keptBecauseOfDoubt = 0;
       cursor = Feed.START;
       page = read(false);
     }
@@ -187,7 +187,7 @@ final class MirrorSteps {
     try {
       if (page.delayed().isEmpty()) {
         older.requireIn(feed, page.cursor());
-        older = older.with(wanted(page));
+        older = older.with(changesInScope(page));
       }
     } catch (CommandFailure e) {
       // If a part of the source cannot be read, the rest is copied, and a later page checks.
@@ -212,12 +212,12 @@ final class MirrorSteps {
           }
         });
     deleteExtras(batch, position);
-    spared = isSafe ? 0 : found.sum();
-    extras = spared == 0 ? Extras.NONE : Extras.MAYBE_LOST;
-    if (spared > 0) {
+    keptBecauseOfDoubt = isSafe ? 0 : found.sum();
+    extras = keptBecauseOfDoubt == 0 ? Extras.NONE : Extras.MAYBE_LOST;
+    if (keptBecauseOfDoubt > 0) {
       messages.printf(
           "%,d objects are only in the copy. They stay, because the source is empty or may have lost them. If it has all that it should, add --reset.%n",
-          spared);
+          keptBecauseOfDoubt);
     }
   }
 
@@ -237,7 +237,7 @@ final class MirrorSteps {
 
   /** Whether no failed name is left, and no deletion was withheld. */
   boolean hasDoneAll() {
-    return copier.failures() == 0 && spared == 0;
+    return copier.failures() == 0 && keptBecauseOfDoubt == 0;
   }
 
   /** What was done since the start, and how far the copy is behind. */

@@ -10,7 +10,7 @@ import io.kittenfs.commands.Display;
 import io.kittenfs.commands.FailureLog;
 import io.kittenfs.commands.HumanSizes;
 import io.kittenfs.commands.RemoteKeys;
-import io.kittenfs.commands.Since;
+import io.kittenfs.commands.TimeOption;
 import io.kittenfs.commands.selection.KeyVersions;
 import io.kittenfs.commands.selection.PastKeys;
 import io.kittenfs.error.ErrorCode;
@@ -55,20 +55,20 @@ public final class Ls extends ClientCommand {
       names = "--deleted",
       description =
           "List the deleted objects that undo can bring back; with -l, when they were deleted.")
-  private boolean isOfDeleted;
+  private boolean listsDeleted;
 
   @Option(
       names = "--versions",
       description =
           "List the history of each object, the newest first: old versions, deletions, and what undo keeps. An admin also sees the tokens.")
-  private boolean isOfVersions;
+  private boolean listsVersions;
 
   @Option(
       names = "--at",
       paramLabel = "TIME",
       description =
           "List the objects as they were at this time, such as Tuesday, '2026-03-01 12:00' or '2d ago'.")
-  private Since at;
+  private TimeOption at;
 
   @Option(names = "--json", description = "Print a line of JSON for each object or folder.")
   private boolean isJson;
@@ -85,11 +85,11 @@ public final class Ls extends ClientCommand {
     if (!isRecursive) {
       parameters.put("delimiter", "/");
     }
-    if (isOfDeleted) {
+    if (listsDeleted) {
       parameters.put("deleted", "true");
     }
     String wanted = prefix(place);
-    if (wanted.isEmpty() && !isRecursive && !isOfDeleted && !isOfVersions && at == null) {
+    if (wanted.isEmpty() && !isRecursive && !listsDeleted && !listsVersions && at == null) {
       try {
         return list(keys, wanted, parameters);
       } catch (CommandFailure e) {
@@ -97,10 +97,10 @@ public final class Ls extends ClientCommand {
         return ExitCode.OK;
       }
     }
-    if (Stream.of(isOfDeleted, isOfVersions, at != null).filter(given -> given).count() > 1) {
+    if (Stream.of(listsDeleted, listsVersions, at != null).filter(given -> given).count() > 1) {
       throw wrong("Give only one of --deleted, --versions and --at.");
     }
-    if (isOfVersions || at != null) {
+    if (listsVersions || at != null) {
       Optional.ofNullable(at)
           .ifPresent(time -> parameters.put("at", time.time(context().clock()).toString()));
       FailureLog failures = new FailureLog(messages());

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The parts of an {@link AccessToken} that format 6 added: its parent, grants, policies, flags and
+ * The parts of an {@link Credential} that format 6 added: its parent, grants, policies, flags and
  * notes. Immutable.
  *
  * @param revision rises with each change; also the time of that change in milliseconds. 0 if there

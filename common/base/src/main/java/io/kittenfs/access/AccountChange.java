@@ -12,18 +12,14 @@ import java.util.List;
  * @param byUser whether the sender of the change lacks the admin right
  */
 public record AccountChange(
-    List<AccessToken> tokens,
-    List<String> deleted,
-    String policy,
-    String document,
-    boolean byUser) {
+    List<Credential> tokens, List<String> deleted, String policy, String document, boolean byUser) {
   /** Creates or changes tokens. */
-  public static AccountChange of(AccessToken... tokens) {
+  public static AccountChange of(Credential... tokens) {
     return new AccountChange(List.of(tokens), List.of(), null, null, false);
   }
 
   /** Deletes a token with its children. */
-  public static AccountChange deleting(AccessToken token) {
+  public static AccountChange deleting(Credential token) {
     return new AccountChange(List.of(), List.of(token.id()), null, null, false);
   }
 
@@ -33,8 +29,8 @@ public record AccountChange(
   }
 
   /** A copy of this change that records whether its sender is an admin. */
-  public AccountChange by(AccessToken sender) {
+  public AccountChange by(Credential sender) {
     return new AccountChange(
-        tokens, deleted, policy, document, !sender.has(AccessToken.Right.ADMIN));
+        tokens, deleted, policy, document, !sender.has(Credential.Right.ADMIN));
   }
 }

@@ -22,7 +22,7 @@ public record ChosenKeys(
 
   /** A name with a password that only logs in. Slow: see {@link PasswordHash}. */
   public static ChosenKeys forLogin(String name, String password, RandomGenerator random) {
-    return new ChosenKeys(name, AccessToken.newText(random), PasswordHash.of(password, random));
+    return new ChosenKeys(name, Credential.newText(random), PasswordHash.of(password, random));
   }
 
   /** Throws a {@link KittenException} with INVALID_REQUEST for keys that clients could not send. */
@@ -41,7 +41,7 @@ public record ChosenKeys(
    * password.
    */
   public HashCode hash() {
-    return AccessToken.hashOf(accessKey + ":" + secretKey);
+    return Credential.hashOf(accessKey + ":" + secretKey);
   }
 
   @Override

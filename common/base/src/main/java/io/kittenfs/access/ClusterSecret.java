@@ -35,7 +35,7 @@ public final class ClusterSecret {
   private final HashFunction signer;
 
   private ClusterSecret(String text) {
-    this.sha256 = AccessToken.hashOf(text);
+    this.sha256 = Credential.hashOf(text);
     byte[] key = text.getBytes(StandardCharsets.UTF_8);
     this.nodeCredentials =
         "Kitten-Node " + Hashing.hmacSha256(key).hashString("node", StandardCharsets.UTF_8);

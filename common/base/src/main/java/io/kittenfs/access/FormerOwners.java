@@ -38,7 +38,7 @@ public record FormerOwners(@JsonValue Set<String> digests) {
    *
    * @param tokens all valid tokens, with what their policies and parents allow
    */
-  public static FormerOwners of(String bucket, Stream<AccessToken> tokens) {
+  public static FormerOwners of(String bucket, Stream<Credential> tokens) {
     return new FormerOwners(
         tokens
             .filter(token -> !token.grants().isAdmin())
@@ -47,7 +47,7 @@ public record FormerOwners(@JsonValue Set<String> digests) {
   }
 
   /** Whether a token had the rights in the bucket that it has now. */
-  public boolean include(AccessToken token, String bucket) {
+  public boolean include(Credential token, String bucket) {
     return digest(token, bucket).filter(digests::contains).isPresent();
   }
 
@@ -57,7 +57,7 @@ public record FormerOwners(@JsonValue Set<String> digests) {
   }
 
   /** A hash of a token's id and its rights in a bucket; empty if it has no rights there. */
-  private static Optional<String> digest(AccessToken token, String bucket) {
+  private static Optional<String> digest(Credential token, String bucket) {
     Grant whole = new Grant(bucket + "/", false, ON_KEYS);
     List<String> rights =
         token.grants().all().stream()

@@ -1,6 +1,6 @@
 package io.kittenfs.access;
 
-import io.kittenfs.access.AccessToken.Right;
+import io.kittenfs.access.Credential.Right;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;

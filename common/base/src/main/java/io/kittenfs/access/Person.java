@@ -58,13 +58,13 @@ public record Person(
   /** The token name for a person, whose name may be in any script. */
   public static String tokenName(String name) {
     return PREFIX
-        + AccessToken.shortened(
+        + Credential.shortened(
             Normalizer.normalize(name, Normalizer.Form.NFC)
                 .replaceAll("[^\\p{L}\\p{M}\\p{N}.@+-]", "_"));
   }
 
   /** Whether a token, which may be deleted, stands for this person. */
-  public boolean owns(AccessToken token) {
+  public boolean owns(Credential token) {
     return token
         .account()
         .person()

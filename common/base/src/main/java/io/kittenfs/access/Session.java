@@ -42,7 +42,7 @@ public record Session(Owner owner, String policy, long start, long end) {
      * The owner for a new session of a token. Refuses a sender who is in a session already, which
      * could otherwise prolong itself.
      */
-    public static Owner of(AccessToken parent) {
+    public static Owner of(Credential parent) {
       parent.requireNoSession();
       return new Owner(Kind.TOKEN, parent.id());
     }

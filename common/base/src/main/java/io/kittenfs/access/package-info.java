@@ -2,7 +2,7 @@
  * Who has an account, and what it allows. This package has the stored values; all other code about
  * access is below it.
  *
- * <p>There is one kind of account, the {@link io.kittenfs.access.AccessToken}. A user is a token
+ * <p>There is one kind of account, the {@link io.kittenfs.access.Credential}. A user is a token
  * with a name and a password. A service account is a token with a parent, and a person from a
  * provider is a token that each login updates. A session is not stored: it is signed, and names its
  * token. Rights, policies and parents all become one set of {@link io.kittenfs.access.Grants}.

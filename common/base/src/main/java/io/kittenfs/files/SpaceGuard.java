@@ -245,7 +245,7 @@ public final class SpaceGuard {
    * How many more bytes a cache may take. A cache leaves three times the minimum free space, so
    * that it never causes a warning.
    */
-  public long spare() {
+  public long bytesForCache() {
     long room = lacksRoom() ? Math.min(0, room()) : room();
     return LongMath.saturatedSubtract(room, LongMath.saturatedMultiply(2, minFree));
   }
@@ -259,7 +259,7 @@ public final class SpaceGuard {
 
   /** Shrinks the cache to make up for what was written, and for this many more bytes. */
   public void shrinkCache(long more) {
-    long missing = LongMath.saturatedSubtract(more, spare());
+    long missing = LongMath.saturatedSubtract(more, bytesForCache());
     if (missing > 0) {
       cache.accept(missing);
     }
@@ -276,7 +276,7 @@ public final class SpaceGuard {
   }
 
   /** Sets the health check of the disk, which can also refuse writes. */
-  public void obey(Health ofDisk) {
+  public void setHealthCheck(Health ofDisk) {
     health = ofDisk;
   }
 
@@ -321,7 +321,7 @@ public final class SpaceGuard {
     shrinkCache(more);
     long end = scheduler.nanoTime() + MAKE_ROOM_TIMEOUT.toNanos();
     while (room() < more) {
-      if (!alone(() -> giveWay(more))) {
+      if (!alone(() -> makeRoom(more))) {
         check(more);
         return;
       }
@@ -387,7 +387,7 @@ public final class SpaceGuard {
   }
 
   /** Returns whether space is about to become free. */
-  private boolean giveWay(long more) {
+  private boolean makeRoom(long more) {
     // The figures are read in the order of the stages through which a removed value passes, so that
     // it is counted at least once.
     long kept = keptBytes();

@@ -45,17 +45,17 @@ public record ListScope(String prefix, String delimiter, Kind kind, boolean salv
   }
 
   /** Whether this scope lists each key as a {@code VersionsOfKey}. */
-  public boolean isOfHistory() {
+  public boolean coversHistory() {
     return kind.compareTo(Kind.VERSIONS) >= 0;
   }
 
   /** Whether this scope lists keys as they were at a time. */
-  public boolean isOfOneTime() {
+  public boolean isAtOneTime() {
     return kind == Kind.AT || kind == Kind.KEY_AT;
   }
 
   /** Whether this scope lists only the key that equals its prefix. */
-  public boolean isOfOneKey() {
+  public boolean isForOneKey() {
     return kind != Kind.AT && before < Long.MAX_VALUE;
   }
 

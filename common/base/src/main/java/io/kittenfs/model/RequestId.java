@@ -27,7 +27,7 @@ public final class RequestId {
    *
    * @return empty unless it consists of 1 to 64 visible ASCII characters
    */
-  public static Optional<String> given(String name) {
+  public static Optional<String> fromClient(String name) {
     boolean isUsable =
         !name.isEmpty()
             && name.length() <= MAX_LENGTH

@@ -35,7 +35,7 @@ public final class ThreadShare implements Executor {
     waiting.add(work);
     if (free.tryAcquire()) {
       try {
-        threads.execute(this::workOff);
+        threads.execute(this::runQueuedTasks);
       } catch (RejectedExecutionException e) {
         free.release();
         waiting.remove(work);
@@ -44,7 +44,7 @@ public final class ThreadShare implements Executor {
     }
   }
 
-  private void workOff() {
+  private void runQueuedTasks() {
     do {
       try {
         for (Runnable next = waiting.poll(); next != null; next = waiting.poll()) {

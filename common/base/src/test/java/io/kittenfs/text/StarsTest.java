@@ -26,7 +26,7 @@ class StarsTest {
     for (int i = 0; i < 20_000; i++) {
       String pattern = text("ab/**");
       String key = text("ab/*");
-      assertThat(Stars.match(pattern, key))
+      assertThat(Wildcards.match(pattern, key))
           .as("%s, %s", pattern, key)
           .isEqualTo(key.matches(pattern.replace("*", ".*")));
     }

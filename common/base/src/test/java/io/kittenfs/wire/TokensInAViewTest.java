@@ -2,8 +2,8 @@ package io.kittenfs.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.access.AccessToken;
-import io.kittenfs.access.AccessToken.Right;
+import io.kittenfs.access.Credential;
+import io.kittenfs.access.Credential.Right;
 import io.kittenfs.model.cluster.SlotTable;
 import io.kittenfs.wire.cluster.ClusterMap;
 import io.kittenfs.wire.cluster.ClusterView;
@@ -26,9 +26,9 @@ class TokensInAViewTest {
           + "'expires_at':'1970-01-01T00:00:09Z'},"
           + "{'id':'4567','name':'gone','rights':[],'created_at':'1970-01-01T00:00:00Z'}]";
 
-  private static AccessToken token(
+  private static Credential token(
       String id, String name, String sha256, List<Right> rights, String prefix, Instant expiry) {
-    return new AccessToken(
+    return new Credential(
         id,
         name,
         sha256,
@@ -39,7 +39,7 @@ class TokensInAViewTest {
         null);
   }
 
-  private static ClusterView view(List<AccessToken> tokens) {
+  private static ClusterView view(List<Credential> tokens) {
     return new ClusterView(
         ONE, 5, 0, List.of(), SlotTable.EMPTY, List.of(), null, tokens, null, null);
   }
@@ -69,7 +69,7 @@ class TokensInAViewTest {
 
   @Test
   void aMapTellsOfNoToken() {
-    List<AccessToken> tokens = List.of(token("0", "ci", "0123", List.of(Right.READ), null, null));
+    List<Credential> tokens = List.of(token("0", "ci", "0123", List.of(Right.READ), null, null));
     assertThat(WireJson.write(ClusterMap.of(view(tokens))))
         .isEqualTo(WireJson.write(ClusterMap.of(view(List.of()))));
   }

@@ -175,7 +175,7 @@ public final class NodeOptions {
         .setCaseInsensitiveEnumValuesAllowed(true)
         .registerConverter(Boolean.class, new Switch())
         .registerConverter(boolean.class, new Switch())
-        .setExecutionStrategy(new Readings())
+        .setExecutionStrategy(new ArgumentEcho())
         .setParameterExceptionHandler(new UsageErrors(defaults))
         .setExecutionExceptionHandler((failure, line, parsed) -> report(failure, line));
   }

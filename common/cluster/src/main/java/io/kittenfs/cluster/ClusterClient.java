@@ -53,7 +53,7 @@ public final class ClusterClient {
    */
   private static final ListScope PROBED = ListScope.of("kittenfs-probe/");
 
-  private final KnownCluster known;
+  private final KnownCluster cluster;
   private final OwnerClient calls;
   private final FirstAttempt first;
   private final NodeClient client;
@@ -95,13 +95,13 @@ public final class ClusterClient {
     this.client = client;
     this.retries = new RetryPolicy(timeout, jitter, client.http().scheduler());
     this.search = new LeaderSearch(scheduler());
-    this.known = new KnownCluster(maps, client, others, local, down, jitter);
+    this.cluster = new KnownCluster(maps, client, others, local, down, jitter);
     this.calls = calls;
-    this.first = new FirstAttempt(client.http(), calls, known);
+    this.first = new FirstAttempt(client.http(), calls, cluster);
     this.manyKeysThreads = new ThreadShare(scheduler().threads("many-keys"), MANY_KEYS_THREADS);
     this.nearest = new NearestBytes(local, scheduler());
     this.serving =
-        new ServingCheck(known, () -> new GroupPages(client, known, PROBED), scheduler());
+        new ServingCheck(cluster, () -> new GroupPages(client, cluster, PROBED), scheduler());
   }
 
   /** Answers a request from the store of a worker in this process. */
@@ -150,7 +150,7 @@ public final class ClusterClient {
   }
 
   LocalWorkers localWorkers() {
-    return known.local();
+    return cluster.local();
   }
 
   ManyKeys manyKeys(KeyOperations singly, ManyKeys.Leaders leaders) {
@@ -163,7 +163,7 @@ public final class ClusterClient {
 
   /** This node's cached map of the cluster. */
   public MapCache maps() {
-    return known.maps();
+    return cluster.maps();
   }
 
   /**
@@ -187,7 +187,7 @@ public final class ClusterClient {
    */
   Optional<NodeStream> send(KvRequest request, LocalHandler handler, Runnable beforeWaiting)
       throws IOException {
-    return new RoutedCall(known, calls, search, request, handler, new Deadline(retries))
+    return new RoutedCall(cluster, calls, search, request, handler, new Deadline(retries))
         .run(beforeWaiting);
   }
 
@@ -210,10 +210,10 @@ public final class ClusterClient {
   public SortedMap<Integer, CompletableFuture<KeyReplica>> copies(
       int group, Key key, LocalReplica handler) {
     SortedMap<Integer, CompletableFuture<KeyReplica>> copies = new TreeMap<>();
-    for (GroupMember member : known.maps().members(group)) {
+    for (GroupMember member : cluster.maps().members(group)) {
       copies.put(
           member.worker(),
-          known.local().contains(member.worker())
+          cluster.local().contains(member.worker())
               ? inspect(handler, member.worker())
               : inspect(member, group, key));
     }
@@ -221,7 +221,7 @@ public final class ClusterClient {
   }
 
   private CompletableFuture<KeyReplica> inspect(GroupMember member, int group, Key key) {
-    return known
+    return cluster
         .downSince(member.worker(), member.address())
         .map(since -> new WorkerDownException(member.text(), since))
         .map(CompletableFuture::<KeyReplica>failedFuture)
@@ -244,17 +244,17 @@ public final class ClusterClient {
    * @param atMost roughly how many keys are wanted, so that no more are fetched
    */
   public ClusterListing list(ListScope scope, Optional<Key> after, int atMost) {
-    return new ClusterListing(new GroupPages(client, known, scope), after, atMost, retries);
+    return new ClusterListing(new GroupPages(client, cluster, scope), after, atMost, retries);
   }
 
   /** As {@link io.kittenfs.keys.ClusterKeys#usage}. */
   public UsagePage usage(String from, int limit) {
-    return new AllGroups(client.http(), known, retries).usage(from, limit);
+    return new AllGroups(client.http(), cluster, retries).usage(from, limit);
   }
 
   /** As {@link io.kittenfs.keys.ClusterKeys#gaps}. */
   public StoreGaps gaps(String prefix) {
-    return new AllGroups(client.http(), known, retries).gaps(prefix);
+    return new AllGroups(client.http(), cluster, retries).gaps(prefix);
   }
 
   /** The check whether this node can serve keys. */
@@ -264,6 +264,6 @@ public final class ClusterClient {
 
   /** The changes of all groups. */
   public GroupFeeds feeds() {
-    return new LeaderFeeds(client.http(), known);
+    return new LeaderFeeds(client.http(), cluster);
   }
 }

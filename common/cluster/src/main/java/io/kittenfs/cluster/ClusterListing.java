@@ -101,7 +101,7 @@ public final class ClusterListing implements KeyListing {
    * How many keys to ask a group for. If the caller reads on beyond {@code atMost}, the number
    * grows with the keys returned.
    */
-  private int wanted() {
+  private int pageSize() {
     return (int)
         (returned < atMost ? atMost - returned : Math.min(Integer.MAX_VALUE, returned + 1));
   }
@@ -112,7 +112,7 @@ public final class ClusterListing implements KeyListing {
     rest = Optional.empty();
     while (true) {
       Map<Integer, CompletableFuture<ListingPage>> asked = new HashMap<>();
-      source.groups().forEach(group -> asked.put(group, source.page(group, last, wanted())));
+      source.groups().forEach(group -> asked.put(group, source.page(group, last, pageSize())));
       Map<Integer, ListingPage> pages = new HashMap<>();
       KittenException missing = null;
       for (Map.Entry<Integer, CompletableFuture<ListingPage>> each : asked.entrySet()) {
@@ -129,7 +129,7 @@ public final class ClusterListing implements KeyListing {
         return;
       }
       pages.values().forEach(rounds::add);
-      if (rounds.areOfEverySlot()) {
+      if (rounds.coverEverySlot()) {
         merge(rounds.section());
         return;
       }
@@ -262,7 +262,7 @@ public final class ClusterListing implements KeyListing {
     }
 
     private void ask() {
-      coming = source.page(group, Optional.of(Key.of(page.next())), wanted());
+      coming = source.page(group, Optional.of(Key.of(page.next())), pageSize());
     }
 
     private Optional<ListingPage> comingPage() {

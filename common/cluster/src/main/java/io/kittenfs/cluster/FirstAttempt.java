@@ -53,10 +53,10 @@ final class FirstAttempt {
 
   private final NodeHttp http;
   private final OwnerClient calls;
-  private final KnownCluster known;
+  private final KnownCluster cluster;
 
-  FirstAttempt(NodeHttp http, OwnerClient calls, KnownCluster known) {
-    this.known = known;
+  FirstAttempt(NodeHttp http, OwnerClient calls, KnownCluster cluster) {
+    this.cluster = cluster;
     this.http = http;
     this.calls = calls;
   }
@@ -83,21 +83,21 @@ final class FirstAttempt {
   }
 
   private Optional<SlotRoute> route(KvRequest request) {
-    Optional<SlotRoute> toLeader = known.maps().route(request.slot());
+    Optional<SlotRoute> toLeader = cluster.maps().route(request.slot());
     return request.takesAnyReplica()
         ? toLeader.flatMap(
             route ->
-                new ReplicaSelector(known, true)
+                new ReplicaSelector(cluster, true)
                     .next(route.group())
                     .map(it -> new SlotRoute(it.group(), route.epoch(), it.worker(), it.address())))
         : toLeader;
   }
 
   private boolean isToBeAvoided(SlotRoute route) {
-    return known.local().contains(route.leader())
+    return cluster.local().contains(route.leader())
         // A failing worker is left to a RoutedCall, which also records when the worker is back.
-        || known.down().isFailing(route.leader())
-        || known.isSilent(route.leader(), route.address());
+        || cluster.down().isFailing(route.leader())
+        || cluster.isSilent(route.leader(), route.address());
   }
 
   /** One running request. */
@@ -167,9 +167,9 @@ final class FirstAttempt {
 
     private void learn(AttemptResult refusal) {
       if (refusal instanceof AttemptResult.NotOwner moved) {
-        moved.successor().ifPresent(next -> known.maps().correct(request.slot(), next));
+        moved.successor().ifPresent(next -> cluster.maps().correct(request.slot(), next));
       } else if (refusal instanceof AttemptResult.NotLeader follower) {
-        known.maps().learnLeader(route.group(), follower);
+        cluster.maps().learnLeader(route.group(), follower);
       }
     }
 
@@ -193,7 +193,7 @@ final class FirstAttempt {
       if (request.reads() || arrived == NodeHttp.Sent.NOTHING) {
         done.complete(false);
       } else if (!done.isDone()) {
-        known.down().failed(route.leader(), route.address());
+        cluster.down().failed(route.leader(), route.address());
         done.completeExceptionally(unknown());
       }
     }

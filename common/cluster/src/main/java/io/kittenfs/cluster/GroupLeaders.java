@@ -27,7 +27,7 @@ final class GroupLeaders {
   /** For the first request to a worker when other members may answer as well. */
   private static final Duration BRIEF_DEADLINE = Duration.ofSeconds(1);
 
-  private final KnownCluster known;
+  private final KnownCluster cluster;
   private final Set<Integer> slow = ConcurrentHashMap.newKeySet();
 
   /** A read-only request to a group's leader, which is safe to repeat. */
@@ -38,16 +38,16 @@ final class GroupLeaders {
     CompletableFuture<T> remotely(NodeAddress worker, OptionalInt group, Duration deadline);
   }
 
-  GroupLeaders(KnownCluster known) {
-    this.known = known;
+  GroupLeaders(KnownCluster cluster) {
+    this.cluster = cluster;
   }
 
   /** Asks the leader of a group. Failures complete the future. */
   <T> CompletableFuture<T> ask(int group, Question<T> question) {
     if (Group.soloWithId(group).isEmpty()) {
-      return askInTurn(group, question, new ReplicaSelector(known, false));
+      return askInTurn(group, question, new ReplicaSelector(cluster, false));
     }
-    Optional<GroupMember> alone = known.maps().members(group).stream().findFirst();
+    Optional<GroupMember> alone = cluster.maps().members(group).stream().findFirst();
     if (alone.isEmpty()) {
       return CompletableFuture.failedFuture(
           new NodeUnreachableException("an unknown address", "cannot be asked for keys."));
@@ -109,27 +109,27 @@ final class GroupLeaders {
 
   private <T> CompletableFuture<T> ask(
       GroupMember member, OptionalInt group, Question<T> question, Duration deadline) {
-    if (known.local().contains(member.worker())) {
+    if (cluster.local().contains(member.worker())) {
       try {
-        return question.locally(known.local().get(member.worker()), member.group());
+        return question.locally(cluster.local().get(member.worker()), member.group());
       } catch (KittenException | IOException e) {
         return CompletableFuture.failedFuture(e);
       }
     }
-    Optional<Instant> since = known.downSince(member.worker(), member.address());
+    Optional<Instant> since = cluster.downSince(member.worker(), member.address());
     if (since.isPresent()) {
       return CompletableFuture.failedFuture(new WorkerDownException(member.text(), since.get()));
     }
     return question
         .remotely(member.address(), group, deadline)
-        .whenComplete((answer, failure) -> heard(member, failure));
+        .whenComplete((answer, failure) -> noteOutcome(member, failure));
   }
 
-  private void heard(GroupMember member, Throwable failure) {
+  private void noteOutcome(GroupMember member, Throwable failure) {
     if (failure instanceof NodeUnreachableException) {
-      known.down().failed(member.worker(), member.address());
+      cluster.down().failed(member.worker(), member.address());
     } else if (failure == null || failure instanceof NodeRefusedException) {
-      known.down().answered(member.worker());
+      cluster.down().answered(member.worker());
     }
   }
 }

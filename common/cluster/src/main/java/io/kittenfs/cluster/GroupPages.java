@@ -42,17 +42,17 @@ final class GroupPages implements PageSource {
   private static final long MIN_BYTES = 8 << 10;
 
   private final NodeClient client;
-  private final KnownCluster known;
+  private final KnownCluster cluster;
   private final ListScope scope;
   private final GroupLeaders leaders;
   private final GroupsToAsk asked;
   private Set<Integer> groups = Set.of();
 
-  GroupPages(NodeClient client, KnownCluster known, ListScope scope) {
+  GroupPages(NodeClient client, KnownCluster cluster, ListScope scope) {
     this.client = client;
-    this.known = known;
-    this.leaders = new GroupLeaders(known);
-    this.asked = new GroupsToAsk(known);
+    this.cluster = cluster;
+    this.leaders = new GroupLeaders(cluster);
+    this.asked = new GroupsToAsk(cluster);
     this.scope = scope;
   }
 
@@ -64,7 +64,7 @@ final class GroupPages implements PageSource {
 
   @Override
   public String name(int group) {
-    List<GroupMember> members = known.maps().members(group);
+    List<GroupMember> members = cluster.maps().members(group);
     if (Group.soloWithId(group).isEmpty()) {
       String text =
           ReplicaSelector.text(group, members.stream().map(GroupMember::worker).sorted().toList());

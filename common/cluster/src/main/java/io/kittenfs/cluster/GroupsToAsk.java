@@ -6,18 +6,18 @@ import java.util.TreeSet;
 
 /** The groups that a question about all slots goes to. Used by one thread. */
 final class GroupsToAsk {
-  private final KnownCluster known;
+  private final KnownCluster cluster;
   private boolean askAll;
 
-  GroupsToAsk(KnownCluster known) {
-    this.known = known;
+  GroupsToAsk(KnownCluster cluster) {
+    this.cluster = cluster;
   }
 
   /** The ids of the groups that may own slots, as far as is known now. */
   Set<Integer> now() {
-    Set<Integer> groups = new TreeSet<>(known.maps().groups());
+    Set<Integer> groups = new TreeSet<>(cluster.maps().groups());
     if (askAll) {
-      known.maps().allGroups().stream().filter(group -> !isDown(group)).forEach(groups::add);
+      cluster.maps().allGroups().stream().filter(group -> !isDown(group)).forEach(groups::add);
     }
     return groups;
   }
@@ -28,8 +28,9 @@ final class GroupsToAsk {
    */
   private boolean isDown(int group) {
     return Group.soloWithId(group).isPresent()
-        && known.maps().members(group).stream()
-            .anyMatch(alone -> known.down().downSince(alone.worker(), alone.address()).isPresent());
+        && cluster.maps().members(group).stream()
+            .anyMatch(
+                alone -> cluster.down().downSince(alone.worker(), alone.address()).isPresent());
   }
 
   /**
@@ -39,6 +40,6 @@ final class GroupsToAsk {
   void refresh() {
     // A group that owns no slots by the map may own some by now.
     askAll = true;
-    known.refresh();
+    cluster.refresh();
   }
 }

@@ -96,13 +96,13 @@ final class KvRequests {
         key,
         parameters(options),
         List.copyOf(headers(options).entrySet()),
-        Optional.of(new Instructions(source)));
+        Optional.of(new BuildRequest(source)));
   }
 
   static KvRequest join(Key key, PutOptions options, List<ValuePart> parts) {
     Map<String, String> parameters = parameters(options);
     parameters.put(KvProtocol.JOINED, "true");
-    return request("PUT", key, parameters, headers(options)).withBody(new Instructions(parts));
+    return request("PUT", key, parameters, headers(options)).withBody(new BuildRequest(parts));
   }
 
   /** One request for all the calls, routed to the owner of the first call's key. */

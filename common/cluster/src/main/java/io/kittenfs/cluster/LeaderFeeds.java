@@ -31,23 +31,23 @@ final class LeaderFeeds implements GroupFeeds {
   private static final Duration PAGE_TIME = Duration.ofSeconds(2);
 
   private final NodeHttp http;
-  private final KnownCluster known;
+  private final KnownCluster cluster;
   private final Executor threads;
 
-  LeaderFeeds(NodeHttp http, KnownCluster known) {
+  LeaderFeeds(NodeHttp http, KnownCluster cluster) {
     this.http = http;
-    this.known = known;
+    this.cluster = cluster;
     this.threads = http.scheduler().threads("change-hints");
   }
 
   @Override
   public Set<Integer> groups() {
-    return known.maps().groups();
+    return cluster.maps().groups();
   }
 
   @Override
   public int groupOf(Key key) {
-    return known.maps().group(key.slot());
+    return cluster.maps().group(key.slot());
   }
 
   @Override
@@ -57,7 +57,7 @@ final class LeaderFeeds implements GroupFeeds {
 
   @Override
   public void refresh() {
-    known.refresh();
+    cluster.refresh();
   }
 
   @Override
@@ -131,7 +131,7 @@ final class LeaderFeeds implements GroupFeeds {
 
   private <T> T ask(int group, GroupLeaders.Question<T> question) {
     try {
-      return http.scheduler().join(new GroupLeaders(known).ask(group, question));
+      return http.scheduler().join(new GroupLeaders(cluster).ask(group, question));
     } catch (CompletionException e) {
       throw e.getCause() instanceof KittenException refusal
           ? refusal

@@ -62,7 +62,7 @@ final class OverlappingPages {
   }
 
   /** Whether each slot was in one of the pages. */
-  boolean areOfEverySlot() {
+  boolean coverEverySlot() {
     return !Ints.contains(pageOf, NONE);
   }
 

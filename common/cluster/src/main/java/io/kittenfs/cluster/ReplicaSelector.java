@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  * is over when each was asked once. Used by one thread at a time.
  */
 final class ReplicaSelector {
-  private final KnownCluster known;
+  private final KnownCluster cluster;
   private final boolean takesAnyReplica;
 
   private final Set<Integer> asked = new HashSet<>();
@@ -32,8 +32,8 @@ final class ReplicaSelector {
   /**
    * @param takesAnyReplica whether any member may answer, so that the leader is spared
    */
-  ReplicaSelector(KnownCluster known, boolean takesAnyReplica) {
-    this.known = known;
+  ReplicaSelector(KnownCluster cluster, boolean takesAnyReplica) {
+    this.cluster = cluster;
     this.takesAnyReplica = takesAnyReplica;
   }
 
@@ -48,19 +48,19 @@ final class ReplicaSelector {
       group = of;
       startOver();
     }
-    return known.maps().members(group).stream()
+    return cluster.maps().members(group).stream()
         .filter(member -> !asked.contains(member.worker()))
         .min(Comparator.comparing(member -> isFirst.test(member) ? Rank.FIRST : rank(member)));
   }
 
   private Rank rank(GroupMember member) {
-    if (known.isSilent(member.worker(), member.address())) {
+    if (cluster.isSilent(member.worker(), member.address())) {
       return Rank.SILENT;
     }
     if (member.leads() && !takesAnyReplica) {
       return Rank.LEADER;
     }
-    if (known.local().contains(member.worker())) {
+    if (cluster.local().contains(member.worker())) {
       return Rank.THIS_NODE;
     }
     return member.leads() ? Rank.SPARED : Rank.OTHER;
@@ -103,7 +103,7 @@ final class ReplicaSelector {
    */
   boolean passNotLeader(GroupMember member, AttemptResult.NotLeader refusal) {
     pass(member);
-    boolean isNews = known.maps().learnLeader(group, refusal);
+    boolean isNews = cluster.maps().learnLeader(group, refusal);
     if (isNews) {
       asked.remove(refusal.leader().get().worker());
     }
@@ -123,7 +123,7 @@ final class ReplicaSelector {
   }
 
   private boolean lacksMajority(int missing) {
-    return missing > 0 && 2 * missing > known.maps().members(group).size();
+    return missing > 0 && 2 * missing > cluster.maps().members(group).size();
   }
 
   /**
@@ -132,7 +132,7 @@ final class ReplicaSelector {
    */
   String text() {
     List<Integer> members =
-        known.maps().members(group).stream().map(GroupMember::worker).sorted().toList();
+        cluster.maps().members(group).stream().map(GroupMember::worker).sorted().toList();
     return text(group, members) + "; " + why(members.stream().filter(silent::contains).toList());
   }
 

@@ -34,7 +34,7 @@ final class RoutedCall {
    */
   private static final int MAX_WAITS_FOR_SLOT = 10;
 
-  private final KnownCluster known;
+  private final KnownCluster cluster;
   private final OwnerClient calls;
   private final LeaderSearch search;
   private final KvRequest request;
@@ -65,28 +65,29 @@ final class RoutedCall {
   private int waitsForSlot;
 
   RoutedCall(
-      KnownCluster known,
+      KnownCluster cluster,
       OwnerClient calls,
       LeaderSearch search,
       KvRequest request,
       ClusterClient.LocalHandler handler,
       Deadline deadline) {
-    this.known = known;
+    this.cluster = cluster;
     this.calls = calls;
     this.search = search;
     this.request = request;
     this.handler = handler;
     this.deadline = deadline;
     this.slot = request.slot();
-    this.members = new ReplicaSelector(known, request.takesAnyReplica());
+    this.members = new ReplicaSelector(cluster, request.takesAnyReplica());
   }
 
   /** The response of the slot's group; throws as {@link ClusterClient#send} does. */
   Optional<NodeStream> run(Runnable beforeWaiting) throws IOException {
     try {
       while (true) {
-        Optional<GroupMember> member = members.next(known.maps().group(slot), this::answersLocally);
-        if (member.filter(it -> known.local().contains(it.worker())).isEmpty()) {
+        Optional<GroupMember> member =
+            members.next(cluster.maps().group(slot), this::answersLocally);
+        if (member.filter(it -> cluster.local().contains(it.worker())).isEmpty()) {
           beforeWaiting.run();
         }
         if (member.isEmpty()) {
@@ -114,26 +115,26 @@ final class RoutedCall {
    * than the map does.
    */
   private boolean answersLocally(GroupMember member) {
-    return known.local().withIndex(member.worker()).filter(it -> it.answersFor(slot)).isPresent();
+    return cluster.local().withIndex(member.worker()).filter(it -> it.answersFor(slot)).isPresent();
   }
 
   private AttemptResult attempt(GroupMember member) throws IOException {
     if (waitingFor != null && waitingFor != member.worker()) {
       stopWaiting();
     }
-    if (known.local().contains(member.worker())) {
+    if (cluster.local().contains(member.worker())) {
       return attemptLocally(member);
     }
-    Optional<Instant> since = known.downSince(member.worker(), member.address());
+    Optional<Instant> since = cluster.downSince(member.worker(), member.address());
     if (since.isPresent()) {
       return new AttemptResult.Down(since.get());
     }
-    if (known.down().isFailing(member.worker()) && !waitFor(member)) {
+    if (cluster.down().isFailing(member.worker()) && !waitFor(member)) {
       return new AttemptResult.Crowded();
     }
     AttemptResult attempt = send(member);
     if (!(attempt instanceof AttemptResult.Failed)) {
-      known.down().answered(member.worker());
+      cluster.down().answered(member.worker());
     }
     return attempt;
   }
@@ -176,7 +177,7 @@ final class RoutedCall {
   private Optional<SlotRoute> successor(NotOwnerException refusal) {
     return refusal.successor().isEmpty()
         ? Optional.empty()
-        : known.maps().routeTo(refusal.successor().getAsInt(), refusal.epoch());
+        : cluster.maps().routeTo(refusal.successor().getAsInt(), refusal.epoch());
   }
 
   private void handleFailure(GroupMember member, AttemptResult attempt) {
@@ -200,7 +201,7 @@ final class RoutedCall {
 
   private void afterNotOwner(GroupMember member, AttemptResult.NotOwner refusal) {
     requireReplayable();
-    if (refusal.successor().filter(next -> known.maps().correct(slot, next)).isPresent()) {
+    if (refusal.successor().filter(next -> cluster.maps().correct(slot, next)).isPresent()) {
       return;
     }
     String text = member.text() + " does not own slot " + slot + " now: the slot is moving.";
@@ -261,7 +262,7 @@ final class RoutedCall {
   private void afterDown(GroupMember member, AttemptResult.Down gone) {
     if (!member.isAlone()) {
       members.passDown(member, gone.since());
-    } else if (known.maps().members(known.maps().group(slot)).contains(member)) {
+    } else if (cluster.maps().members(cluster.maps().group(slot)).contains(member)) {
       throw new WorkerDownException(member.text(), gone.since());
     }
   }
@@ -270,7 +271,7 @@ final class RoutedCall {
     // A member of a replicated group that did not ask for a large body may only be busy with other
     // uploads, so it is not marked as failing.
     if (member.isAlone() || failed.sent() != Sent.HEAD) {
-      known.down().failed(member.worker(), member.address());
+      cluster.down().failed(member.worker(), member.address());
     }
     String what = member.text() + " " + failed.why();
     if (!request.reads() && failed.sent() == Sent.ALL) {
@@ -293,7 +294,7 @@ final class RoutedCall {
       afterCrowded(member, failed.why());
     }
     tryAgainOr(what + ". Keys of other workers are not affected.");
-    known.refresh();
+    cluster.refresh();
   }
 
   /** Ensures that the body can be sent again, to this worker or another. */
@@ -306,7 +307,7 @@ final class RoutedCall {
    * request has one. Returns whether the request now has a place.
    */
   private boolean waitFor(GroupMember member) {
-    if (waitingFor == null && known.down().enter(member.worker())) {
+    if (waitingFor == null && cluster.down().enter(member.worker())) {
       waitingFor = member.worker();
     }
     return waitingFor != null;
@@ -314,13 +315,13 @@ final class RoutedCall {
 
   private void stopWaiting() {
     if (waitingFor != null) {
-      known.down().leave(waitingFor);
+      cluster.down().leave(waitingFor);
       waitingFor = null;
     }
   }
 
   private void nobodyAnswered() {
-    if (known.maps().members(known.maps().group(slot)).isEmpty()) {
+    if (cluster.maps().members(cluster.maps().group(slot)).isEmpty()) {
       tryAgainOr(
           "The owner of this key is unknown (slot "
               + slot
@@ -342,7 +343,7 @@ final class RoutedCall {
     stopWaiting();
     boolean isForItself = request.takesAnyReplica() || isBetweenGroups;
     isBetweenGroups = false;
-    if (isForItself || search.tryBecomeSearcher(this, known.maps().group(slot))) {
+    if (isForItself || search.tryBecomeSearcher(this, cluster.maps().group(slot))) {
       tryAgainOr(why);
     } else {
       awaitSearchOr(why);
@@ -352,7 +353,7 @@ final class RoutedCall {
   /** Waits while another request asks the members. */
   private void awaitSearchOr(String detail) {
     requireTime(detail);
-    deadline.pause(left -> search.await(this, known.maps().group(slot), left));
+    deadline.pause(left -> search.await(this, cluster.maps().group(slot), left));
     members.startOver();
   }
 
@@ -368,8 +369,8 @@ final class RoutedCall {
 
   private void tryAgainOr(String detail) {
     requireTime(detail);
-    if (deadline.isLong() || known.maps().members(known.maps().group(slot)).isEmpty()) {
-      known.refresh();
+    if (deadline.isLong() || cluster.maps().members(cluster.maps().group(slot)).isEmpty()) {
+      cluster.refresh();
     }
     deadline.pause();
     members.startOver();

@@ -28,7 +28,7 @@ public final class ServingCheck {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
   private static final int SOLO_GROUPS_ASKED = 3;
 
-  private final KnownCluster known;
+  private final KnownCluster cluster;
   private final Supplier<PageSource> pages;
   private final Scheduler scheduler;
 
@@ -36,8 +36,8 @@ public final class ServingCheck {
   private CompletableFuture<Optional<String>> latest;
   private long began;
 
-  ServingCheck(KnownCluster known, Supplier<PageSource> pages, Scheduler scheduler) {
-    this.known = known;
+  ServingCheck(KnownCluster cluster, Supplier<PageSource> pages, Scheduler scheduler) {
+    this.cluster = cluster;
     this.pages = pages;
     this.scheduler = scheduler;
   }
@@ -69,7 +69,7 @@ public final class ServingCheck {
   }
 
   private Optional<String> problem() {
-    MapCache maps = known.maps();
+    MapCache maps = cluster.maps();
     if (IntStream.range(0, SlotTable.SLOTS).anyMatch(it -> maps.group(it) == SlotTable.NOBODY)) {
       return Optional.of("This node knows no owner of some keys.");
     }
@@ -90,10 +90,10 @@ public final class ServingCheck {
   }
 
   private List<Integer> likelyOwners() {
-    return known.maps().groups().stream()
+    return cluster.maps().groups().stream()
         .sorted(
-            Comparator.<Integer, Boolean>comparing(worker -> !known.local().contains(worker))
-                .thenComparing(known.down()::isFailing))
+            Comparator.<Integer, Boolean>comparing(worker -> !cluster.local().contains(worker))
+                .thenComparing(cluster.down()::isFailing))
         .limit(SOLO_GROUPS_ASKED)
         .toList();
   }

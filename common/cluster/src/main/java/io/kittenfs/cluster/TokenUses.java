@@ -1,6 +1,6 @@
 package io.kittenfs.cluster;
 
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import io.kittenfs.model.cluster.NodeAddress;
 import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.tasks.Scheduler;
@@ -68,7 +68,7 @@ public final class TokenUses implements Closeable {
   }
 
   /** Notes that a token is used now. */
-  public void add(AccessToken token) {
+  public void add(Credential token) {
     long today = Math.floorDiv(clock.millis(), MILLIS_PER_DAY);
     Long last = seen.get(token.id());
     if (last == null || last != today) {

@@ -1,7 +1,7 @@
 package io.kittenfs.keys;
 
 import com.google.common.collect.Iterators;
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
@@ -13,7 +13,7 @@ import io.kittenfs.model.ListScope;
 import io.kittenfs.model.PartKey;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.bucket.BucketSettings;
-import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.model.bucket.SettingsChange;
 import io.kittenfs.model.bucket.Versioning;
 import io.kittenfs.model.history.PastBucket;
@@ -42,7 +42,7 @@ import java.util.stream.Stream;
 public record BucketDirectory(
     ClusterKeys keys,
     Collection<String> flagged,
-    Supplier<PrefixRules> rules,
+    Supplier<ClusterSettings> rules,
     RuleChanges changes) {
   /** The creation time shown for a bucket that was never explicitly created. */
   public static final Instant NO_DATE = Instant.EPOCH;
@@ -198,7 +198,7 @@ public record BucketDirectory(
    * @param token of the sender, who may write all of the bucket; empty if it needs none
    * @throws KittenException FORBIDDEN if the token may not remove those settings
    */
-  public Optional<Obstacle> delete(String name, Optional<AccessToken> token) {
+  public Optional<Obstacle> delete(String name, Optional<Credential> token) {
     if (!isEmpty(name)) {
       return Optional.of(Obstacle.NOT_EMPTY);
     }
@@ -221,7 +221,7 @@ public record BucketDirectory(
     boolean hasSettings = !settings.equals(BucketSettings.NONE);
     if (hasSettings
         && (holds || settings.needAdmin())
-        && token.filter(it -> !it.has(AccessToken.Right.ADMIN)).isPresent()) {
+        && token.filter(it -> !it.has(Credential.Right.ADMIN)).isPresent()) {
       throw new KittenException(
           ErrorCode.FORBIDDEN,
           "This bucket has settings, and removing them needs the admin right. Nothing was changed.");

@@ -8,7 +8,7 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.VersionId;
-import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.bucket.LifecycleRule;
 import io.kittenfs.model.history.Removal;
 import io.kittenfs.wire.DueTotals;
 import io.kittenfs.wire.ListedKey;
@@ -28,8 +28,7 @@ import java.util.Optional;
  * @param keepDeleted how long a version is kept after a token with the right safe_write has deleted
  *     or replaced it
  */
-public record DueRemovals(
-    ClusterKeys keys, PrefixRules.Expiry rule, Instant now, Duration keepDeleted) {
+public record DueRemovals(ClusterKeys keys, LifecycleRule rule, Instant now, Duration keepDeleted) {
   /**
    * A removal that is due, with the value that it removes.
    *
@@ -48,7 +47,7 @@ public record DueRemovals(
   }
 
   /** Whether a rule removes anything but uploads, which expire by themselves. */
-  public static boolean hasAny(PrefixRules.Expiry rule) {
+  public static boolean hasAny(LifecycleRule rule) {
     return rule.days() > 0 || rule.noncurrentDays() > 0 || rule.expiredMarkers();
   }
 

@@ -254,7 +254,7 @@ public record FolderPlans(FolderLists lists) {
    * @param isInGap whether a gap in the history may hide a value that the key had at that time;
    *     such a key is left unchanged
    */
-  public Iterator<FolderStep> putBack(Instant time, Predicate<String> isInGap) {
+  public Iterator<FolderStep> restoreTo(Instant time, Predicate<String> isInGap) {
     return restore(
         time,
         newer ->

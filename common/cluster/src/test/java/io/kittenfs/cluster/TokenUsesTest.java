@@ -2,7 +2,7 @@ package io.kittenfs.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.tasks.Scheduler;
@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 
 /** A node reports each token once a day, and loses no day while its master is away. */
 class TokenUsesTest {
-  private static final AccessToken FIRST = token("first");
-  private static final AccessToken SECOND = token("second");
+  private static final Credential FIRST = token("first");
+  private static final Credential SECOND = token("second");
 
   private final AdjustableClock clock = new AdjustableClock();
   private final Queue<Runnable> tasks = new ArrayDeque<>();
@@ -55,9 +55,9 @@ class TokenUsesTest {
     }
   }
 
-  private static AccessToken token(String name) {
-    return AccessToken.of(
-        AccessToken.hashOf(name), name, List.of(), List.of(), Instant.EPOCH, Optional.empty());
+  private static Credential token(String name) {
+    return Credential.of(
+        Credential.hashOf(name), name, List.of(), List.of(), Instant.EPOCH, Optional.empty());
   }
 
   private void take(TokenUses.Report report) {
@@ -67,7 +67,7 @@ class TokenUsesTest {
     reports.add(report.days());
   }
 
-  private void use(AccessToken token) {
+  private void use(Credential token) {
     uses.add(token);
     runTasks();
   }

@@ -337,7 +337,7 @@ public final class InMemoryKeys implements ClusterKeys {
 
   @Override
   public synchronized KeyListing list(ListScope scope, Optional<Key> after, int atMost) {
-    if (scope.isOfHistory()) {
+    if (scope.coversHistory()) {
       throw new UnsupportedOperationException("There are no histories.");
     }
     NavigableMap<Key, ListedKey> listed = new TreeMap<>();

@@ -112,7 +112,7 @@ public final class NodeClient implements Closeable {
       long bytes,
       Duration deadline) {
     String route =
-        scope.isOfHistory()
+        scope.coversHistory()
             ? KvProtocol.HISTORIES
             : scope.kind() == ListScope.Kind.UPLOADS ? KvProtocol.UPLOADS : KvProtocol.VALUES;
     RequestTarget url = RequestTarget.of(route).with("prefix", scope.prefix());
@@ -122,7 +122,7 @@ public final class NodeClient implements Closeable {
     if (scope.deleted()) {
       url.with("deleted", scope.kind() == ListScope.Kind.KEPT ? "all" : "true");
     }
-    if (scope.isOfHistory()) {
+    if (scope.coversHistory()) {
       url.with("kind", scope.kind().name()).with("before", Long.toString(scope.before()));
     }
     if (scope.salvage()) {

@@ -36,7 +36,7 @@ public interface Engine {
     if (choice == EngineChoice.NATIVE) {
       return NativeEngine.load(scratch, bootId);
     }
-    if (choice == EngineChoice.AUTO && NativeEngine.keepsPromisesOn(system)) {
+    if (choice == EngineChoice.AUTO && NativeEngine.isDurableOn(system)) {
       try {
         return NativeEngine.load(scratch, bootId);
       } catch (IOException e) {

@@ -48,7 +48,7 @@ final class NativeEngine implements Engine {
    *
    * @param system as in {@code os.name}
    */
-  static boolean keepsPromisesOn(String system) {
+  static boolean isDurableOn(String system) {
     return system.equals("Linux");
   }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.hash.Hashing;
 import com.sun.net.httpserver.HttpServer;
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.http.RawClient;
 import java.io.IOException;
@@ -78,7 +78,7 @@ class PublicPictureIT {
   }
 
   private static Map<String, String> signedFields(String token) {
-    String secretKey = AccessToken.hashOf(token).toString();
+    String secretKey = Credential.hashOf(token).toString();
     String policy =
         Base64.getEncoder()
             .encodeToString(

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.hash.Hashing;
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import java.net.URLEncoder;
 import java.util.Base64;
 
@@ -14,7 +14,7 @@ record S3Urls(SmallCluster cluster, String token) {
 
   /** The target of a request without a Content-Type. */
   String sign(String method, String resource) {
-    String secretKey = AccessToken.hashOf(token).toString();
+    String secretKey = Credential.hashOf(token).toString();
     byte[] signature =
         Hashing.hmacSha1(secretKey.getBytes(UTF_8))
             .hashString(method + "\n\n\n" + EXPIRES + "\n" + resource, UTF_8)

@@ -12,7 +12,7 @@ import io.kittenfs.access.policy.PolicyStatement;
 import io.kittenfs.access.policy.UserPolicy;
 import io.kittenfs.fixture.Effort;
 import io.kittenfs.http.Reply;
-import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.s3.Operation;
 import io.kittenfs.simulation.checks.S3Sample;
 import io.kittenfs.wire.WireJson;
@@ -240,7 +240,8 @@ class GeneratedPoliciesIT {
   }
 
   private void prepare(ServerProcess server) throws IOException, InterruptedException {
-    assertThat(store(server, "tried", UserPolicy.all(PrefixRules.NONE).get("readonly")).status())
+    assertThat(
+            store(server, "tried", UserPolicy.all(ClusterSettings.NONE).get("readonly")).status())
         .isEqualTo(200);
     server.run(
         directory,
@@ -257,7 +258,7 @@ class GeneratedPoliciesIT {
   }
 
   private static String allowAll(ServerProcess... servers) {
-    String policy = UserPolicy.all(PrefixRules.NONE).get("readwrite");
+    String policy = UserPolicy.all(ClusterSettings.NONE).get("readwrite");
     assertThat(servers).allMatch(server -> store(server, "tried", policy).status() == 200);
     return policy;
   }

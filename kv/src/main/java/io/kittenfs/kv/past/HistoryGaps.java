@@ -2,7 +2,7 @@ package io.kittenfs.kv.past;
 
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.model.Span;
-import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.model.history.Gap;
 import java.time.Instant;
 import java.util.List;
@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Finds where the history of a folder is incomplete. Safe for use by many threads. */
-public record HistoryGaps(ClusterKeys keys, Supplier<PrefixRules> rules) {
+public record HistoryGaps(ClusterKeys keys, Supplier<ClusterSettings> rules) {
   public List<Gap> below(String prefix) {
     return keys.gaps(prefix).below(prefix, rules.get().of(prefix));
   }

@@ -15,7 +15,7 @@ import io.kittenfs.keys.WriteReceipt;
 import io.kittenfs.keys.WriteResult;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
-import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.model.bucket.StoreGaps;
 import io.kittenfs.wire.UsagePage;
 import io.kittenfs.wire.ValuePart;
@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 
 /** The keys of the cluster, and those of each {@link PastBucket}. Thread-safe. */
 public record KeysWithPast(
-    ClusterKeys real, PastNames names, Supplier<PrefixRules> rules, InstantSource clock)
+    ClusterKeys real, PastNames names, Supplier<ClusterSettings> rules, InstantSource clock)
     implements ClusterKeys {
   private Optional<PastObjects> pastOf(String start) {
     return names

@@ -12,7 +12,7 @@ import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.VersionId;
-import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.model.bucket.Versioning;
 import io.kittenfs.model.history.Gap;
 import io.kittenfs.model.history.PastBucket;
@@ -29,11 +29,11 @@ import java.util.function.Supplier;
  * Reads a bucket as it was at a past time. An object that its history no longer has causes the
  * error GONE, and is never silently left out. Thread-safe.
  */
-record PastObjects(ClusterKeys keys, PastBucket past, Supplier<PrefixRules> rules) {
+record PastObjects(ClusterKeys keys, PastBucket past, Supplier<ClusterSettings> rules) {
   private static final int MAX_UNCHECKED = 1_001;
 
-  Optional<Value> get(Key shown, ReadOptions options) {
-    Key key = Key.of(past.source(shown.text()));
+  Optional<Value> get(Key inPastBucket, ReadOptions options) {
+    Key key = Key.of(past.source(inPastBucket.text()));
     if (options.source() instanceof ReadSource.Held
         || (options.source() instanceof ReadSource.Version version
             && version.id().filter(id -> !id.isNull()).isPresent())) {
@@ -107,7 +107,7 @@ record PastObjects(ClusterKeys keys, PastBucket past, Supplier<PrefixRules> rule
     return () -> {
       if (checked.isEmpty()) {
         do {
-          checked.add(listing.next().map(this::shown));
+          checked.add(listing.next().map(this::inPastBucket));
         } while (checked.size() < step && checked.getLast().isPresent());
         requireNoGap(prefix, any -> true);
       }
@@ -115,8 +115,8 @@ record PastObjects(ClusterKeys keys, PastBucket past, Supplier<PrefixRules> rule
     };
   }
 
-  private ListedKey shown(ListedKey listed) {
-    Key name = past.shown(listed.key());
+  private ListedKey inPastBucket(ListedKey listed) {
+    Key name = past.inPastBucket(listed.key());
     return listed.isPrefix()
         ? ListedKey.ofPrefix(name)
         : ListedKey.renamed(name, entryOf(listed).value());

@@ -47,7 +47,7 @@ public final class WriteHeaders {
         author(exchange),
         exchange
             .header(KvProtocol.EVENT)
-            .filter(any -> isOfNode(exchange))
+            .filter(any -> isFromNode(exchange))
             .flatMap(name -> Enums.getIfPresent(EventType.class, name).toJavaUtil())
             .filter(EventType::creates)
             .orElse(EventType.PUT));
@@ -57,13 +57,13 @@ public final class WriteHeaders {
    * Names the sender of a request for the history of a key. A node names the client that it serves.
    */
   public static String author(Exchange exchange) {
-    return (isOfNode(exchange)
+    return (isFromNode(exchange)
             ? exchange.header(KvProtocol.AUTHOR)
             : exchange.notes().sender().map(RequestNotes.Sender::author))
         .orElse("");
   }
 
-  private static boolean isOfNode(Exchange exchange) {
+  private static boolean isFromNode(Exchange exchange) {
     return exchange.rawPath().startsWith("/local/")
         && exchange.notes().sender().map(RequestNotes.Sender.SECRET::equals).orElse(true);
   }

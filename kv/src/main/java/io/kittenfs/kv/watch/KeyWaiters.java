@@ -107,11 +107,11 @@ final class KeyWaiters implements HintPolls.Listener {
   private synchronized void lookSoon(Watched entry) {
     if (!entry.isDue && !entry.waiters.isEmpty()) {
       entry.isDue = true;
-      execute(entry, () -> look(entry));
+      execute(entry, () -> checkWaiters(entry));
     }
   }
 
-  private void look(Watched entry) {
+  private void checkWaiters(Watched entry) {
     List<Waiter> waiters;
     synchronized (this) {
       entry.isDue = false;
@@ -135,7 +135,7 @@ final class KeyWaiters implements HintPolls.Listener {
   private synchronized void retryLater(Watched entry) {
     if (!entry.isDue && !entry.waiters.isEmpty()) {
       entry.isDue = true;
-      scheduler.after(RETRY_PAUSE, () -> execute(entry, () -> look(entry)));
+      scheduler.after(RETRY_PAUSE, () -> execute(entry, () -> checkWaiters(entry)));
     }
   }
 

@@ -1,8 +1,8 @@
 package io.kittenfs.access.routes;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.Action;
+import io.kittenfs.access.Credential;
 import io.kittenfs.access.Session;
 import io.kittenfs.access.http.Access;
 import io.kittenfs.access.http.AccessControl;
@@ -55,7 +55,7 @@ public final class CredentialRoutes {
       String kind,
       String id,
       String name,
-      List<AccessToken.Right> rights,
+      List<Credential.Right> rights,
       List<String> prefixes,
       boolean hasCa,
       List<String> buckets,
@@ -103,14 +103,14 @@ public final class CredentialRoutes {
                                 : token.session().kind(),
                             token.accessKey(),
                             token.expiresAt()),
-                    token.has(AccessToken.Right.ADMIN) ? webhooks : Set.of()))
+                    token.has(Credential.Right.ADMIN) ? webhooks : Set.of()))
         .orElseGet(
             () ->
                 new Sender(
                     control.isOpen() ? "anybody" : "secret",
                     null,
                     null,
-                    List.of(AccessToken.Right.ADMIN),
+                    List.of(Credential.Right.ADMIN),
                     List.of(),
                     hasCa(),
                     buckets,

@@ -2,10 +2,10 @@ package io.kittenfs.access.routes;
 
 import static io.kittenfs.error.KittenException.invalid;
 
-import io.kittenfs.access.AccessToken;
-import io.kittenfs.access.AccessToken.Right;
 import io.kittenfs.access.Account;
 import io.kittenfs.access.ChosenKeys;
+import io.kittenfs.access.Credential;
+import io.kittenfs.access.Credential.Right;
 import io.kittenfs.access.Grant;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Bulkhead;
@@ -65,7 +65,7 @@ public final class NewTokens {
    * @param token the secret text, which is not stored
    * @param known what the nodes store
    */
-  record Made(String token, AccessToken known) {}
+  record Made(String token, Credential known) {}
 
   /** The body of a request. */
   private record Wanted(
@@ -90,7 +90,7 @@ public final class NewTokens {
           .with(Account.Flag.INHERITS, parent != null && !hasGrants() && rights == null);
     }
 
-    Wanted below(AccessToken owner) {
+    Wanted below(Credential owner) {
       return new Wanted(name, rights, prefixes, ttl, null, null, null, null, null, owner.id());
     }
   }
@@ -101,34 +101,34 @@ public final class NewTokens {
    * @throws KittenException INVALID_REQUEST when the body is invalid
    */
   Made read(Exchange exchange, Instant now) throws IOException {
-    return make(wanted(exchange, FIELDS), now);
+    return make(parseRequest(exchange, FIELDS), now);
   }
 
   /**
    * Creates the key that a user or a person requests for themselves. The key is a child of the
    * owner, so it never has more rights than the owner.
    */
-  Made readOwnKey(Exchange exchange, AccessToken owner, Instant now) throws IOException {
-    Made made = make(wanted(exchange, FIELDS_OF_OWN_KEY).below(owner), now);
+  Made readOwnKey(Exchange exchange, Credential owner, Instant now) throws IOException {
+    Made made = make(parseRequest(exchange, FIELDS_OF_OWN_KEY).below(owner), now);
     return new Made(made.token(), made.known().named(owner.nameOfKey(made.known().name())));
   }
 
-  private static Wanted wanted(Exchange exchange, Set<String> fields) throws IOException {
+  private static Wanted parseRequest(Exchange exchange, Set<String> fields) throws IOException {
     return JsonBodies.parseOnly(
         JsonBodies.body(exchange, BODY_LIMIT, EXPLANATION), Wanted.class, fields, EXPLANATION);
   }
 
-  private ChosenKeys keysOf(Wanted wanted) {
-    if (wanted.password() == null) {
-      return wanted.accessKey() == null && wanted.secretKey() == null
+  private ChosenKeys keysOf(Wanted parseRequest) {
+    if (parseRequest.password() == null) {
+      return parseRequest.accessKey() == null && parseRequest.secretKey() == null
           ? null
-          : new ChosenKeys(wanted.accessKey(), wanted.secretKey());
+          : new ChosenKeys(parseRequest.accessKey(), parseRequest.secretKey());
     }
-    if (wanted.secretKey() != null || wanted.parent() != null) {
+    if (parseRequest.secretKey() != null || parseRequest.parent() != null) {
       throw invalid(
           "A password is for a user who logs in to the console. Omit secret_key and parent.");
     }
-    return forLogin(wanted.accessKey(), wanted.password());
+    return forLogin(parseRequest.accessKey(), parseRequest.password());
   }
 
   private ChosenKeys forLogin(String name, String password) {
@@ -138,29 +138,31 @@ public final class NewTokens {
     }
   }
 
-  private Made make(Wanted wanted, Instant now) {
-    check(wanted);
-    String token = AccessToken.newText(random);
+  private Made make(Wanted parseRequest, Instant now) {
+    check(parseRequest);
+    String token = Credential.newText(random);
     return new Made(
         token,
-        AccessToken.of(
-                AccessToken.hashOf(token),
-                wanted.name(),
-                wanted.hasGrants() || wanted.rights() == null ? List.of() : wanted.rights(),
-                Optional.ofNullable(wanted.prefixes()).orElse(List.of()),
+        Credential.of(
+                Credential.hashOf(token),
+                parseRequest.name(),
+                parseRequest.hasGrants() || parseRequest.rights() == null
+                    ? List.of()
+                    : parseRequest.rights(),
+                Optional.ofNullable(parseRequest.prefixes()).orElse(List.of()),
                 now,
-                Optional.ofNullable(wanted.ttl()).map(ttl -> now.plus(time(ttl))))
-            .with(keysOf(wanted))
-            .with(wanted.account()));
+                Optional.ofNullable(parseRequest.ttl()).map(ttl -> now.plus(time(ttl))))
+            .with(keysOf(parseRequest))
+            .with(parseRequest.account()));
   }
 
   /** A token with new keys that copies everything else from the old token. */
-  Made successorOf(AccessToken old, Instant now) {
-    String token = AccessToken.newText(random);
+  Made successorOf(Credential old, Instant now) {
+    String token = Credential.newText(random);
     return new Made(
         token,
-        AccessToken.of(
-                AccessToken.hashOf(token),
+        Credential.of(
+                Credential.hashOf(token),
                 old.name(),
                 old.rights(),
                 old.prefixes(),
@@ -170,7 +172,7 @@ public final class NewTokens {
   }
 
   /** A copy of the user with the new password from the body of the request. */
-  AccessToken withPassword(AccessToken user, Exchange exchange) throws IOException {
+  Credential withPassword(Credential user, Exchange exchange) throws IOException {
     record Body(String password, Boolean loginOnly) {}
     String usage = "Send {\"password\": \"…\"}.";
     Body body =
@@ -184,46 +186,51 @@ public final class NewTokens {
         : user.withPassword(body.password(), random);
   }
 
-  private static void check(Wanted wanted) {
+  private static void check(Wanted parseRequest) {
     // The name appears in the log.
-    if (wanted.name() == null || !wanted.name().matches("[A-Za-z0-9._@-]{1,64}")) {
+    if (parseRequest.name() == null || !parseRequest.name().matches("[A-Za-z0-9._@-]{1,64}")) {
       throw invalid("A name has 1 to 64 letters, digits, dots, @, - and _. " + EXPLANATION);
     }
-    if (wanted.hasGrants() || (wanted.parent() != null && wanted.rights() == null)) {
-      checkGrants(wanted);
+    if (parseRequest.hasGrants()
+        || (parseRequest.parent() != null && parseRequest.rights() == null)) {
+      checkGrants(parseRequest);
       return;
     }
-    if (wanted.rights() == null || wanted.rights().isEmpty() || wanted.rights().contains(null)) {
+    if (parseRequest.rights() == null
+        || parseRequest.rights().isEmpty()
+        || parseRequest.rights().contains(null)) {
       throw invalid("A token needs at least one right. " + EXPLANATION);
     }
-    if (wanted.rights().contains(Right.SAFE_WRITE)
-        && (wanted.rights().contains(Right.WRITE) || wanted.rights().contains(Right.ADMIN))) {
+    if (parseRequest.rights().contains(Right.SAFE_WRITE)
+        && (parseRequest.rights().contains(Right.WRITE)
+            || parseRequest.rights().contains(Right.ADMIN))) {
       throw invalid(
           "With write or admin, a token can destroy. Give safe_write alone, or with read.");
     }
-    if (wanted.prefixes() == null) {
+    if (parseRequest.prefixes() == null) {
       return;
     }
-    if (wanted.rights().contains(Right.ADMIN)) {
+    if (parseRequest.rights().contains(Right.ADMIN)) {
       throw invalid("A token with the admin right is for all keys. Omit prefixes.");
     }
-    if (wanted.prefixes().isEmpty() || wanted.prefixes().contains(null)) {
+    if (parseRequest.prefixes().isEmpty() || parseRequest.prefixes().contains(null)) {
       throw invalid("Prefixes are empty or null. For a token for all keys, omit them.");
     }
-    if (wanted.prefixes().contains("")) {
+    if (parseRequest.prefixes().contains("")) {
       throw invalid("The empty prefix matches all keys. For a token for all keys, omit prefixes.");
     }
   }
 
-  private static void checkGrants(Wanted wanted) {
-    if (wanted.prefixes() != null
-        || (wanted.rights() != null && !wanted.rights().equals(List.of(Right.SAFE_WRITE)))) {
+  private static void checkGrants(Wanted parseRequest) {
+    if (parseRequest.prefixes() != null
+        || (parseRequest.rights() != null
+            && !parseRequest.rights().equals(List.of(Right.SAFE_WRITE)))) {
       throw invalid(
           "Give either rights and prefixes, or grants and policies. Only safe_write goes with both.");
     }
-    if ((wanted.grants() != null
-            && wanted.grants().stream().anyMatch(it -> it == null || it.actions().isEmpty()))
-        || (wanted.policies() != null && wanted.policies().contains(null))) {
+    if ((parseRequest.grants() != null
+            && parseRequest.grants().stream().anyMatch(it -> it == null || it.actions().isEmpty()))
+        || (parseRequest.policies() != null && parseRequest.policies().contains(null))) {
       throw invalid(
           "A grant needs some of the actions list, get, put and delete, and a policy its name.");
     }

@@ -1,10 +1,10 @@
 package io.kittenfs.access.routes;
 
 import com.google.common.collect.Maps;
-import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.Account;
 import io.kittenfs.access.AccountChange;
 import io.kittenfs.access.ClientSetup;
+import io.kittenfs.access.Credential;
 import io.kittenfs.access.http.Access;
 import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.access.http.AdmittedTokens;
@@ -82,19 +82,19 @@ public final class TokenRoutes {
    * summary of what it may do.
    */
   private static TokenInfo document(
-      AccessToken known,
+      Credential known,
       TokenResolver resolver,
       String token,
       Map<String, String> configurations,
       LocalDate lastUsedOn) {
-    AccessToken shown = resolver.withId(known.id()).orElse(known);
+    Credential shown = resolver.withId(known.id()).orElse(known);
     List<String> prefixes =
         known.account().equals(Account.NONE) ? known.prefixes() : shown.prefixesFor(any -> true);
     return new TokenInfo(
         new Token(
             known.id(),
             known.name(),
-            shown.shownRights().stream().map(AccessToken.Right::wireName).toList(),
+            shown.shownRights().stream().map(Credential.Right::wireName).toList(),
             prefixes.isEmpty() ? null : prefixes,
             known.createdAt(),
             shown.expiresAt(),
@@ -109,11 +109,11 @@ public final class TokenRoutes {
   private TokenResolver resolver() {
     return new TokenResolver(
         Stream.concat(
-            settings.http().s3().root().map(AccessToken::ofRoot).stream(), admitted.get().stream()),
-        node.view().prefixRules());
+            settings.http().s3().root().map(Credential::ofRoot).stream(), admitted.get().stream()),
+        node.view().settings());
   }
 
-  private void list(Exchange exchange, Predicate<AccessToken> shown) throws IOException {
+  private void list(Exchange exchange, Predicate<Credential> shown) throws IOException {
     RegistrySnapshot now = node.use(store -> store.registry().snapshot());
     TokenResolver resolver = resolver();
     Json.write(
@@ -137,7 +137,7 @@ public final class TokenRoutes {
     }
     NewTokens.Made made = newTokens.read(exchange, node.now());
     requireUsable(made.known(), settings);
-    AccessToken known = made.known();
+    Credential known = made.known();
     requireFormatFor(known);
     String parent = known.account().parent();
     if (parent != null && resolver().withId(parent).isEmpty()) {
@@ -156,16 +156,16 @@ public final class TokenRoutes {
   }
 
   /** A node of 1.2.0 would drop the hash of a password. */
-  private void requireFormatFor(AccessToken token) {
+  private void requireFormatFor(Credential token) {
     if (token.keys() != null && token.keys().login() != null) {
       node.requireFormat7();
     }
   }
 
-  private static AccessToken owner(Exchange exchange, AccessControl control) {
+  private static Credential owner(Exchange exchange, AccessControl control) {
     return control
         .tokenOf(exchange)
-        .filter(AccessToken::ownsKeys)
+        .filter(Credential::ownsKeys)
         .orElseThrow(
             () ->
                 new KittenException(
@@ -173,12 +173,12 @@ public final class TokenRoutes {
                     "Only a user, or a person who has signed on, has keys of their own."));
   }
 
-  private static Predicate<AccessToken> childOf(AccessToken owner) {
+  private static Predicate<Credential> childOf(Credential owner) {
     return token -> owner.id().equals(token.account().parent());
   }
 
   private void createOwnKey(Exchange exchange, AccessControl control) throws IOException {
-    AccessToken owner = owner(exchange, control);
+    Credential owner = owner(exchange, control);
     owner.requireMayChangeKeys();
     NewTokens.Made made = newTokens.readOwnKey(exchange, owner, node.now());
     requireUsable(made.known(), settings);
@@ -188,9 +188,9 @@ public final class TokenRoutes {
   }
 
   private void deleteOwnKey(Exchange exchange, AccessControl control) {
-    AccessToken owner = owner(exchange, control);
+    Credential owner = owner(exchange, control);
     owner.requireMayChangeKeys();
-    AccessToken key = named(exchange, childOf(owner));
+    Credential key = requestedToken(exchange, childOf(owner));
     owner.requireMayChange(key);
     exchange.notes().administers();
     change(AccountChange.deleting(key));
@@ -205,7 +205,7 @@ public final class TokenRoutes {
             made.known(), resolver(), made.token(), configurations(exchange.query(), made), null));
   }
 
-  private void change(AccessToken... tokens) {
+  private void change(Credential... tokens) {
     change(AccountChange.of(tokens));
   }
 
@@ -213,11 +213,11 @@ public final class TokenRoutes {
     workers.change(node, new ChangeAccounts(change, node.now()));
   }
 
-  private AccessToken named(Exchange exchange) {
-    return named(exchange, any -> true);
+  private Credential requestedToken(Exchange exchange) {
+    return requestedToken(exchange, any -> true);
   }
 
-  private AccessToken named(Exchange exchange, Predicate<AccessToken> among) {
+  private Credential requestedToken(Exchange exchange, Predicate<Credential> among) {
     return node.tokens().stream()
         .filter(among)
         .filter(it -> !it.wasDeleted() && it.id().equals(exchange.pathParameter("id")))
@@ -230,7 +230,7 @@ public final class TokenRoutes {
 
   /** The old token becomes a child of the new one, and so follows its changes and its deletion. */
   private void rotate(Exchange exchange) throws IOException {
-    AccessToken old = named(exchange);
+    Credential old = requestedToken(exchange);
     Instant now = node.now();
     Instant end =
         now.plus(
@@ -257,7 +257,7 @@ public final class TokenRoutes {
     }
     NewTokens.Made made = newTokens.successorOf(old, now);
     String id = made.known().id();
-    AccessToken ending =
+    Credential ending =
         old.until(old.isExpired(end) ? old.expiresAt() : end)
             .with(
                 Account.NONE
@@ -271,17 +271,17 @@ public final class TokenRoutes {
                 node.tokens().stream()
                     .filter(it -> old.id().equals(it.account().parent()))
                     .map(child -> child.with(child.account().withParent(id))))
-            .toArray(AccessToken[]::new));
+            .toArray(Credential[]::new));
     answerNew(exchange, made);
   }
 
   private void setPassword(Exchange exchange, AccessControl control) throws IOException {
-    Optional<AccessToken> sender = control.tokenOf(exchange);
-    sender.ifPresent(AccessToken::requireNoSession);
+    Optional<Credential> sender = control.tokenOf(exchange);
+    sender.ifPresent(Credential::requireNoSession);
     sender
         .filter(it -> !it.id().equals(exchange.pathParameter("id")))
-        .ifPresent(it -> control.require(it, AccessToken.Right.ADMIN));
-    AccessToken user = named(exchange);
+        .ifPresent(it -> control.require(it, Credential.Right.ADMIN));
+    Credential user = requestedToken(exchange);
     if (!user.belongsToUser()) {
       throw new KittenException(
           ErrorCode.CONFLICT,
@@ -289,7 +289,7 @@ public final class TokenRoutes {
               ? "The password of this person is at the provider."
               : "This token has no password. Give it new keys with `kittenfs token rotate`.");
     }
-    AccessToken changed = newTokens.withPassword(user, exchange);
+    Credential changed = newTokens.withPassword(user, exchange);
     requireFormatFor(changed);
     exchange.notes().administers();
     change(changed);
@@ -297,7 +297,7 @@ public final class TokenRoutes {
   }
 
   private static Map<String, String> configurations(Query query, NewTokens.Made made) {
-    AccessToken known = made.known();
+    Credential known = made.known();
     return query
         .get("endpoint")
         .map(
@@ -314,7 +314,7 @@ public final class TokenRoutes {
   }
 
   /** Refuses a token that would not work as it should in this cluster. */
-  public static void requireUsable(AccessToken token, MasterSettings settings) {
+  public static void requireUsable(Credential token, MasterSettings settings) {
     if (settings
         .http()
         .s3()

@@ -1,18 +1,18 @@
 package io.kittenfs.master.events;
 
 import com.google.common.collect.Sets;
-import io.kittenfs.master.membership.Discarded;
+import io.kittenfs.master.membership.LostData;
 import io.kittenfs.master.membership.MemberFacts;
-import io.kittenfs.master.rebalance.Obstacles;
+import io.kittenfs.master.rebalance.MoveObstacles;
 import io.kittenfs.master.registry.Rebalance;
 import io.kittenfs.master.standby.Role;
 import io.kittenfs.model.cluster.Group;
 import io.kittenfs.model.cluster.MemberState;
 import io.kittenfs.model.cluster.PeerId;
 import io.kittenfs.model.cluster.SlotTable;
-import io.kittenfs.model.history.GivenUp;
+import io.kittenfs.model.history.EarlyRemovals;
 import io.kittenfs.text.WireName;
-import io.kittenfs.wire.cluster.DiskSpace;
+import io.kittenfs.wire.cluster.DiskReport;
 import io.kittenfs.wire.cluster.RebalanceStatus;
 import io.kittenfs.wire.cluster.WorkerStatus;
 import java.time.Duration;
@@ -37,7 +37,7 @@ public final class ClusterEvents {
   private static final Logger LOGGER = LoggerFactory.getLogger(ClusterEvents.class);
 
   /** The reports of each worker, by its index. Guarded by this. */
-  private final Map<Integer, GivenUpReports> givenUp = new HashMap<>();
+  private final Map<Integer, EarlyRemovalEvents> givenUp = new HashMap<>();
 
   private ClusterOverview before;
 
@@ -132,14 +132,13 @@ public final class ClusterEvents {
     if (now.workers().containsKey(index)) {
       return;
     }
-    if (Discarded.of(worker).isNothing()
+    if (LostData.of(worker).isNothing()
         || (before.facts().snapshot().isReplaced(index)
             && worker.slots() == 0
             && worker.keys() == 0)) {
       info("worker-removed", "Worker {} was removed", index);
     } else {
-      warn(
-          "worker-removed", "Worker {} was removed with its data: {}", index, Discarded.of(worker));
+      warn("worker-removed", "Worker {} was removed with its data: {}", index, LostData.of(worker));
     }
   }
 
@@ -159,15 +158,15 @@ public final class ClusterEvents {
       }
     }
     drainChanged(index, earlier, worker, now);
-    DiskSpace disk = now.facts().members().get(index).disk();
+    DiskReport disk = now.facts().members().get(index).disk();
     if (disk != null && disk.housekeeping() != null) {
       undoChanged(index, disk.housekeeping().undoGivenUp());
     }
   }
 
-  private void undoChanged(int index, GivenUp totals) {
-    GivenUpReports reports = givenUp.computeIfAbsent(index, first -> new GivenUpReports());
-    for (GivenUp due : reports.due(totals, history.now())) {
+  private void undoChanged(int index, EarlyRemovals totals) {
+    EarlyRemovalEvents reports = givenUp.computeIfAbsent(index, first -> new EarlyRemovalEvents());
+    for (EarlyRemovals due : reports.due(totals, history.now())) {
       warn(
           "undo-given-up",
           "Worker {} has erased {} deleted or replaced objects ({} bytes) from {} to {}, to make"
@@ -250,7 +249,7 @@ public final class ClusterEvents {
           SlotTable.SLOTS,
           slots(now));
     } else if (before.isClaimed() && !now.isClaimed()) {
-      warn("slots-unclaimed", "{}", Obstacles.toAnyMove(now.facts()).orElse(null));
+      warn("slots-unclaimed", "{}", MoveObstacles.toAnyMove(now.facts()).orElse(null));
     }
   }
 

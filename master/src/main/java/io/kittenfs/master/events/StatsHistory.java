@@ -3,7 +3,7 @@ package io.kittenfs.master.events;
 import com.google.common.collect.EvictingQueue;
 import com.google.common.collect.Iterables;
 import io.kittenfs.metrics.Histogram;
-import io.kittenfs.wire.cluster.DiskSpace;
+import io.kittenfs.wire.cluster.DiskReport;
 import io.kittenfs.wire.cluster.Heartbeat;
 import io.kittenfs.wire.cluster.Traffic;
 import java.time.Duration;
@@ -85,7 +85,7 @@ public final class StatsHistory {
       Report before = reports.put(heartbeat.index(), latest);
       now.traffic = now.traffic.plus(news(before, latest));
     }
-    DiskSpace disk = heartbeat.disk();
+    DiskReport disk = heartbeat.disk();
     if (disk != null && disk.total() > 0) {
       now.fullestDisk = Math.max(now.fullestDisk, 1 - (double) disk.free() / disk.total());
     }

@@ -3,7 +3,7 @@ package io.kittenfs.master.health;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.model.bucket.BucketSettings;
-import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.model.bucket.Quota;
 import io.kittenfs.model.bucket.Usage;
 import io.kittenfs.model.cluster.FoundProblem;
@@ -34,7 +34,7 @@ public final class BucketWatch implements Closeable {
   private static final Duration MAX_WAIT = Duration.ofSeconds(3);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
-  private final Supplier<PrefixRules> rules;
+  private final Supplier<ClusterSettings> rules;
   private final ClusterKeys keys;
   private final Scheduler scheduler;
   private final TaskQueue queue;
@@ -61,7 +61,7 @@ public final class BucketWatch implements Closeable {
 
   private record Answer(Figures figures, long nanoTime) {}
 
-  public BucketWatch(Supplier<PrefixRules> rules, ClusterKeys keys, Scheduler scheduler) {
+  public BucketWatch(Supplier<ClusterSettings> rules, ClusterKeys keys, Scheduler scheduler) {
     this.rules = rules;
     this.keys = keys;
     this.scheduler = scheduler;
@@ -160,7 +160,7 @@ public final class BucketWatch implements Closeable {
                   + " has a lock but no quota, so a stolen token can fill the disks with locked objects.",
               "Set one with `kittenfs bucket set " + bucket + " --quota SIZE`."));
     }
-    if (settings.open().allowWrites()) {
+    if (settings.publicPrefixes().allowWrites()) {
       list.add(
           problem(
               ProblemType.PUBLIC_UPLOADS,

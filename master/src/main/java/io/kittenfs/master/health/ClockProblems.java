@@ -6,7 +6,7 @@ import io.kittenfs.model.cluster.FoundProblem;
 import io.kittenfs.model.cluster.ProblemType;
 import io.kittenfs.model.history.ClockJump;
 import io.kittenfs.model.history.Housekeeping;
-import io.kittenfs.wire.cluster.DiskSpace;
+import io.kittenfs.wire.cluster.DiskReport;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
@@ -26,7 +26,7 @@ final class ClockProblems {
 
   private static Stream<ClockJump> jump(MemberFacts worker) {
     return Optional.ofNullable(worker.disk())
-        .map(DiskSpace::housekeeping)
+        .map(DiskReport::housekeeping)
         .map(Housekeeping::clockJump)
         .stream();
   }

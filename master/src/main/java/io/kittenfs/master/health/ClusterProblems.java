@@ -18,7 +18,7 @@ import io.kittenfs.tls.CertificateDates;
 import io.kittenfs.transport.NodeUnreachableException;
 import io.kittenfs.wire.cluster.ClusterView;
 import io.kittenfs.wire.cluster.DiskFault;
-import io.kittenfs.wire.cluster.DiskSpace;
+import io.kittenfs.wire.cluster.DiskReport;
 import io.kittenfs.wire.cluster.GroupReport;
 import io.kittenfs.wire.cluster.WorkerStatus;
 import java.io.IOException;
@@ -217,14 +217,14 @@ public final class ClusterProblems {
           + " only with KITTEN_INSECURE=true, and a firewall for their Raft ports. Their logs name"
           + " other causes.";
     }
-    List<DiskSpace> disks =
+    List<DiskReport> disks =
         facts.members().values().stream()
             .flatMap(worker -> Optional.ofNullable(worker.disk()).stream())
             .toList();
-    if (disks.stream().anyMatch(DiskSpace::failed)) {
+    if (disks.stream().anyMatch(DiskReport::failed)) {
       return "Restart the workers whose disks failed.";
     }
-    return disks.stream().anyMatch(DiskSpace::full)
+    return disks.stream().anyMatch(DiskReport::full)
         ? "Make room on the disks that are full."
         : "Wait a few seconds, while a worker restarts or a group elects its leader. If it lasts,"
             + " solve the other problems first.";
@@ -397,7 +397,7 @@ public final class ClusterProblems {
     Optional<ClockSkew> skew = facts.clocks().skew(worker);
     if (skew.isEmpty()) {
       found.addUnknown(ProblemType.CLOCK_APART, subject(worker));
-    } else if (skew.get().isApart(before.has(ProblemType.CLOCK_APART, subject(worker)))) {
+    } else if (skew.get().isTooLargeToLead(before.has(ProblemType.CLOCK_APART, subject(worker)))) {
       add(
           worker,
           ProblemType.CLOCK_APART,
@@ -434,7 +434,7 @@ public final class ClusterProblems {
             : "Open its port in the firewall, or set --advertise to an address that they reach.");
   }
 
-  private void check(int index, DiskSpace disk) {
+  private void check(int index, DiskReport disk) {
     if (disk.stalled()) {
       addAt(
           index,
@@ -492,7 +492,7 @@ public final class ClusterProblems {
 
   private boolean needsCautiousClock() {
     ClusterView view = facts.snapshot().view();
-    return view.prefixRules().haveLocks()
+    return view.settings().haveLocks()
         || view.tokens().stream()
             .anyMatch(
                 token ->

@@ -73,7 +73,7 @@ public final class ConnectionFaults {
   /** Notes a request that is meant for a node of another cluster. */
   public void misdirected(Exchange exchange, AccessControl control) {
     if (List.of("/heartbeat", MasterPeers.REPORTS).contains(exchange.rawPath())
-        && control.isOfNode(exchange)) {
+        && control.isFromNode(exchange)) {
       foreigner = new Foreigner(exchange.remoteAddress(), nanoTime.getAsLong());
     }
   }

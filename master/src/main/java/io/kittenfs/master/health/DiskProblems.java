@@ -35,7 +35,7 @@ final class DiskProblems {
         .forEach(
             reporter ->
                 reporter.disk().faults().stream()
-                    .filter(fault -> counts(reporter, fault))
+                    .filter(fault -> isBelieved(reporter, fault))
                     .forEach(
                         fault ->
                             byDisk.put(Arrays.asList(fault.worker(), fault.directory()), fault)));
@@ -47,7 +47,7 @@ final class DiskProblems {
    * Whether a reported fault is believed. Reports about another worker are ignored while that
    * worker is up, because its disk may have moved to another machine.
    */
-  private boolean counts(MemberFacts reporter, DiskFault fault) {
+  private boolean isBelieved(MemberFacts reporter, DiskFault fault) {
     return Objects.equals(fault.worker(), reporter.index())
         || (!facts.isDown(reporter.index())
             && (fault.worker() == null
@@ -72,7 +72,7 @@ final class DiskProblems {
                     typeOf(fault.cause()),
                     fault.worker() + " " + fault.directory(),
                     fault.text(),
-                    (fault.remedy() + further(fault)).strip()))
+                    (fault.remedy() + extraAdvice(fault)).strip()))
         .toList();
   }
 
@@ -113,7 +113,7 @@ final class DiskProblems {
     return worker.load().map(load -> " Its directory is " + load.directory() + ".").orElse("");
   }
 
-  private String further(DiskFault fault) {
+  private String extraAdvice(DiskFault fault) {
     if (fault.worker() == null || fault.cause() == Cause.OPENING) {
       return "";
     }

@@ -85,24 +85,24 @@ public record ProblemList(
 
   /** The problems that are not warnings, as the routes return them. */
   public List<ClusterProblem> faults() {
-    return named(type -> !type.isWarning());
+    return sentencesOf(type -> !type.isWarning());
   }
 
   /** The warnings, as the routes return them. */
   public List<ClusterProblem> warnings() {
-    return named(ProblemType::isWarning);
+    return sentencesOf(ProblemType::isWarning);
   }
 
-  private List<ClusterProblem> named(Predicate<ProblemType> isWanted) {
-    List<ClusterProblem> named = new ArrayList<>();
+  private List<ClusterProblem> sentencesOf(Predicate<ProblemType> isWanted) {
+    List<ClusterProblem> sentencesOf = new ArrayList<>();
     Multiset<ProblemType> ofBuckets = HashMultiset.create();
     for (FoundProblem problem : found) {
       if (isWanted.test(problem.type())
           && (problem.prefix().isEmpty() || ofBuckets.add(problem.type(), 1) < MAX_BUCKETS)) {
-        named.add(problem.toApi());
+        sentencesOf.add(problem.toApi());
       }
     }
-    return named;
+    return sentencesOf;
   }
 
   /**

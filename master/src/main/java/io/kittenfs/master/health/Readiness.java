@@ -5,7 +5,7 @@ import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.model.cluster.Group;
 import io.kittenfs.model.cluster.SlotTable;
-import io.kittenfs.wire.cluster.DiskSpace;
+import io.kittenfs.wire.cluster.DiskReport;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -33,7 +33,7 @@ public final class Readiness {
                 facts
                     .leader(group.id())
                     .map(MemberFacts::disk)
-                    .filter(DiskSpace::stalled)
+                    .filter(DiskReport::stalled)
                     .isPresent(),
             "have writes that may time out: the disk is very slow where %s is led.");
   }

@@ -90,6 +90,6 @@ public record Clocks(Map<Integer, Long> offsets, Long median) {
    * @param leads whether it leads one already; a new leader must be closer to the median
    */
   public boolean mayLead(int worker, boolean leads) {
-    return skew(worker).filter(skew -> skew.isApart(!leads)).isEmpty();
+    return skew(worker).filter(skew -> skew.isTooLargeToLead(!leads)).isEmpty();
   }
 }

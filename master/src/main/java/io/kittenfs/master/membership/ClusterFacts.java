@@ -7,7 +7,7 @@ import io.kittenfs.model.cluster.Group;
 import io.kittenfs.model.cluster.MemberState;
 import io.kittenfs.model.cluster.SlotRange;
 import io.kittenfs.model.cluster.SlotTable;
-import io.kittenfs.wire.cluster.DiskSpace;
+import io.kittenfs.wire.cluster.DiskReport;
 import io.kittenfs.wire.cluster.GroupReport;
 import io.kittenfs.wire.cluster.MoveProgress;
 import io.kittenfs.wire.cluster.WorkerStatus;
@@ -85,7 +85,7 @@ public record ClusterFacts(
   private Map<Integer, Integer> slots() {
     Map<Integer, Integer> slots = new HashMap<>();
     table()
-        .counts()
+        .slotsPerGroup()
         .forEach(
             (group, count) ->
                 snapshot
@@ -250,7 +250,7 @@ public record ClusterFacts(
   /** Whether this solo group refuses writes because the disk of its worker failed. */
   public boolean hasFailedDisk(Group group) {
     return !group.isReplicated()
-        && leader(group.id()).map(MemberFacts::disk).filter(DiskSpace::failed).isPresent();
+        && leader(group.id()).map(MemberFacts::disk).filter(DiskReport::failed).isPresent();
   }
 
   private SortedSet<Integer> replicated(Predicate<Group> condition) {

@@ -35,7 +35,7 @@ public final class Liveness {
   private static final SavedFigures UNKNOWN = new SavedFigures(UsageStats.NONE, null);
 
   private final InstantSource clock;
-  private final Map<Integer, Heard> heard = new ConcurrentHashMap<>();
+  private final Map<Integer, Heard> lastHeard = new ConcurrentHashMap<>();
   private final Map<Integer, SavedFigures> saved = new ConcurrentHashMap<>();
   private volatile Instant since;
 
@@ -57,7 +57,7 @@ public final class Liveness {
       Heartbeat heartbeat,
       SlotReport slots,
       SavedFigures figures,
-      Map<Integer, Absence> absences,
+      Map<Integer, ReplicaAbsence> absences,
       Map<Integer, Backlog> backlogs,
       Instant upSince,
       Instant returnedAt,
@@ -82,23 +82,23 @@ public final class Liveness {
    * @param leaders the groups in {@code memberOf} that own slots, with the report of each one's
    *     leader
    */
-  void heard(
+  void lastHeard(
       int index,
       Heartbeat heartbeat,
       Set<Integer> memberOf,
       Map<Integer, Optional<GroupReport>> leaders) {
     Instant now = clock.instant();
-    Heard before = heard.get(index);
+    Heard before = lastHeard.get(index);
     MemberState was = state(before, now);
-    Map<Integer, Absence> absences = new HashMap<>();
+    Map<Integer, ReplicaAbsence> absences = new HashMap<>();
     for (int group : memberOf) {
       // A worker that was down needs time to open its copies.
-      Absence earlier =
+      ReplicaAbsence earlier =
           was == MemberState.DOWN || before == null ? null : before.absences().get(group);
-      Absence.after(earlier, copyIn(heartbeat, group), now)
+      ReplicaAbsence.after(earlier, copyIn(heartbeat, group), now)
           .ifPresent(absence -> absences.put(group, absence));
     }
-    heard.put(
+    lastHeard.put(
         index,
         new Heard(
             heartbeat.withView(ClusterView.EMPTY),
@@ -177,12 +177,12 @@ public final class Liveness {
   Stream<MemberFacts> down(Collection<Member> workers) {
     Instant now = clock.instant();
     return workers.stream()
-        .filter(worker -> state(heard.get(worker.index()), now) == MemberState.DOWN)
+        .filter(worker -> state(lastHeard.get(worker.index()), now) == MemberState.DOWN)
         .map(worker -> of(worker, now));
   }
 
   private MemberFacts of(Member worker, Instant now) {
-    Heard last = heard.get(worker.index());
+    Heard last = lastHeard.get(worker.index());
     SavedFigures figures =
         last == null ? saved.getOrDefault(worker.index(), UNKNOWN) : last.figures();
     return new MemberFacts(worker, state(last, now), last, figures, since);
@@ -195,7 +195,7 @@ public final class Liveness {
 
   /** Forgets all heartbeats and figures. */
   void reset() {
-    heard.clear();
+    lastHeard.clear();
     saved.clear();
     since = clock.instant();
   }

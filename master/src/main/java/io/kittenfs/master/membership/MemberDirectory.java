@@ -86,7 +86,7 @@ public final class MemberDirectory {
   }
 
   /** Records a heartbeat of a worker, with its reports on slots and groups. */
-  void heard(int index, Heartbeat heartbeat) {
+  void recordHeartbeat(int index, Heartbeat heartbeat) {
     Heartbeat marked =
         stalled.mark(index, heartbeat, group -> leaderOf(group, heartbeat.voter()), liveness.now());
     RegistrySnapshot now = registry.snapshot();
@@ -97,7 +97,7 @@ public final class MemberDirectory {
         leaders.put(group, now.view().group(group).flatMap(this::leaderOf));
       }
     }
-    liveness.heard(index, marked, memberOf, leaders);
+    liveness.lastHeard(index, marked, memberOf, leaders);
   }
 
   /** The report of the leader of a group that has this member. */

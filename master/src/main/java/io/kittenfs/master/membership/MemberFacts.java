@@ -8,7 +8,7 @@ import io.kittenfs.model.cluster.PeerId;
 import io.kittenfs.model.history.ClockSkew;
 import io.kittenfs.tls.CertificateEnd;
 import io.kittenfs.wire.cluster.DiskLoad;
-import io.kittenfs.wire.cluster.DiskSpace;
+import io.kittenfs.wire.cluster.DiskReport;
 import io.kittenfs.wire.cluster.GroupReport;
 import io.kittenfs.wire.cluster.Heartbeat;
 import io.kittenfs.wire.cluster.MoveProgress;
@@ -95,8 +95,8 @@ public record MemberFacts(
   public Optional<Instant> awaySince(int group) {
     return Optional.ofNullable(last)
         .map(known -> known.absences().get(group))
-        .filter(Absence::counts)
-        .map(Absence::since);
+        .filter(ReplicaAbsence::isOngoing)
+        .map(ReplicaAbsence::since);
   }
 
   /**
@@ -190,18 +190,18 @@ public record MemberFacts(
   }
 
   /** The last reported state of the worker's disk; null when none was reported. */
-  public DiskSpace disk() {
+  public DiskReport disk() {
     return reported(Heartbeat::disk).orElse(null);
   }
 
   /** How loaded the worker's disk is; empty before its first report. */
   public Optional<DiskLoad> load() {
-    return reported(Heartbeat::disk).map(DiskSpace::load);
+    return reported(Heartbeat::disk).map(DiskReport::load);
   }
 
   /** Whether the worker refuses writes for lack of space. */
   public boolean isFull() {
-    return reported(Heartbeat::disk).filter(DiskSpace::full).isPresent();
+    return reported(Heartbeat::disk).filter(DiskReport::full).isPresent();
   }
 
   /**
@@ -295,7 +295,7 @@ public record MemberFacts(
    * @param clocks the clocks of all workers
    */
   WorkerStatus status(int slots, Clocks clocks) {
-    DiskSpace disk = disk();
+    DiskReport disk = disk();
     // Once other workers answer for its keys, its last figures would count them twice.
     boolean hasKeys = state == MemberState.UP || slots > 0;
     return new WorkerStatus(

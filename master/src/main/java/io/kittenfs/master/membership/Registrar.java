@@ -98,7 +98,7 @@ public final class Registrar {
     endGraceIfFoundersAreComplete(heartbeat);
     String silent = probed.map(ProbeResult::process).orElse(null);
     Optional<RegisterOutcome> known = registry.knows(registration(heartbeat, silent));
-    known.ifPresent(outcome -> hear(outcome, heartbeat));
+    known.ifPresent(outcome -> recordHeartbeat(outcome, heartbeat));
     return known.orElseGet(() -> directory.atOnce(() -> submit(heartbeat, silent)));
   }
 
@@ -124,7 +124,7 @@ public final class Registrar {
       // no other one were joining.
       lastJoin = clock.instant();
     }
-    hear(outcome, heartbeat);
+    recordHeartbeat(outcome, heartbeat);
     return outcome;
   }
 
@@ -133,9 +133,9 @@ public final class Registrar {
         heartbeat, silent, isGraceOver() && !isLost.test(registry.snapshot()), newUuid.get());
   }
 
-  private void hear(RegisterOutcome outcome, Heartbeat heartbeat) {
+  private void recordHeartbeat(RegisterOutcome outcome, Heartbeat heartbeat) {
     if (outcome instanceof RegisterOutcome.Registered registered) {
-      directory.heard(registered.index(), heartbeat);
+      directory.recordHeartbeat(registered.index(), heartbeat);
     }
   }
 

@@ -2,8 +2,8 @@ package io.kittenfs.master.node;
 
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
-import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.Account;
+import io.kittenfs.access.Credential;
 import io.kittenfs.http.LogText;
 import io.kittenfs.http.RequestNotes;
 import io.kittenfs.wire.WireJson;
@@ -23,10 +23,10 @@ final class AccountLog {
 
   private AccountLog() {}
 
-  static void changed(List<AccessToken> before, List<AccessToken> after) {
-    Map<String, AccessToken> known = Maps.uniqueIndex(before, AccessToken::id);
-    for (AccessToken token : after) {
-      AccessToken old = known.get(token.id());
+  static void changed(List<Credential> before, List<Credential> after) {
+    Map<String, Credential> known = Maps.uniqueIndex(before, Credential::id);
+    for (Credential token : after) {
+      Credential old = known.get(token.id());
       if (token.wasDeleted()) {
         if (old != null && !old.wasDeleted()) {
           LOG.info("The token {} is deleted", nameOf(token));
@@ -41,15 +41,15 @@ final class AccountLog {
     }
   }
 
-  private static String nameOf(AccessToken token) {
+  private static String nameOf(Credential token) {
     return new RequestNotes.Sender(token.id(), token.name()).author();
   }
 
   /** Describes a token without its secrets. The old token is null if the token is new. */
-  private static String describe(AccessToken token, AccessToken old) {
+  private static String describe(Credential token, Credential old) {
     Account account = token.account();
     Map<String, Object> parts = new LinkedHashMap<>();
-    parts.put("rights", Lists.transform(token.rights(), AccessToken.Right::wireName));
+    parts.put("rights", Lists.transform(token.rights(), Credential.Right::wireName));
     parts.put("prefixes", token.prefixes());
     parts.put("grants", account.grants().isEmpty() ? null : WireJson.text(account.grants()));
     parts.put("policies", account.policies());

@@ -6,7 +6,7 @@ import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.DueRemovals;
 import io.kittenfs.keys.KeyOutcome;
 import io.kittenfs.master.events.EventHistory;
-import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.bucket.LifecycleRule;
 import io.kittenfs.model.bucket.Versioning;
 import io.kittenfs.tasks.Job;
 import io.kittenfs.tasks.Scheduler;
@@ -49,7 +49,7 @@ public final class ExpirySweep implements Closeable {
    * The day (UTC) on which each rule was last applied to all its keys. Keys become due only at
    * midnight, so once a day is enough. Only the job uses it.
    */
-  private final Map<PrefixRules.Expiry, LocalDate> sweptOn = new HashMap<>();
+  private final Map<LifecycleRule, LocalDate> lastSweepDays = new HashMap<>();
 
   /** How often in a row the clock could not be used. Only the job uses it. */
   private long waits;
@@ -73,20 +73,20 @@ public final class ExpirySweep implements Closeable {
     job.wake();
   }
 
-  private List<PrefixRules.Expiry> rules() {
-    return node.isActing() && !job.isClosed() ? node.view().prefixRules().allRules() : List.of();
+  private List<LifecycleRule> rules() {
+    return node.isActing() && !job.isClosed() ? node.view().settings().allRules() : List.of();
   }
 
-  private boolean isInForce(PrefixRules.Expiry rule) {
+  private boolean isInForce(LifecycleRule rule) {
     return node.isActing()
         && !job.isClosed()
-        && node.view().prefixRules().of(rule.prefix()).expiries().contains(rule);
+        && node.view().settings().of(rule.prefix()).expiries().contains(rule);
   }
 
   private Duration run() throws IOException {
-    List<PrefixRules.Expiry> rules = rules();
-    sweptOn.keySet().retainAll(rules);
-    for (PrefixRules.Expiry rule : rules) {
+    List<LifecycleRule> rules = rules();
+    lastSweepDays.keySet().retainAll(rules);
+    for (LifecycleRule rule : rules) {
       if (rule.enabled() && DueRemovals.hasAny(rule)) {
         try {
           OptionalLong now = node.use(MasterStore::time).forDeleting();
@@ -96,8 +96,8 @@ public final class ExpirySweep implements Closeable {
           waits = 0;
           Instant time = Instant.ofEpochMilli(now.getAsLong());
           LocalDate today = LocalDate.ofInstant(time, ZoneOffset.UTC);
-          if (!today.equals(sweptOn.get(rule)) && sweep(rule, time)) {
-            sweptOn.put(rule, today);
+          if (!today.equals(lastSweepDays.get(rule)) && sweep(rule, time)) {
+            lastSweepDays.put(rule, today);
           }
         } catch (KittenException e) {
           LOGGER.warn(
@@ -122,15 +122,14 @@ public final class ExpirySweep implements Closeable {
   }
 
   /** Returns false if it stopped early, because the rule is gone or this master does not act. */
-  private boolean sweep(PrefixRules.Expiry rule, Instant now) throws IOException {
+  private boolean sweep(LifecycleRule rule, Instant now) throws IOException {
     DueRemovals due = new DueRemovals(keys, rule, now, keepDeleted);
-    boolean hasVersions =
-        node.view().prefixRules().of(rule.prefix()).versioning() != Versioning.OFF;
+    boolean hasVersions = node.view().settings().of(rule.prefix()).versioning() != Versioning.OFF;
     return (rule.days() == 0 || apply(rule, due.ofKeys(), "key"))
         && (!hasVersions || apply(rule, due.ofVersions(), "old version"));
   }
 
-  private boolean apply(PrefixRules.Expiry rule, DueRemovals.Steps steps, String what)
+  private boolean apply(LifecycleRule rule, DueRemovals.Steps steps, String what)
       throws IOException {
     List<DueRemovals.Due> due = new ArrayList<>();
     LongAdder deleted = new LongAdder();
@@ -163,7 +162,7 @@ public final class ExpirySweep implements Closeable {
     outcomes.forEach(outcome -> outcome.ignoringUnmet().orThrow());
   }
 
-  private void report(PrefixRules.Expiry rule, long deleted, String what) {
+  private void report(LifecycleRule rule, long deleted, String what) {
     String text =
         "The lifecycle rule for %s deleted %d %s"
             .formatted(LogText.visible(rule.prefix()), deleted, deleted == 1 ? what : what + "s");

@@ -25,7 +25,7 @@ import io.kittenfs.wire.cluster.GroupOrder;
 import io.kittenfs.wire.cluster.GroupReport;
 import io.kittenfs.wire.cluster.Heartbeat;
 import io.kittenfs.wire.cluster.HeartbeatReply;
-import io.kittenfs.wire.cluster.Starts;
+import io.kittenfs.wire.cluster.StartHistory;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -121,7 +121,7 @@ final class HeartbeatHandler {
     if (waitsToVote && !election.canCheckStartOf(heartbeat.url())) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE,
-          "No other machine of the cluster answers. " + Starts.WAITING_COPIES);
+          "No other machine of the cluster answers. " + StartHistory.WAITING_COPIES);
     }
   }
 

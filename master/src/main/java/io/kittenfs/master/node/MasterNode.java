@@ -1,6 +1,6 @@
 package io.kittenfs.master.node;
 
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
@@ -8,7 +8,7 @@ import io.kittenfs.http.Json;
 import io.kittenfs.master.registry.Registry;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.master.standby.Election;
-import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.model.bucket.PublicPrefixes;
 import io.kittenfs.model.cluster.Member;
 import io.kittenfs.model.cluster.NodeIdentity;
@@ -108,7 +108,7 @@ public final class MasterNode implements Closeable {
    * The tokens. Refuses with UNAVAILABLE while they are unknown, because clients do not retry a
    * denied request.
    */
-  public List<AccessToken> tokens() {
+  public List<Credential> tokens() {
     requireRegistry();
     return view().tokens();
   }
@@ -117,13 +117,13 @@ public final class MasterNode implements Closeable {
    * The rules for prefixes. If they make a prefix public, it refuses like {@link #tokens} while
    * they may be outdated, because the prefix may be private by now.
    */
-  public PrefixRules rules() {
-    PrefixRules rules = view().prefixRules();
+  public ClusterSettings rules() {
+    ClusterSettings rules = view().settings();
     if (!rules.buckets().isEmpty()) {
       try {
         requireRegistry();
       } catch (KittenException e) {
-        if (!rules.open().equals(PublicPrefixes.NONE)) {
+        if (!rules.publicPrefixes().equals(PublicPrefixes.NONE)) {
           throw e;
         }
       }

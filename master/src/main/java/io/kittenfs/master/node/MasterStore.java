@@ -99,7 +99,7 @@ public final class MasterStore implements Closeable {
   private final Mutex observing;
 
   private final OptionalInt askedCopies;
-  private boolean toldOfCopies;
+  private boolean hasLoggedCopies;
 
   private MasterStore(Dependencies parts, Database database, LocalLog log) {
     MasterSettings settings = parts.settings();
@@ -370,8 +370,8 @@ public final class MasterStore implements Closeable {
   private void warnOfCopies() {
     ClusterView view = registry.snapshot().view();
     boolean differs = askedCopies.isPresent() && askedCopies.getAsInt() != view.copies();
-    if (differs && view.cluster() != null && !toldOfCopies) {
-      toldOfCopies = true;
+    if (differs && view.cluster() != null && !hasLoggedCopies) {
+      hasLoggedCopies = true;
       LOGGER.warn(
           "--replicas {} is ignored: it is for new clusters, and this one keeps {} of each value."
               + " Change that with PUT /replicas?n={}",

@@ -1,7 +1,7 @@
 package io.kittenfs.master.node;
 
-import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.AccountChange;
+import io.kittenfs.access.Credential;
 import io.kittenfs.master.registry.settings.ChangeAccounts;
 import io.kittenfs.tasks.Job;
 import io.kittenfs.tasks.Scheduler;
@@ -25,7 +25,7 @@ public final class PeopleSweep implements Closeable {
 
   private final MasterNode node;
   private final ViewPropagation nodes;
-  private final Predicate<AccessToken> isAdmitted;
+  private final Predicate<Credential> isAdmitted;
   private final RandomGenerator random;
   private final Job job;
 
@@ -36,7 +36,7 @@ public final class PeopleSweep implements Closeable {
   public PeopleSweep(
       MasterNode node,
       ViewPropagation nodes,
-      Predicate<AccessToken> isAdmitted,
+      Predicate<Credential> isAdmitted,
       RandomGenerator random,
       Scheduler scheduler) {
     this.node = node;
@@ -48,7 +48,7 @@ public final class PeopleSweep implements Closeable {
   }
 
   private Duration run() {
-    AccessToken[] ended =
+    Credential[] ended =
         node.view().tokens().stream()
             .filter(
                 token ->
@@ -56,7 +56,7 @@ public final class PeopleSweep implements Closeable {
                         && !token.account().policies().isEmpty()
                         && !isAdmitted.test(token))
             .map(token -> token.renewed(random).with(token.account().withPolicies(List.of())))
-            .toArray(AccessToken[]::new);
+            .toArray(Credential[]::new);
     if (ended.length > 0) {
       nodes.change(node, new ChangeAccounts(AccountChange.of(ended), node.now()));
       LoggerFactory.getLogger(PeopleSweep.class)

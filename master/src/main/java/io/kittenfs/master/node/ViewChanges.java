@@ -89,7 +89,7 @@ public final class ViewChanges {
         slots[slot] = version;
       }
     }
-    if (!now.tokens().equals(last.tokens()) || !now.prefixRules().equals(last.prefixRules())) {
+    if (!now.tokens().equals(last.tokens()) || !now.settings().equals(last.settings())) {
       tokens = version;
     }
     ClusterView changes =

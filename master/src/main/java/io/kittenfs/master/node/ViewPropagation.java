@@ -1,7 +1,7 @@
 package io.kittenfs.master.node;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.master.membership.ClusterFacts;
@@ -46,7 +46,7 @@ public final class ViewPropagation {
     record Changed<T>(T answer, ClusterFacts facts) {}
     awaitNewestState(node);
     MasterPeers standbys = node.use(MasterStore::election).peers();
-    List<AccessToken> before = node.tokens();
+    List<Credential> before = node.tokens();
     Changed<R> changed =
         node.use(store -> new Changed<>(store.registry().change(command), store.facts()));
     AccountLog.changed(before, changed.facts().snapshot().view().tokens());

@@ -122,7 +122,7 @@ final class EventSender implements Closeable {
 
   private Duration run() {
     for (Lane lane : lanes()) {
-      if (lane.notBefore - scheduler.nanoTime() <= 0 && goesOn(lane)) {
+      if (lane.notBefore - scheduler.nanoTime() <= 0 && isActive(lane)) {
         step(lane);
       }
     }
@@ -132,7 +132,7 @@ final class EventSender implements Closeable {
         .orElse(Job.UNTIL_WOKEN);
   }
 
-  private boolean goesOn(Lane lane) {
+  private boolean isActive(Lane lane) {
     return !lane.isCancelled && !job.isClosed();
   }
 
@@ -141,7 +141,7 @@ final class EventSender implements Closeable {
     try {
       List<S3Event> events = lane.source.read();
       int taken = 0;
-      while (taken < events.size() && goesOn(lane) && send(lane, events.get(taken))) {
+      while (taken < events.size() && isActive(lane) && send(lane, events.get(taken))) {
         taken++;
       }
       if (taken > 0 && !job.isClosed()) {

@@ -12,7 +12,7 @@ import io.kittenfs.master.events.EventHistory;
 import io.kittenfs.master.node.MasterNode;
 import io.kittenfs.master.registry.RegistryCommand;
 import io.kittenfs.master.registry.RegistrySnapshot;
-import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.model.cluster.FoundProblem;
 import io.kittenfs.model.event.EventQueue;
 import io.kittenfs.tasks.Mutex;
@@ -111,15 +111,15 @@ public final class Notifier implements Closeable, HintPolls.Listener {
     queue.job(INTERVAL, this::supervise).start();
   }
 
-  private PrefixRules rules() {
-    return node.view().prefixRules();
+  private ClusterSettings rules() {
+    return node.view().settings();
   }
 
   private boolean storesQueueEvents() {
     return node.commonFormat() >= Releases.FORMAT;
   }
 
-  private static SortedSet<EventQueue> queuesOf(PrefixRules rules) {
+  private static SortedSet<EventQueue> queuesOf(ClusterSettings rules) {
     SortedSet<EventQueue> all = new TreeSet<>();
     rules
         .buckets()
@@ -234,7 +234,7 @@ public final class Notifier implements Closeable, HintPolls.Listener {
       isSurveyDue = true;
     }
     if (node.isActing() && storesQueueEvents()) {
-      PrefixRules now = rules();
+      ClusterSettings now = rules();
       hints.keys().stream()
           .map(key -> key.substring(0, Math.max(0, key.indexOf('/'))))
           .distinct()
@@ -260,8 +260,8 @@ public final class Notifier implements Closeable, HintPolls.Listener {
   @CanIgnoreReturnValue
   public <T> T change(RegistryCommand<T> command, Supplier<T> change) {
     RegistrySnapshot now = node.use(store -> store.registry().snapshot());
-    Set<EventQueue> after = queuesOf(command.applyTo(now).state().view().prefixRules());
-    for (EventQueue added : Sets.difference(after, queuesOf(now.view().prefixRules()))) {
+    Set<EventQueue> after = queuesOf(command.applyTo(now).state().view().settings());
+    for (EventQueue added : Sets.difference(after, queuesOf(now.view().settings()))) {
       if (!senders.containsKey(added.target())) {
         throw KittenException.invalid(
             "There is no webhook %1$s. Start the store with --webhook %1$s=URL. Nothing was changed."

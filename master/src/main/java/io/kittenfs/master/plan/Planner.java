@@ -88,7 +88,7 @@ public final class Planner {
    * @param candidates the disks that may be in the new groups
    * @param limit the most groups to return
    */
-  public static List<List<Integer>> furtherGroups(
+  public static List<List<Integer>> additionalGroups(
       SlotTable table, Layout layout, List<Integer> candidates, int limit) {
     if (layout.groups().isEmpty() || candidates.size() < layout.copies() || limit <= 0) {
       return List.of();

@@ -70,7 +70,7 @@ sealed interface NextStep {
               ? bootstrap(facts, settledFor, times)
               : found(facts, settledFor, rules);
     }
-    if (Obstacles.toAnyMove(facts).isPresent()) {
+    if (MoveObstacles.toAnyMove(facts).isPresent()) {
       return new Wait();
     }
     Rebalance rebalance = now.rebalance();
@@ -80,7 +80,7 @@ sealed interface NextStep {
         return new Found(leaders, facts.voters());
       }
       if (!leaders.isEmpty()
-          || !areNewGroupsThere(facts)
+          || !doNewGroupsExist(facts)
           || isNewLeaderToChange(facts, !isSettled(settledFor, COPY_OPENS))
           || areVotersToCome(facts)) {
         return new Wait();
@@ -186,7 +186,7 @@ sealed interface NextStep {
     }
     return groups.size() < rules.groupsFor(up.size())
             && new Disks(facts).areEqual()
-            && areNewGroupsThere(facts)
+            && doNewGroupsExist(facts)
             && facts.snapshot().everyWorkerReported()
         ? leastLeading(facts, up).stream().toList()
         : List.of();
@@ -210,7 +210,7 @@ sealed interface NextStep {
    * Whether every replicated group that should get slots has a leader, or has slots already. Groups
    * without a majority are ignored.
    */
-  private static boolean areNewGroupsThere(ClusterFacts facts) {
+  private static boolean doNewGroupsExist(ClusterFacts facts) {
     return facts.replicatedGroups().stream()
         .filter(group -> facts.table().count(group.id()) == 0 && facts.hasMajority(group))
         .allMatch(facts::hasReportingLeader);

@@ -33,11 +33,11 @@ record RebalanceProgress(ClusterFacts facts) {
     int done = rebalance.done(table);
     return new RebalanceStatus(
         rebalance.state(),
-        Obstacles.toAnyMove(facts)
-            .or(() -> Obstacles.toGroups(facts))
-            .or(() -> Obstacles.toMoves(facts, left))
-            .or(() -> Obstacles.toDisks(facts, left))
-            .or(() -> Obstacles.toShares(facts))
+        MoveObstacles.toAnyMove(facts)
+            .or(() -> MoveObstacles.toGroups(facts))
+            .or(() -> MoveObstacles.toMoves(facts, left))
+            .or(() -> MoveObstacles.toDisks(facts, left))
+            .or(() -> MoveObstacles.toShares(facts))
             .orElse(null),
         MissingReplicas.of(facts).orElse(null),
         rebalance.startedAt(),

@@ -3,7 +3,7 @@ package io.kittenfs.master.rebalance;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.master.membership.ClusterFacts;
-import io.kittenfs.master.membership.Discarded;
+import io.kittenfs.master.membership.LostData;
 import io.kittenfs.master.membership.MemberDirectory;
 import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.master.membership.Registrar;
@@ -233,7 +233,7 @@ public final class Rebalancer {
           if (acceptLoss) {
             acceptLoss();
           } else {
-            refuseIf(Obstacles.toAnyMove(directory.facts()));
+            refuseIf(MoveObstacles.toAnyMove(directory.facts()));
           }
           change(
               rebalance ->
@@ -274,7 +274,7 @@ public final class Rebalancer {
   public void replicate(int copies) {
     deciding.run(
         () -> {
-          refuseIf(Obstacles.toCopies(directory.facts(), copies));
+          refuseIf(MoveObstacles.toCopies(directory.facts(), copies));
           registry.change(new ChangeReplicas(copies, settings.clock().instant()));
           step();
           directory.facts().members().values().forEach(worker -> notifyWorker(Optional.of(worker)));
@@ -301,7 +301,7 @@ public final class Rebalancer {
         () -> {
           ClusterFacts facts = directory.facts();
           if (draining) {
-            refuseIf(Obstacles.toDrainOf(facts, index));
+            refuseIf(MoveObstacles.toDrainOf(facts, index));
           }
           registry.change(
               new Drain(index, draining, facts.available(), settings.clock().instant()));
@@ -362,10 +362,10 @@ public final class Rebalancer {
    * @throws KittenException NOT_FOUND when there is no such worker; CONFLICT when it has slots, or
    *     may be sent some
    */
-  public Discarded remove(int index, boolean discard) {
+  public LostData remove(int index, boolean discard) {
     return deciding.call(
         () -> {
-          Discarded given = removal.remove(index, discard, directory.facts().available());
+          LostData given = removal.remove(index, discard, directory.facts().available());
           step();
           return given;
         });
@@ -378,7 +378,7 @@ public final class Rebalancer {
    */
   public List<Move> dryRun() {
     ClusterFacts facts = directory.facts();
-    refuseIf(Obstacles.toAnyMove(facts));
+    refuseIf(MoveObstacles.toAnyMove(facts));
     return SlotPlan.of(facts, settings.rules(), true).moves();
   }
 

@@ -152,7 +152,7 @@ record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom,
     }
 
     private boolean hasSlotsOutside() {
-      return table.counts().keySet().stream()
+      return table.slotsPerGroup().keySet().stream()
           .anyMatch(group -> group != SlotTable.NOBODY && !groups.contains(group));
     }
 
@@ -231,7 +231,7 @@ record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom,
     private List<List<Integer>> furtherGroups(Layout layout) {
       List<Integer> candidates = candidates();
       int limit = rules.mostGroupsFor(candidates.size()) - facts.replicatedGroups().size();
-      return Planner.furtherGroups(table, layout, candidates, limit).stream()
+      return Planner.additionalGroups(table, layout, candidates, limit).stream()
           .filter(this::isSpread)
           .toList();
     }

@@ -94,7 +94,7 @@ public final class StalledGroups {
   private static boolean isWaitingForACopy(
       Group group, IntFunction<Optional<GroupReport>> reports) {
     Optional<GroupReport> leader = reports.apply(group.led().worker());
-    return !group.wanted().stream()
+    return !group.votersAfterChange().stream()
             .allMatch(peer -> LeaderPlacement.isUpToDate(reports.apply(peer.worker()), leader))
         || group.joining().stream()
             .anyMatch(

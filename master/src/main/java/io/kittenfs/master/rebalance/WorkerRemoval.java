@@ -3,7 +3,7 @@ package io.kittenfs.master.rebalance;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.master.membership.ClusterFacts;
-import io.kittenfs.master.membership.Discarded;
+import io.kittenfs.master.membership.LostData;
 import io.kittenfs.master.membership.MemberDirectory;
 import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.master.registry.Registry;
@@ -37,14 +37,14 @@ final class WorkerRemoval {
    * @throws KittenException NOT_FOUND when there is no such worker; CONFLICT when it has slots, or
    *     may be sent some
    */
-  Discarded remove(int index, boolean discard, SortedSet<Integer> successors) {
+  LostData remove(int index, boolean discard, SortedSet<Integer> successors) {
     return orders.whileNoneAreGiven(
         () -> {
           WorkerStatus worker = directory.facts().status(index);
           if (discard
               && worker.state() != MemberState.DOWN
               && worker.slots() > 0
-              && registry.snapshot().view().prefixRules().haveLocks()) {
+              && registry.snapshot().view().settings().haveLocks()) {
             throw new KittenException(
                 ErrorCode.CONFLICT,
                 "Worker %d runs, and may have locked versions. Drain it instead. Nothing was changed."
@@ -53,9 +53,9 @@ final class WorkerRemoval {
           if (!discard || worker.state() != MemberState.DOWN) {
             requireNoSenders(index);
           }
-          Discarded known = Discarded.of(worker);
+          LostData known = LostData.of(worker);
           int slots = registry.change(new Remove(index, discard, successors));
-          return new Discarded(slots, known.keys(), known.bytes());
+          return new LostData(slots, known.keys(), known.bytes());
         });
   }
 
@@ -71,7 +71,7 @@ final class WorkerRemoval {
           && holdsNothing(facts, worker)
           && facts.isReplicated()
           && facts.isDown(index)) {
-        Discarded unused = remove(index, true, facts.available());
+        LostData unused = remove(index, true, facts.available());
       }
     }
   }

@@ -33,7 +33,7 @@ public record GroupRow(Group group, SortedSet<Integer> reportedBy) {
    * A group that is known from the view of a worker. If it ever had a leader, each member may have
    * a copy. Otherwise it is empty, and its members may still have to create their copies.
    */
-  static GroupRow told(Group group) {
+  static GroupRow fromView(Group group) {
     boolean mayBeNew = group.led() == null && group.configuration() == 0;
     return new GroupRow(group, mayBeNew ? new TreeSet<>() : new TreeSet<>(group.members()));
   }
@@ -43,15 +43,15 @@ public record GroupRow(Group group, SortedSet<Integer> reportedBy) {
    * wins. With equal numbers the newer view wins, except that the members come from the later log
    * entry and the leader from the highest term.
    */
-  GroupRow corrected(Group told, boolean newer) {
-    if (!told.uuid().equals(group.uuid())) {
-      int more = told.recoveries() - group.recoveries();
-      return more > 0 || (more == 0 && newer) ? told(told) : this;
+  GroupRow corrected(Group fromView, boolean newer) {
+    if (!fromView.uuid().equals(group.uuid())) {
+      int more = fromView.recoveries() - group.recoveries();
+      return more > 0 || (more == 0 && newer) ? fromView(fromView) : this;
     }
     Group right =
         newer
-            ? withLeaderOf(group, told).agreed(group.configured())
-            : withLeaderOf(told, group).agreed(told.configured());
+            ? withLeaderOf(group, fromView).agreed(group.configured())
+            : withLeaderOf(fromView, group).agreed(fromView.configured());
     return right.equals(group) ? this : withMembers(right);
   }
 
@@ -82,7 +82,7 @@ public record GroupRow(Group group, SortedSet<Integer> reportedBy) {
    * that claim the same term, the later claim wins: a deposed leader may briefly report its
    * successor's term as its own.
    */
-  boolean counts(int worker, PeerId vote, GroupReport report) {
+  boolean isNewestLeader(int worker, PeerId vote, GroupReport report) {
     return report.isOf(group)
         && report.leads()
         && isVoteOf(worker, vote)
@@ -108,7 +108,8 @@ public record GroupRow(Group group, SortedSet<Integer> reportedBy) {
       reporters.add(worker);
     }
     Group.Leader leader = new Group.Leader(worker, report.term());
-    boolean isNewLeader = known.counts(worker, vote, report) && !leader.equals(known.group.led());
+    boolean isNewLeader =
+        known.isNewestLeader(worker, vote, report) && !leader.equals(known.group.led());
     GroupRow row = new GroupRow(isNewLeader ? known.group.withLed(leader) : known.group, reporters);
     return row.equals(this) ? this : row;
   }

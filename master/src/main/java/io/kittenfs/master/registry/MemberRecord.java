@@ -56,7 +56,7 @@ public record MemberRecord(
         index, url, null, null, 0, null, false, false, null, null, false, false, 0);
   }
 
-  static MemberRecord told(Member member) {
+  static MemberRecord fromView(Member member) {
     return new MemberRecord(
         member.index(),
         member.url(),

@@ -204,7 +204,7 @@ public record Register(
 
   /** Takes over the worker's map, and its claims for groups that it leads. */
   private RegistrySnapshot takeClaims(RegistrySnapshot now, int index) {
-    SlotAssignments slots = now.slots().told(heartbeat.view().slots());
+    SlotAssignments slots = now.slots().mergedWith(heartbeat.view().slots());
     for (var report : now.countingReports(index, heartbeat).entrySet()) {
       slots = slots.reported(report.getKey(), report.getValue());
     }

@@ -3,7 +3,7 @@ package io.kittenfs.master.registry;
 import com.google.common.collect.Maps;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.wire.WireJson;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -27,7 +27,7 @@ public final class RegistryCodec {
       Rebalance rebalance,
       TokenRow tokens,
       MastersRow masters,
-      PrefixRules rules) {}
+      ClusterSettings rules) {}
 
   private RegistryCodec() {}
 
@@ -64,7 +64,7 @@ public final class RegistryCodec {
           read.rebalance(),
           read.tokens(),
           read.masters(),
-          Objects.requireNonNullElse(read.rules(), PrefixRules.NONE));
+          Objects.requireNonNullElse(read.rules(), ClusterSettings.NONE));
     } catch (IOException e) {
       throw new KittenException(
           ErrorCode.BAD_GATEWAY, "The registry of another node is damaged.", e);

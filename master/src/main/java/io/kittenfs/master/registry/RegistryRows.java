@@ -8,7 +8,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.leveldb.Cursor;
 import io.kittenfs.leveldb.Database;
 import io.kittenfs.log.Transaction;
-import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -62,7 +62,7 @@ public final class RegistryRows {
         read(rows.get(key('R')), Rebalance.NONE),
         read(rows.get(key('K')), TokenRow.NONE),
         read(rows.get(key('M')), MastersRow.NONE),
-        read(rows.get(key('P')), PrefixRules.NONE));
+        read(rows.get(key('P')), ClusterSettings.NONE));
   }
 
   @SuppressWarnings("unchecked")
@@ -106,7 +106,7 @@ public final class RegistryRows {
     put(rows, key('R'), state.rebalance(), other.rebalance(), Rebalance.NONE);
     put(rows, key('K'), state.tokens(), other.tokens(), TokenRow.NONE);
     put(rows, key('M'), state.mastersRow(), other.mastersRow(), MastersRow.NONE);
-    put(rows, key('P'), state.rules(), other.rules(), PrefixRules.NONE);
+    put(rows, key('P'), state.rules(), other.rules(), ClusterSettings.NONE);
     for (GroupRow row : state.groups()) {
       int id = row.group().id();
       byte[] key = key('G', id >>> 16, id >>> 8, id);

@@ -7,7 +7,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.master.plan.Move;
 import io.kittenfs.master.plan.Planner;
-import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.model.cluster.Group;
 import io.kittenfs.model.cluster.Member;
 import io.kittenfs.model.cluster.NodeUrl;
@@ -43,7 +43,7 @@ public final class RegistrySnapshot {
   private final Rebalance rebalance;
   private final TokenRow tokens;
   private final MastersRow masters;
-  private final PrefixRules rules;
+  private final ClusterSettings rules;
 
   /** Calculated when first used, because most snapshots are only steps of a command. */
   private final Supplier<Derived> derived = Suppliers.memoize(this::derive);
@@ -62,7 +62,7 @@ public final class RegistrySnapshot {
       Rebalance rebalance,
       TokenRow tokens,
       MastersRow masters,
-      PrefixRules rules) {
+      ClusterSettings rules) {
     this.cluster = cluster;
     this.members = members;
     this.groups = groups;
@@ -85,7 +85,7 @@ public final class RegistrySnapshot {
             cluster.replicas(),
             tokens.tokens(),
             masters.masters(),
-            rules.equals(PrefixRules.NONE) ? null : rules,
+            rules.equals(ClusterSettings.NONE) ? null : rules,
             cluster.format());
     return new Derived(
         view,
@@ -182,7 +182,7 @@ public final class RegistrySnapshot {
   }
 
   /** Replaces the rules for prefixes, if these are later ones. */
-  public RegistrySnapshot with(PrefixRules row) {
+  public RegistrySnapshot with(ClusterSettings row) {
     if (row.version() <= rules.version()) {
       return this;
     }
@@ -203,7 +203,7 @@ public final class RegistrySnapshot {
         : cluster.withVersion(Decisions.versionAfter(cluster.version()));
   }
 
-  public PrefixRules rules() {
+  public ClusterSettings rules() {
     return rules;
   }
 
@@ -458,7 +458,7 @@ public final class RegistrySnapshot {
     }
     for (GroupReport report : heartbeat.groups()) {
       groupRow(report.group())
-          .filter(row -> row.counts(sender, heartbeat.voter(), report))
+          .filter(row -> row.isNewestLeader(sender, heartbeat.voter(), report))
           .ifPresent(row -> counting.put(report.group(), report.slots()));
     }
     return counting;

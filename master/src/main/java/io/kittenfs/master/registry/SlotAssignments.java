@@ -151,7 +151,7 @@ public record SlotAssignments(SlotTable table, @JsonProperty("standings") ClaimS
   }
 
   /** Returns the assignments after a worker sent this table. The higher epoch of a slot wins. */
-  SlotAssignments told(SlotTable other) {
+  SlotAssignments mergedWith(SlotTable other) {
     return with(
         IntStream.range(0, SlotTable.SLOTS)
             .filter(slot -> other.epoch(slot) > table.epoch(slot))

@@ -1,7 +1,7 @@
 package io.kittenfs.master.registry;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
 import java.time.Duration;
@@ -24,7 +24,7 @@ import java.util.function.Predicate;
  *     it is empty
  */
 public record TokenRow(
-    List<AccessToken> tokens,
+    List<Credential> tokens,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, LocalDate> lastUsed) {
   static final TokenRow NONE = new TokenRow(List.of(), Map.of());
 
@@ -49,10 +49,10 @@ public record TokenRow(
   public TokenRow {
     tokens =
         tokens.stream()
-            .sorted(Comparator.comparing(AccessToken::createdAt).thenComparing(AccessToken::id))
+            .sorted(Comparator.comparing(Credential::createdAt).thenComparing(Credential::id))
             .toList();
     Map<String, LocalDate> ofLiving = new TreeMap<>();
-    for (AccessToken token : tokens) {
+    for (Credential token : tokens) {
       if (lastUsed != null && !token.wasDeleted() && lastUsed.containsKey(token.id())) {
         ofLiving.put(token.id(), lastUsed.get(token.id()));
       }
@@ -68,7 +68,8 @@ public record TokenRow(
             all.merge(
                 id,
                 day.isAfter(today) ? today : day,
-                (known, told) -> known.isAfter(told) && !known.isAfter(today) ? known : told));
+                (known, mergedWith) ->
+                    known.isAfter(mergedWith) && !known.isAfter(today) ? known : mergedWith));
     return new TokenRow(tokens, all);
   }
 
@@ -77,8 +78,8 @@ public record TokenRow(
    *
    * @throws Refusal CONFLICT when there are too many
    */
-  public TokenRow with(AccessToken token) {
-    Map<String, AccessToken> all = byId();
+  public TokenRow with(Credential token) {
+    Map<String, Credential> all = byId();
     Instant horizon = horizonOf(token);
     all.values().removeIf(old -> old.isExpired(horizon) && !old.createdAt().isAfter(horizon));
     if (all.size() >= MAX_ROWS) {
@@ -95,7 +96,7 @@ public record TokenRow(
               + " tokens, which is the limit. Delete one with DELETE /tokens/ID; GET /tokens lists"
               + " them.");
     }
-    for (AccessToken other : all.values()) {
+    for (Credential other : all.values()) {
       if (!other.wasDeleted() && other.accessKey().equals(token.accessKey())) {
         throw new Refusal(
             ErrorCode.CONFLICT,
@@ -114,11 +115,11 @@ public record TokenRow(
    * Adding a token forgets only tokens that were created at or before this time. No other change
    * forgets a token.
    */
-  private static Instant horizonOf(AccessToken added) {
+  private static Instant horizonOf(Credential added) {
     return added.createdAt().minus(KEPT);
   }
 
-  private static long living(Collection<AccessToken> tokens, Instant now) {
+  private static long living(Collection<Credential> tokens, Instant now) {
     return tokens.stream().filter(token -> !token.wasDeleted() && !token.isExpired(now)).count();
   }
 
@@ -128,8 +129,8 @@ public record TokenRow(
    * @throws Refusal NOT_FOUND when there is none with this id
    */
   public TokenRow without(String id, Instant now) {
-    Map<String, AccessToken> all = byId();
-    AccessToken token = all.get(id);
+    Map<String, Credential> all = byId();
+    Credential token = all.get(id);
     if (token == null || token.wasDeleted()) {
       throw new Refusal(
           ErrorCode.NOT_FOUND, "There is no token with this id. GET /tokens lists all.");
@@ -143,7 +144,7 @@ public record TokenRow(
    * refused.
    */
   public TokenRow removing(String id, Instant now) {
-    Map<String, AccessToken> all = byId();
+    Map<String, Credential> all = byId();
     all.computeIfPresent(
         id,
         (same, token) ->
@@ -155,17 +156,17 @@ public record TokenRow(
     return of(all).without(id, now);
   }
 
-  private void bury(AccessToken token, Map<String, AccessToken> all, Instant now) {
+  private void bury(Credential token, Map<String, Credential> all, Instant now) {
     all.put(token.id(), token.tombstone(now.plus(TOMBSTONE)));
     childrenOf(token.id()).forEach(child -> bury(child, all, now));
   }
 
-  public List<AccessToken> childrenOf(String id) {
+  public List<Credential> childrenOf(String id) {
     return tokens.stream().filter(it -> id.equals(it.account().parent())).toList();
   }
 
   /** A token that is not deleted. */
-  public Optional<AccessToken> find(Predicate<AccessToken> wanted) {
+  public Optional<Credential> find(Predicate<Credential> wanted) {
     return tokens.stream().filter(it -> !it.wasDeleted() && wanted.test(it)).findAny();
   }
 
@@ -178,12 +179,12 @@ public record TokenRow(
    * Merges the row with the tokens that another node knows. A token that either of them knows as
    * deleted is deleted; otherwise the later revision wins.
    */
-  public TokenRow told(List<AccessToken> others) {
+  public TokenRow mergedWith(List<Credential> others) {
     if (others.isEmpty()) {
       return this;
     }
-    Map<String, AccessToken> all = byId();
-    for (AccessToken other : others) {
+    Map<String, Credential> all = byId();
+    for (Credential other : others) {
       all.merge(
           other.id(),
           other,
@@ -206,19 +207,19 @@ public record TokenRow(
       return this;
     }
     Instant horizon = horizonOf(later.tokens.get(later.tokens.size() - 1));
-    Map<String, AccessToken> known = later.byId();
-    Map<String, AccessToken> all = byId();
+    Map<String, Credential> known = later.byId();
+    Map<String, Credential> all = byId();
     all.values().removeIf(it -> !known.containsKey(it.id()) && !it.createdAt().isAfter(horizon));
     return of(all);
   }
 
-  private Map<String, AccessToken> byId() {
-    Map<String, AccessToken> all = new TreeMap<>();
+  private Map<String, Credential> byId() {
+    Map<String, Credential> all = new TreeMap<>();
     tokens.forEach(token -> all.put(token.id(), token));
     return all;
   }
 
-  private TokenRow of(Map<String, AccessToken> all) {
+  private TokenRow of(Map<String, Credential> all) {
     return new TokenRow(List.copyOf(all.values()), lastUsed);
   }
 }

@@ -35,7 +35,7 @@ final class ViewAdoption {
     if (newer && view.masters() != null) {
       after = after.with(view.masters());
     }
-    return after.with(tokensAfter(now, view, newer)).with(view.prefixRules());
+    return after.with(tokensAfter(now, view, newer)).with(view.settings());
   }
 
   /**
@@ -43,19 +43,19 @@ final class ViewAdoption {
    * older side adds only its deletions, its later revisions, and tokens that the newer side cannot
    * have forgotten. The older side has such changes if a master has made changes before it learned
    * the newest state. Policies and public folders need no such rule, because the later {@link
-   * io.kittenfs.model.bucket.PrefixRules} replace the earlier ones completely.
+   * io.kittenfs.model.bucket.ClusterSettings} replace the earlier ones completely.
    */
   private static TokenRow tokensAfter(RegistrySnapshot now, ClusterView view, boolean newer) {
     TokenRow ours = now.tokens();
     UUID cluster = now.cluster().cluster();
     if (view.tokens().isEmpty() || (cluster != null && !cluster.equals(view.cluster()))) {
       // A cleared registry may join another cluster, whose versions say nothing about its own.
-      return ours.told(view.tokens());
+      return ours.mergedWith(view.tokens());
     }
     TokenRow theirs = new TokenRow(view.tokens(), Map.of());
     return newer
-        ? ours.withoutForgottenBy(theirs).told(theirs.tokens())
-        : ours.told(theirs.withoutForgottenBy(ours).tokens());
+        ? ours.withoutForgottenBy(theirs).mergedWith(theirs.tokens())
+        : ours.mergedWith(theirs.withoutForgottenBy(ours).tokens());
   }
 
   private static RegistrySnapshot adopt(RegistrySnapshot now, List<Member> theirs, boolean newer) {
@@ -63,7 +63,9 @@ final class ViewAdoption {
     for (Member member : theirs) {
       MemberRecord before = now.members().get(member.index());
       MemberRecord told =
-          before == null ? MemberRecord.told(member) : newer ? before.corrected(member) : before;
+          before == null
+              ? MemberRecord.fromView(member)
+              : newer ? before.corrected(member) : before;
       if (!told.equals(before)) {
         MemberRecord elsewhere = now.memberOf(member.uuid());
         boolean moved =
@@ -80,7 +82,7 @@ final class ViewAdoption {
 
   private static RegistrySnapshot adopt(RegistrySnapshot now, Group group, boolean newer) {
     GroupRow before = now.groupRow(group.id()).orElse(null);
-    GroupRow told = before == null ? GroupRow.told(group) : before.corrected(group, newer);
+    GroupRow told = before == null ? GroupRow.fromView(group) : before.corrected(group, newer);
     boolean recovered = before != null && !told.group().uuid().equals(before.group().uuid());
     // The slots were claimed by copies from before the recovery, which are obsolete.
     return now.with(recovered ? now.slots().unconfirmed(group.id()) : now.slots()).with(told);

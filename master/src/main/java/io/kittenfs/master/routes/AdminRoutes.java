@@ -28,7 +28,7 @@ import io.kittenfs.model.cluster.MemberState;
 import io.kittenfs.model.cluster.SpaceUse;
 import io.kittenfs.wire.UsageStats;
 import io.kittenfs.wire.cluster.CacheStats;
-import io.kittenfs.wire.cluster.DiskSpace;
+import io.kittenfs.wire.cluster.DiskReport;
 import io.kittenfs.wire.cluster.RebalanceStatus;
 import io.kittenfs.wire.cluster.WorkerStatus;
 import java.io.IOException;
@@ -261,7 +261,7 @@ public final class AdminRoutes {
         store.facts().members().values().stream()
             .map(MemberFacts::disk)
             .filter(Objects::nonNull)
-            .map(DiskSpace::cache)
+            .map(DiskReport::cache)
             .filter(Objects::nonNull)
             .reduce(CacheStats.NONE, CacheStats::plus));
   }
@@ -309,7 +309,7 @@ public final class AdminRoutes {
       Boolean diskNearlyFull,
       Long corrupt,
       Long verifiedTimestampSeconds) {
-    static WorkerFigures of(WorkerStatus status, DiskSpace disk) {
+    static WorkerFigures of(WorkerStatus status, DiskReport disk) {
       return new WorkerFigures(
           status.index(),
           status.state() == MemberState.UP || status.state() == MemberState.DRAINING,

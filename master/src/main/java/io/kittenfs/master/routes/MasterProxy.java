@@ -243,7 +243,7 @@ public final class MasterProxy implements Closeable {
   }
 
   /** Changes rules at another master, and gives up when this one's role changes. */
-  RemoteRules rulesAt(String target) {
+  RemoteRules rulesOfMaster(String target) {
     return new RemoteRules(
         http,
         () -> Optional.of(NodeUrl.parse(target)),

@@ -11,7 +11,7 @@ import io.kittenfs.http.Json;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.kv.request.NamedIds;
 import io.kittenfs.master.events.ClusterEvents;
-import io.kittenfs.master.membership.Discarded;
+import io.kittenfs.master.membership.LostData;
 import io.kittenfs.master.node.MasterNode;
 import io.kittenfs.master.node.MasterStore;
 import io.kittenfs.transport.NodeClient;
@@ -57,7 +57,7 @@ public final class MembershipRoutes {
    * @param removed the index of the worker
    * @param discarded what was lost with it; omitted without {@code ?discard=true}
    */
-  record Removed(int removed, @JsonInclude(JsonInclude.Include.NON_NULL) Discarded discarded) {}
+  record Removed(int removed, @JsonInclude(JsonInclude.Include.NON_NULL) LostData discarded) {}
 
   private void remove(Exchange exchange) throws IOException {
     int index = NamedIds.workerInPath(exchange);
@@ -68,7 +68,7 @@ public final class MembershipRoutes {
           if (!discard && store.facts().groupsWith(index).isEmpty()) {
             requireEmpty(store.facts().status(index));
           }
-          Discarded given = store.rebalancer().remove(index, discard);
+          LostData given = store.rebalancer().remove(index, discard);
           return new Removed(index, discard ? given : null);
         });
   }

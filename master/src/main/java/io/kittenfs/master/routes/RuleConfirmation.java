@@ -24,7 +24,7 @@ public record RuleConfirmation(MasterNode node, ClusterKeys keys, Scheduler sche
    * @throws KittenException OUTCOME_UNKNOWN if that takes long; the groups still get the rules
    */
   void await(boolean needsCount) {
-    long version = node.view().prefixRules().storeVersion(node.commonFormat() >= Releases.FORMAT);
+    long version = node.view().settings().storeVersion(node.commonFormat() >= Releases.FORMAT);
     long end = scheduler.nanoTime() + TIMEOUT.toNanos();
     while (version > 0) {
       UsagePage all = keys.usage("", 1);

@@ -76,7 +76,7 @@ public final class RuleRoutes implements RuleChanges {
     if (other == null) {
       decide(change);
     } else {
-      proxy.rulesAt(other).apply(change);
+      proxy.rulesOfMaster(other).apply(change);
     }
   }
 
@@ -105,7 +105,7 @@ public final class RuleRoutes implements RuleChanges {
           if (other == null) {
             decideAbout(change);
           } else {
-            proxy.rulesAt(other).send(RemoteRules.ACCOUNTS, change);
+            proxy.rulesOfMaster(other).send(RemoteRules.ACCOUNTS, change);
           }
         });
   }

@@ -2,8 +2,8 @@ package io.kittenfs.master.routes;
 
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
-import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.ClusterSecret;
+import io.kittenfs.access.Credential;
 import io.kittenfs.access.http.Access;
 import io.kittenfs.access.routes.TokenRoutes;
 import io.kittenfs.error.KittenException;
@@ -69,23 +69,22 @@ public record SettingsRoutes(
     ClusterView view = snapshot().view();
     byte[] tokens =
         WireJson.write(
-            new SavedTokens(
-                view.cluster(), node.now(), view.tokens(), view.prefixRules().policies()));
+            new SavedTokens(view.cluster(), node.now(), view.tokens(), view.settings().policies()));
     Optional<ClusterSecret> secret =
         master
             .http()
             .secret()
-            .filter(any -> !view.tokens().isEmpty() || !view.prefixRules().policies().isEmpty());
+            .filter(any -> !view.tokens().isEmpty() || !view.settings().policies().isEmpty());
     Json.write(
         exchange,
         200,
         new SavedSettings(
             secret.map(it -> it.seal(tokens, random)).orElse(null),
-            view.prefixRules().open(),
-            view.prefixRules().expiries(),
+            view.settings().publicPrefixes(),
+            view.settings().expiries(),
             // The gaps are left out, because a backup stores them with its history.
             Maps.transformValues(
-                view.prefixRules().further(),
+                view.settings().newerSettings(),
                 bucket -> bucket.with(Setting.RESTORED_GAPS, List.of()))));
   }
 
@@ -180,9 +179,9 @@ public record SettingsRoutes(
 
   private SavedTokens usable(SavedTokens tokens, List<Failure> failures) {
     Set<String> known =
-        snapshot().view().tokens().stream().map(AccessToken::id).collect(Collectors.toSet());
-    List<AccessToken> usable = new ArrayList<>();
-    for (AccessToken token : tokens.all()) {
+        snapshot().view().tokens().stream().map(Credential::id).collect(Collectors.toSet());
+    List<Credential> usable = new ArrayList<>();
+    for (Credential token : tokens.all()) {
       try {
         if (!token.wasDeleted() && !token.isExpired(node.now()) && !known.contains(token.id())) {
           TokenRoutes.requireUsable(token, master);

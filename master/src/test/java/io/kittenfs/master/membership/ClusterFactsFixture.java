@@ -14,7 +14,7 @@ import io.kittenfs.model.cluster.MemberState;
 import io.kittenfs.model.cluster.PeerId;
 import io.kittenfs.wire.UsageStats;
 import io.kittenfs.wire.cluster.DiskLoad;
-import io.kittenfs.wire.cluster.DiskSpace;
+import io.kittenfs.wire.cluster.DiskReport;
 import io.kittenfs.wire.cluster.GroupReport;
 import io.kittenfs.wire.cluster.Heartbeat;
 import io.kittenfs.wire.cluster.MoveProgress;
@@ -45,7 +45,7 @@ public final class ClusterFactsFixture {
   private final RegistryFixture registry = new RegistryFixture();
   private final List<FakeMember> workers = new ArrayList<>();
   private final Map<Integer, MoveProgress> progress = new HashMap<>();
-  private final Map<Integer, DiskSpace> disks = new HashMap<>();
+  private final Map<Integer, DiskReport> disks = new HashMap<>();
   private final SortedSet<Integer> pending = new TreeSet<>();
   private final SortedSet<Integer> late = new TreeSet<>();
   private final SortedSet<Integer> down = new TreeSet<>();
@@ -194,13 +194,13 @@ public final class ClusterFactsFixture {
     DiskLoad load = new DiskLoad("data", "disk", 0, bytes, new TreeMap<>(), null);
     disks.put(
         index,
-        new DiskSpace(
+        new DiskReport(
             bytes, 1000, false, 0, false, false, null, 10, false, null, false, 0, load, null,
             null));
   }
 
   /** Reports this state of a worker's disk. */
-  public void disk(int index, DiskSpace disk) {
+  public void disk(int index, DiskReport disk) {
     disks.put(index, disk);
   }
 
@@ -225,9 +225,9 @@ public final class ClusterFactsFixture {
             : pending.contains(index) || late.contains(index)
                 ? MemberState.SUSPECT
                 : MemberState.UP;
-    Map<Integer, Absence> absences = new HashMap<>();
+    Map<Integer, ReplicaAbsence> absences = new HashMap<>();
     away.getOrDefault(index, Map.of())
-        .forEach((group, since) -> absences.put(group, new Absence(since, null, null)));
+        .forEach((group, since) -> absences.put(group, new ReplicaAbsence(since, null, null)));
     Liveness.Heard last =
         new Liveness.Heard(
             moving(workers.get(index).heartbeat(), progress.get(index), disks.get(index)),
@@ -242,7 +242,7 @@ public final class ClusterFactsFixture {
         member, state, pending.contains(index) ? null : last, FIGURES, Instant.EPOCH);
   }
 
-  private static Heartbeat moving(Heartbeat last, MoveProgress moves, DiskSpace disk) {
+  private static Heartbeat moving(Heartbeat last, MoveProgress moves, DiskReport disk) {
     return new Heartbeat(
         last.uuid(),
         last.process(),

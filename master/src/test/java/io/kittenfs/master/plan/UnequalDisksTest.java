@@ -88,7 +88,7 @@ class UnequalDisksTest {
     }
 
     private List<List<Integer>> furtherGroups() {
-      return Planner.furtherGroups(
+      return Planner.additionalGroups(
           table, layout(), List.copyOf(disks.keySet()), 3 * disks.size() - groups.size());
     }
 

@@ -141,7 +141,7 @@ class OrdersOfAReplacementTest {
     assertThat(orders(3)).containsExactly(GroupOrder.ofMembers(group()));
     cluster.report(3, copy(GROUP, false, 0, 0));
     assertThat(orders(1)).containsExactly(GroupOrder.ofMembers(group()));
-    assertThat(group().wanted()).containsExactly(vote(1), vote(2));
+    assertThat(group().votersAfterChange()).containsExactly(vote(1), vote(2));
   }
 
   @Test

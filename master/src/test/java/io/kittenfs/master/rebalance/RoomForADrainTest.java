@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.master.membership.ClusterFactsFixture;
 import io.kittenfs.wire.cluster.DiskLoad;
-import io.kittenfs.wire.cluster.DiskSpace;
+import io.kittenfs.wire.cluster.DiskReport;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +25,7 @@ class RoomForADrainTest {
   }
 
   /** It has room for 400 bytes, on a file system with room for 500. */
-  private static DiskSpace withCapacity(String directory, String fileSystem, long used) {
+  private static DiskReport withCapacity(String directory, String fileSystem, long used) {
     DiskLoad load =
         new DiskLoad(
             directory,
@@ -34,7 +34,7 @@ class RoomForADrainTest {
             400,
             new TreeMap<>(),
             new DiskLoad.FileSystem(fileSystem, 600));
-    return new DiskSpace(
+    return new DiskReport(
         500, 2000, false, 0, false, false, null, 100, false, null, false, 0, load, null, null);
   }
 }

@@ -3,9 +3,9 @@ package io.kittenfs.master.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.Account;
 import io.kittenfs.access.AccountChange;
+import io.kittenfs.access.Credential;
 import io.kittenfs.access.Person;
 import io.kittenfs.master.registry.settings.ChangeAccounts;
 import java.time.Duration;
@@ -26,8 +26,8 @@ class RoomForPeopleTest {
   private final Random random = new Random(1);
   private RegistrySnapshot registry = new RegistryFixture().snapshot();
 
-  private AccessToken person(String name, Instant time) {
-    return AccessToken.blank(name, time, random)
+  private Credential person(String name, Instant time) {
+    return Credential.blank(name, time, random)
         .with(
             Account.NONE.withPerson(
                 new Person("provider", name, "policy", List.of(), time.getEpochSecond())));
@@ -43,31 +43,34 @@ class RoomForPeopleTest {
 
   @Test
   void onlyAPersonWithoutKeysAndRecentUseIsForgotten() {
-    AccessToken withKey = person("with key", NOW);
-    AccessToken active = person("active", NOW);
-    AccessToken disabled = person("disabled", NOW);
-    List<AccessToken> all =
+    Credential withKey = person("with key", NOW);
+    Credential active = person("active", NOW);
+    Credential disabled = person("disabled", NOW);
+    List<Credential> all =
         new ArrayList<>(
             List.of(
                 withKey,
                 active,
                 person("idle", NOW),
                 disabled.with(disabled.account().withStatus(true, true)),
-                AccessToken.blank("key", NOW, random).with(Account.NONE.withParent(withKey.id()))));
+                Credential.blank("key", NOW, random).with(Account.NONE.withParent(withKey.id()))));
     while (all.size() < TokenRow.MAX_TOKENS / 4 * 3) {
-      all.add(AccessToken.blank("token", NOW, random));
+      all.add(Credential.blank("token", NOW, random));
     }
     LocalDate today = LocalDate.ofInstant(LATER, ZoneOffset.UTC);
     registry =
         registry.with(
-            registry.tokens().told(all).usedOn(Map.of(active.id(), today.minusDays(7)), today));
+            registry
+                .tokens()
+                .mergedWith(all)
+                .usedOn(Map.of(active.id(), today.minusDays(7)), today));
 
     assertThatThrownBy(() -> signOn("early", NOW)).hasMessageContaining("too many");
     signOn("new", LATER);
     assertThatThrownBy(() -> signOn("another", LATER)).hasMessageContaining("too many");
     assertThat(registry.tokens().tokens())
-        .filteredOn(AccessToken::wasDeleted)
-        .map(AccessToken::name)
+        .filteredOn(Credential::wasDeleted)
+        .map(Credential::name)
         .containsExactly("idle");
   }
 }

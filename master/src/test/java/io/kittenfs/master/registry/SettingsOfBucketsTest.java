@@ -8,9 +8,10 @@ import io.kittenfs.master.registry.settings.ChangeRules;
 import io.kittenfs.master.registry.settings.RestoreSettings;
 import io.kittenfs.model.Span;
 import io.kittenfs.model.bucket.BucketSettings;
+import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.model.bucket.CorsRule;
+import io.kittenfs.model.bucket.LifecycleRule;
 import io.kittenfs.model.bucket.LockRule;
-import io.kittenfs.model.bucket.PrefixRules;
 import io.kittenfs.model.bucket.PublicAccessBlock;
 import io.kittenfs.model.bucket.PublicPrefixes;
 import io.kittenfs.model.bucket.Quota;
@@ -44,8 +45,8 @@ class SettingsOfBucketsTest {
         .set(
             Setting.LIFECYCLE,
             List.of(
-                new PrefixRules.Expiry("uploads", name + "/", 0, true, true, 0, 3, 0, false),
-                new PrefixRules.Expiry("tmp", name + "/tmp/", 30, true, true)))
+                new LifecycleRule("uploads", name + "/", 0, true, true, 0, 3, 0, false),
+                new LifecycleRule("tmp", name + "/tmp/", 30, true, true)))
         .quota(50_000_000_000L, 1_000L)
         .set(
             Setting.CORS,
@@ -100,7 +101,7 @@ class SettingsOfBucketsTest {
 
   @Test
   void allGoWithTheirBucket() {
-    PrefixRules after =
+    ClusterSettings after =
         with(two, SettingsChange.removing("box", two.rules().ofBucket("box"))).rules();
 
     assertThat(after.buckets()).isEqualTo(Map.of("box.2", two.rules().ofBucket("box.2")));
@@ -121,11 +122,12 @@ class SettingsOfBucketsTest {
 
   @Test
   void allAreRestoredFromABackup() throws IOException {
-    PrefixRules rules = two.rules();
+    ClusterSettings rules = two.rules();
     SavedSettings saved =
         WireJson.read(
             WireJson.write(
-                new SavedSettings(null, rules.open(), rules.expiries(), rules.further())),
+                new SavedSettings(
+                    null, rules.publicPrefixes(), rules.expiries(), rules.newerSettings())),
             SavedSettings.class);
 
     RestoreSettings restore =
@@ -158,7 +160,7 @@ class SettingsOfBucketsTest {
     Random random = new Random(1);
     for (int i = 0; i < 1_000; i++) {
       all.putAll(
-          PrefixRules.NONE
+          ClusterSettings.NONE
               .with(
                   everything("application-" + Long.toHexString(random.nextLong())),
                   NOW,
@@ -166,7 +168,8 @@ class SettingsOfBucketsTest {
               .buckets());
     }
 
-    RegistrySnapshot full = with(EMPTY.with(PrefixRules.NONE.with(all, NOW)), everything("box"));
+    RegistrySnapshot full =
+        with(EMPTY.with(ClusterSettings.NONE.with(all, NOW)), everything("box"));
 
     assertThat(Decisions.fitsInGroup(full)).isTrue();
     assertThat(RegistryCodec.decode(RegistryCodec.encode(full)).rules()).isEqualTo(full.rules());
@@ -176,10 +179,10 @@ class SettingsOfBucketsTest {
   void aFolderThatIsNoBucketKeepsItsRules() {
     PublicPrefixes open = new PublicPrefixes(List.of("My Photos/2026/"), List.of());
 
-    PrefixRules rules =
+    ClusterSettings rules =
         with(two, new SettingsChange("My Photos/").set(Setting.PUBLIC_FOLDERS, open)).rules();
 
-    assertThat(rules.of("My Photos/2026/cat.jpg").open()).isEqualTo(open);
+    assertThat(rules.of("My Photos/2026/cat.jpg").publicPrefixes()).isEqualTo(open);
     assertThatThrownBy(() -> with(two, SettingsChange.of("My Photos").quota(1L, null)))
         .hasMessageContaining("lower-case");
   }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.hash.Hashing;
-import io.kittenfs.access.AccessToken;
-import io.kittenfs.access.AccessToken.Right;
+import io.kittenfs.access.Credential;
+import io.kittenfs.access.Credential.Right;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.fixture.Effort;
 import io.kittenfs.master.registry.settings.CreateToken;
@@ -26,8 +26,8 @@ class TokensOfARegistryTest {
   private final RegistryFixture master = new RegistryFixture();
   private final FakeMember worker = new FakeMember("http://a:1");
 
-  private static AccessToken token(int number, Instant made, Optional<Duration> ttl) {
-    return AccessToken.of(
+  private static Credential token(int number, Instant made, Optional<Duration> ttl) {
+    return Credential.of(
         Hashing.sha256().hashInt(number),
         "token-" + number,
         List.of(Right.READ),
@@ -36,14 +36,14 @@ class TokensOfARegistryTest {
         ttl.map(made::plus));
   }
 
-  private static AccessToken token(int number) {
+  private static Credential token(int number) {
     return token(number, NOW, Optional.empty());
   }
 
   private List<String> names() {
     return master.view().tokens().stream()
         .filter(token -> !token.wasDeleted())
-        .map(AccessToken::name)
+        .map(Credential::name)
         .toList();
   }
 
@@ -89,7 +89,7 @@ class TokensOfARegistryTest {
     Random random = new Random(Effort.seed());
     worker.register(master);
     List<ClusterView> views = new ArrayList<>();
-    List<AccessToken> valid = new ArrayList<>();
+    List<Credential> valid = new ArrayList<>();
     Instant today = NOW;
     for (int step = 0; step < Effort.times(150); step++) {
       today = today.plus(Duration.ofDays(random.nextInt(40)));
@@ -114,7 +114,7 @@ class TokensOfARegistryTest {
       }
       assertThat(names())
           .as("step %d of seed %d", step, Effort.seed())
-          .containsExactlyInAnyOrderElementsOf(valid.stream().map(AccessToken::name).toList());
+          .containsExactlyInAnyOrderElementsOf(valid.stream().map(Credential::name).toList());
     }
   }
 

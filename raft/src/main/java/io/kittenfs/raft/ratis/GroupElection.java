@@ -79,7 +79,7 @@ final class GroupElection {
     }
     if (others(present).stream()
         .allMatch(other -> other.equals(ended) || goesFirst(last, term, other))) {
-      stand(last, ended);
+      standForElection(last, ended);
     }
   }
 
@@ -154,7 +154,7 @@ final class GroupElection {
    * Starts the election as if the leader had requested it, which Ratis supports for transfers of
    * leadership. Refused if this member follows another leader by now.
    */
-  private void stand(TermIndex last, RaftPeerId ended) {
+  private void standForElection(TermIndex last, RaftPeerId ended) {
     LOG.info(
         "Leader {} has ended; {} stands for election in group {}.", ended, server.getId(), group);
     try {

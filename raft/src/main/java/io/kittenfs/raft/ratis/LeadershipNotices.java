@@ -15,7 +15,7 @@ final class LeadershipNotices {
   private final Supplier<OptionalLong> ledTerm;
   private final Events events;
   private final Runnable led;
-  private OptionalLong told = OptionalLong.empty();
+  private OptionalLong announcedTerm = OptionalLong.empty();
 
   /**
    * @param queue closed together with this object
@@ -42,13 +42,13 @@ final class LeadershipNotices {
 
   private void publish() {
     OptionalLong now = ledTerm.get();
-    if (now.equals(told)) {
+    if (now.equals(announcedTerm)) {
       return;
     }
-    if (told.isPresent()) {
+    if (announcedTerm.isPresent()) {
       events.following();
     }
-    told = now;
+    announcedTerm = now;
     if (now.isPresent()) {
       events.leading(now.getAsLong());
       led.run();

@@ -66,7 +66,7 @@ final class RatisGroup implements Consensus {
     if (machine != null || closed) {
       throw new IllegalStateException("started or closed before");
     }
-    if (!create && !files.isThere()) {
+    if (!create && !files.exists()) {
       throw new IOException(
           "The log of group "
               + group.id()
@@ -81,7 +81,7 @@ final class RatisGroup implements Consensus {
       long next = new TornTail(files).repair(afterPowerLoss);
       requireNoGapBehind(events.position());
       removeWhatIsOld(next, events);
-      if (afterPowerLoss && files.isThere()) {
+      if (afterPowerLoss && files.exists()) {
         files.renewOpenSegment();
       }
       forgetUncertainVotes(afterPowerLoss, events.position());
@@ -104,7 +104,7 @@ final class RatisGroup implements Consensus {
       vote.beginAfter(applied.term());
       LOG.warn(
           "The disk was full when group {} last elected a leader; this is repaired", group.id());
-    } else if (afterPowerLoss && files.isThere()) {
+    } else if (afterPowerLoss && files.exists()) {
       vote.raiseTerm();
     }
   }

@@ -97,9 +97,9 @@ public final class RatisNode implements ConsensusNode {
     if (settings.tls().isServed()) {
       GrpcConfigKeys.TLS.setConf(parameters, bothProven(settings.tls()));
     }
-    RaftProperties properties = RatisPropertiesOf.settings(settings);
+    RaftProperties properties = RatisConfiguration.settings(settings);
     // A new server opens all logs that it finds, but here they are opened one by one.
-    RatisPropertiesOf.setDirectory(properties, settings.directory().resolve("none"));
+    RatisConfiguration.setDirectory(properties, settings.directory().resolve("none"));
     server =
         RaftServer.newBuilder()
             .setServerId(RaftPeerId.valueOf(settings.self().toString()))
@@ -107,7 +107,7 @@ public final class RatisNode implements ConsensusNode {
             .setProperties(properties)
             .setParameters(parameters)
             .build();
-    RatisPropertiesOf.setDirectory(properties, settings.directory());
+    RatisConfiguration.setDirectory(properties, settings.directory());
     startServer();
     silentPeers = new SilentPeers(server, scheduler);
     port = server.getServerRpc().getInetSocketAddress().getPort();
@@ -206,7 +206,7 @@ public final class RatisNode implements ConsensusNode {
   public static boolean hasDamagedVote(Path directory, UUID group) {
     SegmentFiles log = new SegmentFiles(directory.resolve(group.toString()));
     VoteFile vote = new VoteFile(log.metadata());
-    return log.isThere() && !vote.isWhole() && !vote.isEmptied();
+    return log.exists() && !vote.isWhole() && !vote.isEmptied();
   }
 
   private SegmentFiles logOf(UUID group) {

@@ -45,7 +45,7 @@ final class SegmentFiles {
   }
 
   /** Whether Ratis has created a log here; it writes the metadata file last. */
-  boolean isThere() {
+  boolean exists() {
     return Files.exists(metadata());
   }
 

@@ -37,10 +37,10 @@ final class SilentPeers implements Closeable {
   SilentPeers(RaftServer server, Scheduler scheduler) {
     this.server = server;
     this.queue = new TaskQueue(scheduler, "silent-peers");
-    queue.every(PAUSE, this::connectAnew);
+    queue.every(PAUSE, this::reconnect);
   }
 
-  private void connectAnew() {
+  private void reconnect() {
     try {
       Set<RaftPeerId> silent = new HashSet<>();
       Set<RaftPeerId> heard = new HashSet<>(Set.of(server.getId()));

@@ -16,7 +16,7 @@ import java.util.Map;
 
 /** Answers {@code mc quota} and {@code mc admin info}. Thread-safe. */
 record AdminBuckets(BucketDirectory buckets, InstantSource clock, Instant started) {
-  private String named(AdminCall call) {
+  private String requestedBucket(AdminCall call) {
     String name = BucketName.require(call.parameter("bucket"));
     if (!buckets.exists(name)) {
       throw new S3Error(404, "NoSuchBucket", "There is no bucket " + name + ".");
@@ -26,12 +26,12 @@ record AdminBuckets(BucketDirectory buckets, InstantSource clock, Instant starte
 
   void setQuota(AdminCall call) throws IOException {
     long bytes = MinioQuota.bytesIn(call.plainBody());
-    buckets.changes().apply(SettingsChange.of(named(call)).quota(bytes, null));
+    buckets.changes().apply(SettingsChange.of(requestedBucket(call)).quota(bytes, null));
     call.done(200);
   }
 
   void quota(AdminCall call) throws IOException {
-    Long bytes = buckets.settings(named(call)).quota().bytes();
+    Long bytes = buckets.settings(requestedBucket(call)).quota().bytes();
     call.answer(
         bytes == null ? Map.of() : Map.of("quota", bytes, "size", bytes, "quotatype", "hard"));
   }

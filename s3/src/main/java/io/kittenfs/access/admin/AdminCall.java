@@ -1,8 +1,8 @@
 package io.kittenfs.access.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.AccountChange;
+import io.kittenfs.access.Credential;
 import io.kittenfs.access.Person;
 import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.access.policy.UserPolicy;
@@ -44,7 +44,7 @@ final class AdminCall {
     this.changes = changes;
   }
 
-  AccessToken sender() {
+  Credential sender() {
     return request.signer().token().orElseThrow();
   }
 
@@ -81,18 +81,18 @@ final class AdminCall {
   }
 
   /** The stored tokens, sorted by access key. */
-  Stream<AccessToken> tokens() {
-    return control.storedTokens().stream().sorted(Comparator.comparing(AccessToken::accessKey));
+  Stream<Credential> tokens() {
+    return control.storedTokens().stream().sorted(Comparator.comparing(Credential::accessKey));
   }
 
-  Optional<AccessToken> token(String accessKey) {
+  Optional<Credential> token(String accessKey) {
     return tokens().filter(it -> it.accessKey().equals(accessKey)).findAny();
   }
 
   /** A user by name, or a person by id. */
-  AccessToken user(String name) {
+  Credential user(String name) {
     return token(name)
-        .filter(AccessToken::ownsKeys)
+        .filter(Credential::ownsKeys)
         .orElseThrow(
             () ->
                 new S3Error(
@@ -119,7 +119,7 @@ final class AdminCall {
    * Applies a change to an access key. Unlike other changes, a person may make this one with a
    * session, if the key is their own.
    */
-  void applyToKey(AccessToken key, AccountChange change) {
+  void applyToKey(Credential key, AccountChange change) {
     if (sender().id().equals(key.account().parent())) {
       sender().requireMayChangeKeys();
     } else {

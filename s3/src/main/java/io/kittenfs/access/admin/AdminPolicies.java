@@ -5,12 +5,12 @@ import com.google.common.base.Splitter;
 import com.google.common.base.Utf8;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
-import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.AccountChange;
+import io.kittenfs.access.Credential;
 import io.kittenfs.access.policy.PolicyStatement;
 import io.kittenfs.access.policy.UserPolicy;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.s3.protocol.S3Error;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -51,7 +51,7 @@ final class AdminPolicies {
 
   static void remove(AdminCall call) {
     String name = call.parameter("name");
-    if (!usersOf(call, name).isEmpty() || UserPolicy.all(PrefixRules.NONE).containsKey(name)) {
+    if (!usersOf(call, name).isEmpty() || UserPolicy.all(ClusterSettings.NONE).containsKey(name)) {
       throw new S3Error(
           400,
           "XMinioIAMPolicyInUse",
@@ -64,7 +64,7 @@ final class AdminPolicies {
   private static List<String> usersOf(AdminCall call, String policy) {
     return call.tokens()
         .filter(it -> it.account().policies().contains(policy))
-        .map(AccessToken::accessKey)
+        .map(Credential::accessKey)
         .toList();
   }
 
@@ -93,7 +93,7 @@ final class AdminPolicies {
   /** Attaches or detaches policies. */
   static void change(AdminCall call, boolean attaches) throws IOException {
     refuseGroup(call.field("group").isPresent());
-    AccessToken user = call.user(call.field("user").orElse(""));
+    Credential user = call.user(call.field("user").orElse(""));
     Set<String> named =
         call.sealedBody()
             .path("policies")
@@ -133,7 +133,7 @@ final class AdminPolicies {
     }
   }
 
-  private static void store(AdminCall call, AccessToken user, Collection<String> policies) {
+  private static void store(AdminCall call, Credential user, Collection<String> policies) {
     for (String name : policies) {
       JsonNode unused = document(call, name);
     }

@@ -1,10 +1,10 @@
 package io.kittenfs.access.admin;
 
 import com.google.common.collect.Comparators;
-import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.Account;
 import io.kittenfs.access.AccountChange;
 import io.kittenfs.access.ChosenKeys;
+import io.kittenfs.access.Credential;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.s3.protocol.S3Error;
 import java.io.IOException;
@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 /** Answers {@code mc admin user}. Thread-safe. */
 record AdminUsers(InstantSource clock, RandomGenerator random) {
   /** Creates a token without any rights. Clients only ever see its access key and secret key. */
-  AccessToken newToken(ChosenKeys keys) {
-    return AccessToken.ofKeys(keys, clock.instant(), random);
+  Credential newToken(ChosenKeys keys) {
+    return Credential.ofKeys(keys, clock.instant(), random);
   }
 
   /** Creates a user, or sets its password and enables it. */
@@ -26,14 +26,14 @@ record AdminUsers(InstantSource clock, RandomGenerator random) {
     String name = call.parameter("accessKey");
     call.requireAdminOr(name);
     ChosenKeys keys = keys(name, call.field("secretKey").orElse(""));
-    AccessToken user = call.token(name).orElseGet(() -> newToken(keys));
+    Credential user = call.token(name).orElseGet(() -> newToken(keys));
     if (!user.belongsToUser() || call.field("policy").isPresent()) {
       throw new S3Error(
           403,
           "XMinioInvalidIAMCredentials",
           "A user needs a name that neither root nor another token has, and gets policies by attaching them.");
     }
-    AccessToken changed = user.withPassword(keys.secretKey(), random);
+    Credential changed = user.withPassword(keys.secretKey(), random);
     call.apply(
         AccountChange.of(
             user.id().equals(call.sender().id())
@@ -42,29 +42,28 @@ record AdminUsers(InstantSource clock, RandomGenerator random) {
     call.done(200);
   }
 
-  static AccessToken withStatus(AdminCall call, AccessToken token, String status) {
+  static Credential withStatus(AdminCall call, Credential token, String status) {
     if (!status.matches("enabled|disabled|on|off")) {
       throw AdminCall.invalid("The status is enabled or disabled.");
     }
     return token.with(
         token
             .account()
-            .withStatus(
-                status.matches("disabled|off"), call.sender().has(AccessToken.Right.ADMIN)));
+            .withStatus(status.matches("disabled|off"), call.sender().has(Credential.Right.ADMIN)));
   }
 
   void setStatus(AdminCall call) {
-    call.apply(AccountChange.of(withStatus(call, other(call), call.parameter("status"))));
+    call.apply(AccountChange.of(withStatus(call, requestedUser(call), call.parameter("status"))));
     call.done(200);
   }
 
   void remove(AdminCall call) {
-    call.apply(AccountChange.deleting(other(call)));
+    call.apply(AccountChange.deleting(requestedUser(call)));
     call.done(200);
   }
 
-  private static AccessToken other(AdminCall call) {
-    AccessToken user = call.user(call.parameter("accessKey"));
+  private static Credential requestedUser(AdminCall call) {
+    Credential user = call.user(call.parameter("accessKey"));
     if (user.id().equals(call.sender().id())) {
       throw AdminCall.invalid("A user cannot disable or remove itself.");
     }
@@ -79,11 +78,11 @@ record AdminUsers(InstantSource clock, RandomGenerator random) {
   void list(AdminCall call) throws IOException {
     call.answerSealed(
         call.tokens()
-            .filter(AccessToken::belongsToUser)
-            .collect(Collectors.toMap(AccessToken::accessKey, AdminUsers::describe)));
+            .filter(Credential::belongsToUser)
+            .collect(Collectors.toMap(Credential::accessKey, AdminUsers::describe)));
   }
 
-  private static Map<String, Object> describe(AccessToken user) {
+  private static Map<String, Object> describe(Credential user) {
     return Map.of(
         "status",
         user.account().is(Account.Flag.DISABLED) ? "disabled" : "enabled",

@@ -5,10 +5,10 @@ import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import com.google.common.io.BaseEncoding;
-import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.Account;
 import io.kittenfs.access.AccountChange;
 import io.kittenfs.access.ChosenKeys;
+import io.kittenfs.access.Credential;
 import io.kittenfs.access.Session;
 import io.kittenfs.s3.protocol.S3Error;
 import java.io.IOException;
@@ -34,7 +34,7 @@ record ServiceAccounts(AdminUsers users) {
   void add(AdminCall call) throws IOException {
     // The sender is checked before the body is read, because decrypting the body is costly.
     call.requireAdminOr(call.sender().accessKey());
-    AccessToken parent = owner(call, call.field("targetUser").orElse(""));
+    Credential parent = owner(call, call.field("targetUser").orElse(""));
     ChosenKeys keys =
         AdminUsers.keys(
             call.field("accessKey").orElseGet(() -> randomText(20)),
@@ -45,7 +45,7 @@ record ServiceAccounts(AdminUsers users) {
           "XMinioIAMServiceAccountNotAllowed",
           "The access key " + keys.accessKey() + " is already taken.");
     }
-    AccessToken made =
+    Credential made =
         edited(
             call,
             users.newToken(keys).with(Account.NONE.withParent(parent.id()).withPolicy(null)),
@@ -53,7 +53,7 @@ record ServiceAccounts(AdminUsers users) {
     call.applyToKey(
         made,
         AccountChange.of(
-            parent.account().person().isPresent() || !call.sender().has(AccessToken.Right.ADMIN)
+            parent.account().person().isPresent() || !call.sender().has(Credential.Right.ADMIN)
                 ? made.named(parent.nameOfKey(made.name()))
                 : made));
     call.answerSealed(
@@ -75,7 +75,7 @@ record ServiceAccounts(AdminUsers users) {
   }
 
   /** The expiry of a token. In MinIO's format, the start of 1970 stands for never. */
-  private static Instant end(AccessToken token) {
+  private static Instant end(Credential token) {
     return Objects.requireNonNullElse(token.expiresAt(), Instant.EPOCH);
   }
 
@@ -83,7 +83,7 @@ record ServiceAccounts(AdminUsers users) {
    * @param name the owner's access key; empty text, or the access key of the sender's session,
    *     means the sender
    */
-  private static AccessToken owner(AdminCall call, String name) {
+  private static Credential owner(AdminCall call, String name) {
     Session.Keys session = call.sender().session();
     String wanted =
         name.isEmpty() || (session != null && name.equals(session.accessKey()))
@@ -96,7 +96,7 @@ record ServiceAccounts(AdminUsers users) {
   /**
    * @param field maps the name of a field to its name in this request, such as policy to newPolicy
    */
-  private AccessToken edited(AdminCall call, AccessToken token, UnaryOperator<String> field)
+  private Credential edited(AdminCall call, Credential token, UnaryOperator<String> field)
       throws IOException {
     Map<String, String> notes = new TreeMap<>(token.account().notes());
     for (String note : NOTES) {
@@ -114,7 +114,7 @@ record ServiceAccounts(AdminUsers users) {
       throw AdminCall.invalid(
           "This token has rights of its own, so a policy would only add to them.");
     }
-    AccessToken edited = token.with(account.withNotes(notes));
+    Credential edited = token.with(account.withNotes(notes));
     Optional<Instant> end = call.field(field.apply("expiration")).map(this::parseEnd);
     return end.isEmpty() ? edited : edited.until(end.filter(Instant.EPOCH::isBefore).orElse(null));
   }
@@ -131,16 +131,16 @@ record ServiceAccounts(AdminUsers users) {
     throw AdminCall.invalid("The expiry must be a time in the future.");
   }
 
-  private static String parentOf(AdminCall call, AccessToken child) {
+  private static String parentOf(AdminCall call, Credential child) {
     return call.tokens()
         .filter(it -> it.id().equals(child.account().parent()))
-        .map(AccessToken::accessKey)
+        .map(Credential::accessKey)
         .findAny()
         .orElse("");
   }
 
-  private static AccessToken named(AdminCall call) {
-    Optional<AccessToken> found =
+  private static Credential requestedKey(AdminCall call) {
+    Optional<Credential> found =
         call.token(call.parameter("accessKey")).filter(it -> it.account().parent() != null);
     call.requireAdminOr(found.map(it -> parentOf(call, it)).orElse(call.sender().accessKey()));
     return found.orElseThrow(
@@ -149,19 +149,19 @@ record ServiceAccounts(AdminUsers users) {
                 404, "XMinioInvalidIAMCredentials", "This service account does not exist."));
   }
 
-  private static AccessToken changeable(AdminCall call) {
-    AccessToken key = named(call);
+  private static Credential changeable(AdminCall call) {
+    Credential key = requestedKey(call);
     call.sender().requireMayChange(key);
     return key;
   }
 
   void update(AdminCall call) throws IOException {
-    AccessToken edited =
+    Credential edited =
         edited(
             call,
             changeable(call),
             name -> "new" + CaseFormat.LOWER_CAMEL.to(CaseFormat.UPPER_CAMEL, name));
-    AccessToken withSecret =
+    Credential withSecret =
         call.field("newSecretKey")
             .map(secret -> edited.withPassword(secret, users.random()))
             .orElse(edited);
@@ -175,13 +175,13 @@ record ServiceAccounts(AdminUsers users) {
   }
 
   void remove(AdminCall call) {
-    AccessToken key = changeable(call);
+    Credential key = changeable(call);
     call.applyToKey(key, AccountChange.deleting(key));
     call.done(204);
   }
 
   void info(AdminCall call) throws IOException {
-    AccessToken token = named(call);
+    Credential token = requestedKey(call);
     call.answerSealed(describe(token, parentOf(call, token)));
   }
 
@@ -192,14 +192,14 @@ record ServiceAccounts(AdminUsers users) {
   void listByUser(AdminCall call) throws IOException {
     List<String> names = call.parameters("users");
     if (call.parameter("all").equals("true")) {
-      if (!call.sender().has(AccessToken.Right.ADMIN)) {
+      if (!call.sender().has(Credential.Right.ADMIN)) {
         // After exactly this message, mc asks for the sender's own keys.
         throw S3Error.denied("Access Denied.");
       }
       names =
           call.tokens()
-              .filter(it -> it.ownsKeys() || it.id().equals(AccessToken.ROOT))
-              .map(AccessToken::accessKey)
+              .filter(it -> it.ownsKeys() || it.id().equals(Credential.ROOT))
+              .map(Credential::accessKey)
               .toList();
     }
     boolean hasChildren = !call.parameter("listType").matches("users-only|sts-only");
@@ -214,14 +214,14 @@ record ServiceAccounts(AdminUsers users) {
                         .toList())));
   }
 
-  private static List<Map<String, Object>> childrenOf(AdminCall call, AccessToken parent) {
+  private static List<Map<String, Object>> childrenOf(AdminCall call, Credential parent) {
     return call.tokens()
         .filter(it -> parent.id().equals(it.account().parent()))
         .map(it -> describe(it, parent.accessKey()))
         .toList();
   }
 
-  private static Map<String, Object> describe(AccessToken token, String parent) {
+  private static Map<String, Object> describe(Credential token, String parent) {
     Account account = token.account();
     return ImmutableMap.<String, Object>builder()
         .putAll(Maps.filterKeys(account.notes(), NOTES::contains))

@@ -1,7 +1,7 @@
 package io.kittenfs.access.signon;
 
 import com.google.common.base.Strings;
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import io.kittenfs.access.Session;
 import io.kittenfs.access.http.Access;
 import io.kittenfs.access.http.AccessControl;
@@ -89,7 +89,7 @@ record ConsoleLogins(
    */
   private void checkPassword(Exchange exchange) throws IOException {
     Typed typed = JsonBodies.read(exchange, Typed.class, MAX_BODY_BYTES, ONLY_CONSOLE);
-    Optional<AccessToken> user =
+    Optional<Credential> user =
         control.isOpen()
             ? Optional.empty()
             : control
@@ -111,8 +111,8 @@ record ConsoleLogins(
    * Returns the check of a password. It takes a place for hashing only when it runs, which happens
    * only if the client's address may still try passwords.
    */
-  private static Supplier<Optional<AccessToken>> matching(
-      AccessToken user, String password, Bulkhead.Place place) {
+  private static Supplier<Optional<Credential>> matching(
+      Credential user, String password, Bulkhead.Place place) {
     return () -> {
       place.take();
       return Optional.of(user).filter(it -> it.keys().login().matches(password));
@@ -123,7 +123,7 @@ record ConsoleLogins(
     Login login = JsonBodies.read(exchange, Login.class, MAX_BODY_BYTES, ONLY_CONSOLE);
     URI back = ownAddress(exchange, Strings.nullToEmpty(login.back()));
     if (login.verifier() == null) {
-      String verifier = AccessToken.newText(random);
+      String verifier = Credential.newText(random);
       Json.write(
           exchange,
           200,

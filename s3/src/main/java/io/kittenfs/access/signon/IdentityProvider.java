@@ -48,7 +48,7 @@ import com.nimbusds.openid.connect.sdk.UserInfoRequest;
 import com.nimbusds.openid.connect.sdk.UserInfoResponse;
 import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
 import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import io.kittenfs.access.http.OpenIdSettings;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -191,7 +191,7 @@ final class IdentityProvider {
   }
 
   private static String derived(String purpose, String verifier) {
-    return AccessToken.hashOf(purpose + " " + verifier).toString();
+    return Credential.hashOf(purpose + " " + verifier).toString();
   }
 
   /** Where the browser goes to log in. */

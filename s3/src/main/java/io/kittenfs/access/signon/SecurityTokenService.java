@@ -2,7 +2,7 @@ package io.kittenfs.access.signon;
 
 import com.google.common.base.CaseFormat;
 import com.google.common.primitives.Ints;
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import io.kittenfs.access.Session;
 import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.access.http.OpenIdSettings;
@@ -166,7 +166,7 @@ public final class SecurityTokenService {
             .map(it -> signOns.signOn(it, provider.orElseThrow().settings()))
             .orElseGet(
                 () -> Session.Owner.of(signatures.ofSts(request, body).token().orElseThrow()));
-    AccessToken made = control.beginSession(request, owner, policy, length, random);
+    Credential made = control.beginSession(request, owner, policy, length, random);
 
     Xml answer = Xml.of(action + "Response", NAMESPACE).begin(action + "Result");
     answer

@@ -1,9 +1,9 @@
 package io.kittenfs.access.signon;
 
 import com.google.common.collect.Sets;
-import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.Account;
 import io.kittenfs.access.AccountChange;
+import io.kittenfs.access.Credential;
 import io.kittenfs.access.Grants;
 import io.kittenfs.access.Person;
 import io.kittenfs.access.Session;
@@ -64,11 +64,11 @@ record SignOns(
     Person person =
         new Person(
             settings.id(),
-            AccessToken.hashOf(claims.subject()).toString(),
+            Credential.hashOf(claims.subject()).toString(),
             settings.claim(),
             refusal.isEmpty() ? groups : List.of(),
             claims.issuedAt().getEpochSecond());
-    Optional<AccessToken> stored = store(person, name, settings.policiesOf(person.groups()));
+    Optional<Credential> stored = store(person, name, settings.policiesOf(person.groups()));
     if (refusal.isPresent()) {
       throw refused(refusal.get());
     }
@@ -107,7 +107,7 @@ record SignOns(
     try {
       Grants unused =
           UserPolicy.grantsOf(
-              AccessToken.blank(name, clock.instant(), random)
+              Credential.blank(name, clock.instant(), random)
                   .with(Account.NONE.withPolicies(policies)),
               control.rules());
       return Optional.empty();
@@ -125,16 +125,16 @@ record SignOns(
    * Stores a person, and returns once this node sees the result. Empty for an unknown person
    * without a policy, who is not stored.
    */
-  private Optional<AccessToken> store(Person person, String name, Set<String> policies) {
+  private Optional<Credential> store(Person person, String name, Set<String> policies) {
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-      Optional<AccessToken> stored =
+      Optional<Credential> stored =
           control.storedTokens().stream()
               .filter(person::owns)
-              .min(Comparator.comparing(AccessToken::createdAt).thenComparing(AccessToken::id));
+              .min(Comparator.comparing(Credential::createdAt).thenComparing(Credential::id));
       if (stored.isEmpty() && policies.isEmpty()) {
         return stored;
       }
-      AccessToken before = stored.orElseGet(() -> AccessToken.blank(name, clock.instant(), random));
+      Credential before = stored.orElseGet(() -> Credential.blank(name, clock.instant(), random));
       Optional<Person> earlier = before.account().person();
       boolean hasSameRights = Set.copyOf(before.account().policies()).equals(policies);
       boolean isOutdated = earlier.filter(it -> it.since() > person.since()).isPresent();
@@ -161,7 +161,7 @@ record SignOns(
         ErrorCode.UNAVAILABLE, "This machine has not learned of the login yet. Try again.");
   }
 
-  private void send(AccessToken token) {
+  private void send(Credential token) {
     try {
       changes.signOn(new AccountChange(List.of(token), List.of(), null, null, true));
     } catch (KittenException e) {

@@ -45,7 +45,7 @@ public final class Checks {
   /**
    * The algorithms of the checksum fields that the client has sent, or has announced as trailers.
    */
-  private final SortedSet<String> named = new TreeSet<>();
+  private final SortedSet<String> namedAlgorithms = new TreeSet<>();
 
   private Checks() {}
 
@@ -115,7 +115,7 @@ public final class Checks {
         .ifPresent(
             algorithm -> {
               sums.computeIfAbsent(algorithm, Checksum::of);
-              named.add(algorithm);
+              namedAlgorithms.add(algorithm);
             });
   }
 
@@ -125,7 +125,7 @@ public final class Checks {
         .ifPresent(
             algorithm -> {
               expect(algorithm, base64(value));
-              named.add(algorithm);
+              namedAlgorithms.add(algorithm);
               repeated.put(PREFIX + algorithm, value.strip());
             });
   }
@@ -170,7 +170,7 @@ public final class Checks {
 
   /** The algorithms of the fields {@code x-amz-checksum-…}, before or after the body. */
   List<String> algorithms() {
-    return List.copyOf(named);
+    return List.copyOf(namedAlgorithms);
   }
 
   /** The checksum that the body must have, if the request has named it so far. */

@@ -1,7 +1,7 @@
 package io.kittenfs.s3.events;
 
-import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.Action;
+import io.kittenfs.access.Credential;
 import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.feed.FeedReader;
@@ -46,7 +46,7 @@ public final class BucketListener implements Subscriber {
   private final Target bucket;
   private final EventFilter wanted;
   private final Duration ping;
-  private Optional<AccessToken> token;
+  private Optional<Credential> token;
 
   /** Reads a request that has been admitted. */
   public BucketListener(
@@ -123,7 +123,7 @@ public final class BucketListener implements Subscriber {
 
   @Override
   public CompletableFuture<?> send(FeedReader.Page page) {
-    boolean withAuthor = token.map(it -> it.has(AccessToken.Right.ADMIN)).orElse(true);
+    boolean withAuthor = token.map(it -> it.has(Credential.Right.ADMIN)).orElse(true);
     boolean withMetadata = token.map(it -> it.mayForAll(Action.GET_OBJECT, prefix())).orElse(true);
     String lines =
         S3Event.of(page)

@@ -1,7 +1,7 @@
 package io.kittenfs.s3.operations;
 
-import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.Action;
+import io.kittenfs.access.Credential;
 import io.kittenfs.keys.BucketDirectory;
 import io.kittenfs.s3.protocol.Parameters;
 import io.kittenfs.s3.protocol.S3Request;
@@ -45,7 +45,7 @@ public record BucketList(BucketDirectory buckets) {
   }
 
   /** The prefixes whose buckets a token sees. As in MinIO, a policy for a folder shows none. */
-  public static List<String> shownTo(AccessToken token) {
+  public static List<String> shownTo(Credential token) {
     return token.mayForAll(Action.LIST_ALL_MY_BUCKETS, "")
         ? List.of("")
         : token.grants().prefixes(BucketList::showsBucket).stream()

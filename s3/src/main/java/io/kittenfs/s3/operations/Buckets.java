@@ -1,9 +1,9 @@
 package io.kittenfs.s3.operations;
 
 import com.google.common.collect.ImmutableBiMap;
-import io.kittenfs.access.AccessToken;
-import io.kittenfs.access.AccessToken.Right;
 import io.kittenfs.access.Action;
+import io.kittenfs.access.Credential;
+import io.kittenfs.access.Credential.Right;
 import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.http.settings.HostNames;
 import io.kittenfs.http.settings.S3Settings;
@@ -171,7 +171,7 @@ public final class Buckets {
     request.status(200);
   }
 
-  private static boolean isFor(AccessToken token, Target bucket) {
+  private static boolean isFor(Credential token, Target bucket) {
     return token.mayForAll(Action.CREATE_BUCKET, bucket.text());
   }
 
@@ -214,8 +214,7 @@ public final class Buckets {
     }
     // Programs set versioning at each start, even with a token that only writes, so only a real
     // change needs an admin.
-    Optional<AccessToken> lesser =
-        request.signer().token().filter(token -> !token.has(Right.ADMIN));
+    Optional<Credential> lesser = request.signer().token().filter(token -> !token.has(Right.ADMIN));
     if ((wanted == Versioning.ENABLED) != (now == Versioning.ENABLED)) {
       lesser.ifPresent(token -> control.require(token, Right.ADMIN));
     }

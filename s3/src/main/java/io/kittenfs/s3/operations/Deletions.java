@@ -102,7 +102,7 @@ public final class Deletions {
       throw S3Error.notImplemented(FORCE + ". Delete the objects one by one");
     }
     ClusterKeys cluster = keys.forRequest(request.requestId());
-    Optional<VersionId> named = Versions.named(request);
+    Optional<VersionId> named = Versions.requestedVersion(request);
     Optional<VersionId> version = ObjectRights.toRemove(request.signer(), target, named);
     Wanted wanted =
         new Wanted(
@@ -115,7 +115,8 @@ public final class Deletions {
     Optional<KeyCall> call = call(wanted, () -> wanted.read(cluster));
     // As at AWS, an If-Match for a key without a value fails with 404 here.
     Optional<VersionTag> removed = call.flatMap(it -> requireGone(it.runOn(cluster)));
-    Versions.announce(request, removed.or(() -> named.map(id -> new VersionTag(id, false))));
+    Versions.setVersionHeaders(
+        request, removed.or(() -> named.map(id -> new VersionTag(id, false))));
     request.status(204);
   }
 

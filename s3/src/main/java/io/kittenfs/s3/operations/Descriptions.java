@@ -118,13 +118,13 @@ public final class Descriptions {
   }
 
   private ValueInfo existing(S3Request request, Target target) {
-    Optional<VersionId> id = Versions.named(request);
+    Optional<VersionId> id = Versions.requestedVersion(request);
     ValueInfo value =
         keys.forRequest(request.requestId())
             .head(target.key(), ReadOptions.NONE.withSource(Versions.source(id)))
             .map(found -> Versions.requireValue(found, id))
             .orElseThrow(() -> buckets.missing(target, id));
-    Versions.announce(request, value, buckets.hasVersions(target));
+    Versions.setVersionHeaders(request, value, buckets.hasVersions(target));
     return value;
   }
 }

@@ -113,7 +113,7 @@ public final class Downloads {
       throw new S3Error(400, "InvalidPart", "A stored object has one part, which is all of it.");
     }
     try {
-      Optional<VersionId> id = Versions.named(request);
+      Optional<VersionId> id = Versions.requestedVersion(request);
       Optional<Value> value = open(request, target, Versions.source(id));
       if (value.isEmpty() && id.isEmpty() && showsMarkers(request, target)) {
         value = open(request, target, new ReadSource.Version(Optional.empty(), false));
@@ -162,9 +162,9 @@ public final class Downloads {
         isHeadOfRange(request) ? ObjectFields.ofRead(request).select(value) : range,
         settings);
     boolean hasVersions = buckets.hasVersions(target);
-    Versions.announce(request, value, hasVersions);
-    if (!hasVersions || Versions.named(request).isEmpty()) {
-      expirations.announce(request, target.key(), value.modified());
+    Versions.setVersionHeaders(request, value, hasVersions);
+    if (!hasVersions || Versions.requestedVersion(request).isEmpty()) {
+      expirations.setHeader(request, target.key(), value.modified());
     }
   }
 }

@@ -2,7 +2,7 @@ package io.kittenfs.s3.operations;
 
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableBiMap;
-import io.kittenfs.access.AccessToken.Right;
+import io.kittenfs.access.Credential.Right;
 import io.kittenfs.model.ObjectLock;
 import io.kittenfs.s3.protocol.RequestFields;
 import io.kittenfs.s3.protocol.S3Error;

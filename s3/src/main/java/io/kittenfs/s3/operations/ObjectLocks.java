@@ -120,7 +120,7 @@ public record ObjectLocks(
   }
 
   private ObjectLock read(S3Request request, Target target) {
-    Optional<VersionId> id = Versions.named(request);
+    Optional<VersionId> id = Versions.requestedVersion(request);
     ReadOptions options = ReadOptions.NONE.withSource(Versions.source(id));
     ValueInfo found =
         keys.forRequest(request.requestId())
@@ -130,7 +130,7 @@ public record ObjectLocks(
   }
 
   private void change(S3Request request, Target target, ObjectLock change) {
-    Optional<VersionId> id = Versions.named(request);
+    Optional<VersionId> id = Versions.requestedVersion(request);
     VersionTag locked =
         keys.forRequest(request.requestId())
             .lock(target.key(), id, change, LockFields.bypassesGovernance(request))

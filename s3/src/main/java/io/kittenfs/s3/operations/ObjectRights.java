@@ -21,7 +21,7 @@ import java.util.Optional;
 public record ObjectRights(AccessControl control, S3Settings settings) {
   /** Whether the bucket policy lets anybody run this action on the object. */
   public boolean isPublic(Action action, Target object) {
-    PublicPrefixes open = control.rules().ofBucket(object.bucket()).open();
+    PublicPrefixes open = control.rules().ofBucket(object.bucket()).publicPrefixes();
     List<String> prefixes =
         switch (action) {
           case PUT_OBJECT, ABORT_MULTIPART_UPLOAD, LIST_MULTIPART_UPLOAD_PARTS -> open.put();

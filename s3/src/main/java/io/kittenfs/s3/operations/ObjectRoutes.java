@@ -84,7 +84,7 @@ public final class ObjectRoutes {
               result.ifPresent(
                   stored -> {
                     answerStored(request, stored.tags());
-                    announceExpiry(request, key);
+                    setExpirationHeader(request, key);
                   });
               return result.isPresent();
             });
@@ -92,7 +92,7 @@ public final class ObjectRoutes {
 
   public static void answerStored(S3Request request, ValueTags stored) {
     request.header("ETag", ObjectFields.etag(stored));
-    Versions.announce(request, stored.version());
+    Versions.setVersionHeaders(request, stored.version());
     request.status(200);
   }
 
@@ -109,12 +109,12 @@ public final class ObjectRoutes {
     answerStored(
         request,
         keys.forRequest(request.requestId()).put(key, withChecksum(options, body), body).tags());
-    announceExpiry(request, key);
+    setExpirationHeader(request, key);
   }
 
   /** Sets {@code x-amz-expiration} for an object that is stored now. */
-  public void announceExpiry(S3Request request, Key key) {
-    new Expirations(control).announce(request, key, clock.instant());
+  public void setExpirationHeader(S3Request request, Key key) {
+    new Expirations(control).setHeader(request, key, clock.instant());
   }
 
   public static boolean isCopy(Exchange request) {
@@ -147,12 +147,12 @@ public final class ObjectRoutes {
    */
   public void copy(S3Request request, Target target) throws IOException {
     CopySource source = source(request);
-    announceExpiry(request, target.key());
+    setExpirationHeader(request, target.key());
     KeepAliveResponse answer = new KeepAliveResponse(request, scheduler);
     try {
       WriteResult copy = copyOnce(request, source, target, answer);
       String etag = ObjectFields.etag(copy);
-      Versions.announce(request, copy.version());
+      Versions.setVersionHeaders(request, copy.version());
       answer.end(Xml.of("CopyObjectResult").add("LastModified", clock.instant()).add("ETag", etag));
     } catch (S3Error | KittenException e) {
       answer.refuse(refusalOfCopy(request, e, source).about(target));
@@ -234,7 +234,7 @@ public final class ObjectRoutes {
   public void tags(S3Request request, Target target) throws IOException {
     ClusterKeys cluster = keys.forRequest(request.requestId());
     boolean hasVersions = buckets.hasVersions(target);
-    Optional<VersionId> id = Versions.named(request);
+    Optional<VersionId> id = Versions.requestedVersion(request);
     if (request.method().equals("GET")) {
       ValueInfo found =
           cluster
@@ -246,7 +246,7 @@ public final class ObjectRoutes {
       // As at AWS, a delete marker gets a 405 even if the request does not name it.
       ValueInfo value =
           Versions.requireValue(found, id.or(() -> found.version().map(VersionTag::id)));
-      Versions.announce(request, value, hasVersions);
+      Versions.setVersionHeaders(request, value, hasVersions);
       Tags.of(value).xml().write(request, 200);
       return;
     }
@@ -267,7 +267,7 @@ public final class ObjectRoutes {
       if (tagged.isMarker()) {
         throw Versions.ofMarker(tagged, id);
       }
-      Versions.announce(
+      Versions.setVersionHeaders(
           request, Optional.of(tagged).filter(version -> hasVersions || !version.id().isNull()));
     } catch (KittenException e) {
       throw e.code() == ErrorCode.INVALID_REQUEST ? Tags.tooLarge() : e;

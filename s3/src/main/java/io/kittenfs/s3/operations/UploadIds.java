@@ -2,7 +2,7 @@ package io.kittenfs.s3.operations;
 
 import com.google.common.hash.Hashing;
 import com.google.common.io.BaseEncoding;
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Signer;
 import java.nio.charset.StandardCharsets;
@@ -44,13 +44,13 @@ public final class UploadIds {
   }
 
   /** Whether an id shows that another token began its upload. */
-  public static boolean isOfAnother(String id, AccessToken token) {
+  public static boolean belongsToAnother(String id, Credential token) {
     return isValid(id)
         && id.startsWith(HAS_OWNER, RANDOM_DIGITS)
         && !id.equals(withOwner(id, token));
   }
 
-  private static String withOwner(String id, AccessToken token) {
+  private static String withOwner(String id, Credential token) {
     String start = id.substring(0, RANDOM_DIGITS) + HAS_OWNER;
     return (start + Hashing.sha256().hashString(start + token.id(), StandardCharsets.UTF_8))
         .substring(0, id.length());

@@ -19,13 +19,13 @@ public final class Versions {
   private Versions() {}
 
   /** The version that a request names. */
-  public static Optional<VersionId> named(S3Request request) {
+  public static Optional<VersionId> requestedVersion(S3Request request) {
     return request.importedVersion().or(() -> parse(request.parameters().text(PARAMETER)));
   }
 
   /** Refuses the id of a version, for an operation that takes none. */
   public static void requireNone(S3Request request) {
-    if (named(request).filter(id -> !id.isNull()).isPresent()) {
+    if (requestedVersion(request).filter(id -> !id.isNull()).isPresent()) {
       throw S3Error.invalid("This operation takes no " + PARAMETER + ".");
     }
   }
@@ -48,7 +48,7 @@ public final class Versions {
    * Names the version that a request has stored or removed, unless the headers of the response have
    * been sent.
    */
-  public static void announce(S3Request request, Optional<VersionTag> version) {
+  public static void setVersionHeaders(S3Request request, Optional<VersionTag> version) {
     if (!request.committed()) {
       version.ifPresent(it -> headers(it).forEach(request::header));
     }
@@ -58,8 +58,8 @@ public final class Versions {
    * Names the version that a request has read. The version null is named only if the bucket may
    * have other versions.
    */
-  static void announce(S3Request request, ValueInfo value, boolean hasVersions) {
-    announce(
+  static void setVersionHeaders(S3Request request, ValueInfo value, boolean hasVersions) {
+    setVersionHeaders(
         request,
         value
             .version()
@@ -77,23 +77,23 @@ public final class Versions {
   }
 
   /** Returns the value that a read has found, and refuses a delete marker. */
-  static ValueInfo requireValue(ValueInfo value, Optional<VersionId> named) {
+  static ValueInfo requireValue(ValueInfo value, Optional<VersionId> requestedVersion) {
     if (value.isMarker()) {
-      throw ofMarker(value.version().orElseThrow(), named)
+      throw ofMarker(value.version().orElseThrow(), requestedVersion)
           .with(Map.of("Last-Modified", Conditions.httpDate(value.modified())));
     }
     return value;
   }
 
-  static S3Error missing(Optional<VersionId> named) {
-    return named.isPresent()
+  static S3Error missing(Optional<VersionId> requestedVersion) {
+    return requestedVersion.isPresent()
         ? new S3Error(404, "NoSuchVersion", "This key has no such version.")
         : S3Error.noSuchKey();
   }
 
-  static S3Error ofMarker(VersionTag marker, Optional<VersionId> named) {
+  static S3Error ofMarker(VersionTag marker, Optional<VersionId> requestedVersion) {
     S3Error refusal =
-        named.isEmpty()
+        requestedVersion.isEmpty()
             ? S3Error.noSuchKey()
             : new S3Error(405, "MethodNotAllowed", "This version is a delete marker.")
                 .with(Map.of("Allow", "DELETE"));

@@ -2,8 +2,8 @@ package io.kittenfs.s3.protocol;
 
 import com.google.common.hash.HashFunction;
 import com.google.common.hash.Hashing;
-import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.Action;
+import io.kittenfs.access.Credential;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.RequestNotes;
 import java.nio.charset.StandardCharsets;
@@ -20,8 +20,7 @@ import java.util.Optional;
  * @param scope date and scope of the signature, two lines
  * @param signature the signature of the request, in hex
  */
-public record Signer(
-    Optional<AccessToken> token, HashFunction key, String scope, String signature) {
+public record Signer(Optional<Credential> token, HashFunction key, String scope, String signature) {
   public static final String NOTHING = Hashing.sha256().hashBytes(new byte[0]).toString();
 
   /** Any client, in a cluster without a secret. */
@@ -31,8 +30,8 @@ public record Signer(
   public static final Signer NOBODY =
       new Signer(
           Optional.of(
-              AccessToken.of(
-                  AccessToken.hashOf(""),
+              Credential.of(
+                  Credential.hashOf(""),
                   "nobody",
                   List.of(),
                   List.of(),
@@ -43,7 +42,7 @@ public record Signer(
           "");
 
   /** A client that has sent its token itself, and signs nothing. */
-  public static Signer ofBearer(AccessToken token) {
+  public static Signer ofBearer(Credential token) {
     return new Signer(Optional.of(token), ANYBODY.key, "", "");
   }
 

@@ -1,7 +1,7 @@
 package io.kittenfs.s3.rules;
 
 import com.google.common.collect.Maps;
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -9,8 +9,8 @@ import io.kittenfs.http.Json;
 import io.kittenfs.keys.RuleChanges;
 import io.kittenfs.model.bucket.BucketSettings;
 import io.kittenfs.model.bucket.CorsRule;
+import io.kittenfs.model.bucket.LifecycleRule;
 import io.kittenfs.model.bucket.LockRule;
-import io.kittenfs.model.bucket.PrefixRules;
 import io.kittenfs.model.bucket.PublicAccessBlock;
 import io.kittenfs.model.bucket.PublicPrefixes;
 import io.kittenfs.model.bucket.Setting;
@@ -51,7 +51,7 @@ public final class BucketRules {
 
   public void policy(S3Request request, Target bucket) throws IOException {
     if (request.method().equals("GET")) {
-      PublicPrefixes open = settings(bucket).open();
+      PublicPrefixes open = settings(bucket).publicPrefixes();
       if (open.equals(PublicPrefixes.NONE)) {
         throw new S3Error(404, "NoSuchBucketPolicy", "Nothing in this bucket is public.");
       }
@@ -71,7 +71,7 @@ public final class BucketRules {
     }
     request.header(MINIMUM_SIZE, DEFAULT_MINIMUM);
     if (request.method().equals("GET")) {
-      List<PrefixRules.Expiry> rules = settings(bucket).expiries();
+      List<LifecycleRule> rules = settings(bucket).expiries();
       if (rules.isEmpty()) {
         throw new S3Error(
             404, "NoSuchLifecycleConfiguration", "This bucket has no lifecycle rules.");
@@ -80,7 +80,7 @@ public final class BucketRules {
       return;
     }
     boolean isPut = request.method().equals("PUT");
-    List<PrefixRules.Expiry> rules =
+    List<LifecycleRule> rules =
         isPut ? Lifecycle.parse(bucket, CheckedBody.document(request)).rules() : List.of();
     change(
         request,
@@ -182,7 +182,7 @@ public final class BucketRules {
     } else if (switches.isEmpty()) {
       request.status(204);
     } else {
-      request.signer().token().ifPresent(token -> control.require(token, AccessToken.Right.ADMIN));
+      request.signer().token().ifPresent(token -> control.require(token, Credential.Right.ADMIN));
       change(request, change.set(Setting.PUBLIC_ACCESS_BLOCK, PublicAccessBlock.NONE), 204);
     }
   }

@@ -4,7 +4,7 @@ import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.request.Conditions;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.bucket.LifecycleRule;
 import io.kittenfs.text.PercentEncoding;
 import java.time.Instant;
 import java.util.Comparator;
@@ -12,10 +12,10 @@ import java.util.Comparator;
 /** Tells clients when a lifecycle rule deletes an object. */
 public record Expirations(AccessControl control) {
   /** Sets {@code x-amz-expiration} by the rule that comes first, if any applies. */
-  public void announce(Exchange exchange, Key key, Instant modified) {
+  public void setHeader(Exchange exchange, Key key, Instant modified) {
     control.rules().of(key.text()).expiries().stream()
         .filter(rule -> rule.enabled() && rule.days() > 0 && key.text().startsWith(rule.prefix()))
-        .min(Comparator.comparingInt(PrefixRules.Expiry::days))
+        .min(Comparator.comparingInt(LifecycleRule::days))
         .ifPresent(
             rule ->
                 exchange.header(

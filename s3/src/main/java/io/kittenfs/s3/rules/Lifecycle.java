@@ -1,7 +1,7 @@
 package io.kittenfs.s3.rules;
 
 import io.kittenfs.model.Key;
-import io.kittenfs.model.bucket.PrefixRules.Expiry;
+import io.kittenfs.model.bucket.LifecycleRule;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Target;
 import io.kittenfs.s3.protocol.Xml;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * The lifecycle configuration of a bucket. Parsing refuses rules that KittenFS cannot apply.
  * Immutable.
  */
-public record Lifecycle(List<Expiry> rules) {
+public record Lifecycle(List<LifecycleRule> rules) {
   private static final String ROOT = "LifecycleConfiguration";
   private static final String MARKERS = "ExpiredObjectDeleteMarker";
   private static final String NEWER = "NewerNoncurrentVersions";
@@ -100,7 +100,7 @@ public record Lifecycle(List<Expiry> rules) {
 
   Xml xml(Target bucket) {
     Xml answer = Xml.of(ROOT);
-    for (Expiry rule : rules) {
+    for (LifecycleRule rule : rules) {
       String prefix = rule.prefix().substring(bucket.text().length());
       answer
           .begin("Rule")
@@ -127,7 +127,7 @@ public record Lifecycle(List<Expiry> rules) {
   public static Lifecycle parse(Target bucket, byte[] document) {
     Element root = XmlBody.tree(document, ROOT);
     requireOnly(root, "Rule");
-    Map<String, Expiry> rules = new LinkedHashMap<>();
+    Map<String, LifecycleRule> rules = new LinkedHashMap<>();
     for (Element rule : root.children()) {
       String id =
           rule.text("ID").filter(text -> !text.isEmpty()).orElse("unnamed-" + (rules.size() + 1));
@@ -146,7 +146,7 @@ public record Lifecycle(List<Expiry> rules) {
     return new Lifecycle(List.copyOf(rules.values()));
   }
 
-  private static Expiry parse(Target bucket, String id, Element rule) {
+  private static LifecycleRule parse(Target bucket, String id, Element rule) {
     requireOnly(
         rule,
         "ID",
@@ -170,7 +170,7 @@ public record Lifecycle(List<Expiry> rules) {
     if (Stream.of(Action.values()).allMatch(action -> action.in(rule) == 0) && !removesMarkers) {
       throw new S3Error(400, "MalformedXML", "A rule needs an action, such as an Expiration.");
     }
-    return new Expiry(
+    return new LifecycleRule(
         id,
         Key.of(bucket.text() + outer + inner).text(),
         Action.EXPIRE.in(rule),

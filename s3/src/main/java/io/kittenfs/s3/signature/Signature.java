@@ -1,6 +1,6 @@
 package io.kittenfs.s3.signature;
 
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Signer;
 import java.time.Duration;
@@ -17,7 +17,7 @@ sealed interface Signature permits SignatureV2, SignatureV4 {
   String accessKey();
 
   /** The signer, or nothing if this token did not sign this text. */
-  Optional<Signer> signer(AccessToken token);
+  Optional<Signer> signer(Credential token);
 
   /** Refuses a request that was signed in the future, or long ago. */
   static void requireRecent(Instant signed, Instant now) {

@@ -7,7 +7,7 @@ import com.google.common.collect.Sets;
 import com.google.common.hash.HashFunction;
 import com.google.common.hash.Hashing;
 import com.google.common.io.BaseEncoding;
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import io.kittenfs.s3.body.Form;
 import io.kittenfs.s3.protocol.Parameters;
 import io.kittenfs.s3.protocol.S3Error;
@@ -113,7 +113,7 @@ public record SignatureV2(String accessKey, List<String> texts, String signature
   }
 
   @Override
-  public Optional<Signer> signer(AccessToken token) {
+  public Optional<Signer> signer(Credential token) {
     HashFunction key = Hashing.hmacSha1(token.secretKey().getBytes(UTF_8));
     return texts.stream()
         .map(text -> BaseEncoding.base64().encode(key.hashString(text, UTF_8).asBytes()))

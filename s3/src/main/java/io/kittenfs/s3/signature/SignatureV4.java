@@ -10,7 +10,7 @@ import com.google.common.cache.Cache;
 import com.google.common.collect.Lists;
 import com.google.common.hash.HashFunction;
 import com.google.common.hash.Hashing;
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import io.kittenfs.http.PercentDecoding;
 import io.kittenfs.s3.body.CheckedBody;
 import io.kittenfs.s3.body.Checks;
@@ -146,7 +146,7 @@ public record SignatureV4(
   }
 
   @Override
-  public Optional<Signer> signer(AccessToken token) {
+  public Optional<Signer> signer(Credential token) {
     List<String> name = List.of(token.secretKey(), scope);
     HashFunction known = keys.getIfPresent(name);
     HashFunction key = known == null ? Signer.key(token.secretKey(), scope) : known;
@@ -222,7 +222,7 @@ public record SignatureV4(
         fields.getOrDefault("Credential", ""),
         fields.getOrDefault("SignedHeaders", ""),
         fields.getOrDefault("Signature", ""),
-        request.header("X-Amz-Date").orElseGet(() -> ofDate(request)),
+        request.header("X-Amz-Date").orElseGet(() -> timeFromDateHeader(request)),
         payloads(request));
   }
 
@@ -238,7 +238,7 @@ public record SignatureV4(
   }
 
   /** The time in the field Date, in the form that is signed. */
-  private static String ofDate(S3Request request) {
+  private static String timeFromDateHeader(S3Request request) {
     return CharMatcher.anyOf("-:")
         .removeFrom(Signature.httpDate(request.header("Date").orElse("")).toString());
   }

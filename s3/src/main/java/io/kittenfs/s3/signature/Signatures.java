@@ -3,7 +3,7 @@ package io.kittenfs.s3.signature;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.hash.HashFunction;
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.s3.body.Form;
 import io.kittenfs.s3.protocol.Parameters;
@@ -87,8 +87,8 @@ public final class Signatures {
         request, request::header, SignatureV4.ofSts(request, body, clock.instant(), keys));
   }
 
-  private AccessToken session(S3Request request, String token, String accessKey) {
-    AccessToken found =
+  private Credential session(S3Request request, String token, String accessKey) {
+    Credential found =
         control
             .session(token)
             .filter(it -> it.session().accessKey().equals(accessKey))
@@ -110,7 +110,7 @@ public final class Signatures {
    */
   private Signer signer(
       S3Request request, Function<String, Optional<String>> field, Signature signature) {
-    AccessToken token =
+    Credential token =
         control
             .signer(signature.accessKey())
             .or(

@@ -315,7 +315,7 @@ public final class MultipartUploads {
       Optional<ValueInfo> stored =
           keys.head(target.key())
               .filter(value -> ObjectFields.etag(value.validators()).equals(done.get()));
-      Versions.announce(request, stored.flatMap(ValueInfo::version));
+      Versions.setVersionHeaders(request, stored.flatMap(ValueInfo::version));
       stored
           .flatMap(value -> StoredChecksum.of(value.fields()))
           .ifPresent(sum -> sum.addTo(result));
@@ -335,7 +335,7 @@ public final class MultipartUploads {
       if (size.isPresent() && !size.get().equals(Long.toString(bytes))) {
         throw new S3Error(400, "InvalidRequest", "The parts have " + bytes + " bytes.");
       }
-      objects.announceExpiry(request, target.key());
+      objects.setExpirationHeader(request, target.key());
       String type = request.header("x-amz-checksum-type").orElse("");
       // The last of these checksums is stored and returned: the one in the request's headers, or
       // else the one computed from its list of parts.
@@ -356,7 +356,7 @@ public final class MultipartUploads {
                 finish(id, target, ObjectFields.etag(stored));
                 return stored;
               });
-      Versions.announce(request, object.version());
+      Versions.setVersionHeaders(request, object.version());
       Xml result = completed(request, target, ObjectFields.etag(object));
       Streams.findLast(sums.stream()).ifPresent(sum -> sum.addTo(result));
       answer.end(result);

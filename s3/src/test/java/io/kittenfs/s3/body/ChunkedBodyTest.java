@@ -7,7 +7,7 @@ import com.google.common.hash.HashCode;
 import com.google.common.hash.HashFunction;
 import com.google.common.hash.Hashing;
 import com.google.common.io.BaseEncoding;
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import io.kittenfs.http.RequestInMemory;
 import io.kittenfs.model.Checksum;
 import io.kittenfs.s3.protocol.S3Error;
@@ -28,8 +28,8 @@ class ChunkedBodyTest {
   private final Signer signer =
       new Signer(
           Optional.of(
-              AccessToken.of(
-                  AccessToken.hashOf("kfs_1"),
+              Credential.of(
+                  Credential.hashOf("kfs_1"),
                   "me",
                   List.of(),
                   List.of(),

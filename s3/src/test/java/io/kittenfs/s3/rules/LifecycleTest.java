@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.google.common.base.Splitter;
-import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.model.bucket.Setting;
 import io.kittenfs.model.bucket.SettingsChange;
 import io.kittenfs.s3.protocol.S3Error;
@@ -64,12 +64,12 @@ class LifecycleTest {
     "(* 1 1 1); (tmp/ - - 30), 1, 7"
   })
   void accepted(String rules, int expirations, int uploadDays) throws IOException {
-    PrefixRules sent =
-        PrefixRules.NONE.with(
+    ClusterSettings sent =
+        ClusterSettings.NONE.with(
             SettingsChange.of("box").set(Setting.LIFECYCLE, parse(rules).rules()),
             Instant.EPOCH,
             Duration.ZERO);
-    PrefixRules stored = WireJson.read(WireJson.write(sent), PrefixRules.class);
+    ClusterSettings stored = WireJson.read(WireJson.write(sent), ClusterSettings.class);
 
     assertThat(new Lifecycle(stored.ofBucket("box").expiries()).xml(BUCKET).element())
         .isEqualTo(document(rules));

@@ -191,7 +191,7 @@ public final class ValueWriter extends OutputStream {
    * Allows the SHA-256 of a large value to be computed on one of these cores. Call this before the
    * first byte.
    */
-  public void digestOn(Semaphore others) {
+  public void digestOnOtherCores(Semaphore others) {
     cores = others;
   }
 

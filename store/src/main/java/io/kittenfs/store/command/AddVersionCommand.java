@@ -22,8 +22,8 @@ import io.kittenfs.model.history.GivenVersion;
 import io.kittenfs.store.record.HistoryEntry;
 import io.kittenfs.store.record.KeyHistory;
 import io.kittenfs.store.record.Layer;
+import io.kittenfs.store.record.PutOutcome;
 import io.kittenfs.store.record.StoreView;
-import io.kittenfs.store.record.Stored;
 import io.kittenfs.store.record.StoredRecord;
 import io.kittenfs.store.value.BlobValue;
 import java.time.Instant;
@@ -40,8 +40,8 @@ import java.util.stream.Stream;
  *
  * @param put a {@link PutCommand}
  */
-public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
-    implements StoreCommand<Stored> {
+public record AddVersionCommand(GivenTimes times, StoreCommand<PutOutcome> put)
+    implements StoreCommand<PutOutcome> {
   /**
    * How far an id may lie ahead of the clock. The store derives its time from its versions, so a
    * version from the future would expire keys early.
@@ -73,8 +73,8 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
       boolean isHeld,
       long storedMillis,
       boolean hasWrongDates,
-      StoreCommand<Stored> put)
-      implements StoreCommand<Stored> {
+      StoreCommand<PutOutcome> put)
+      implements StoreCommand<PutOutcome> {
     /** Checks what is read from a log. */
     public OfFormat7 {
       Preconditions.checkArgument(
@@ -82,8 +82,8 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
     }
 
     @Override
-    public Stored apply(StoreTransaction transaction) {
-      Stored stored =
+    public PutOutcome apply(StoreTransaction transaction) {
+      PutOutcome stored =
           new AddVersionCommand(hasWrongDates ? withoutSpans() : times, put)
               .apply(transaction, isHeld, storedMillis, true);
       if (hasWrongDates) {
@@ -117,11 +117,11 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
   }
 
   @Override
-  public Stored apply(StoreTransaction transaction) {
+  public PutOutcome apply(StoreTransaction transaction) {
     return apply(transaction, false, idMillis(), false);
   }
 
-  private Stored apply(
+  private PutOutcome apply(
       StoreTransaction transaction, boolean isHeldVersion, long storedMillis, boolean isOfFormat7) {
     PutCommand value = (PutCommand) put;
     History history = History.of(transaction, value.slot(), value.key(), value.nowMillis());
@@ -137,7 +137,7 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
       if (hasFormat6) {
         raiseLock(history, known.get(), ObjectLock.of(saved.metadata()));
       }
-      return new Stored(there, false, true);
+      return new PutOutcome(there, false, true);
     }
     if (hasFormat6 && transaction.view().lockRule(value.key()).enabled()) {
       requireNoLockBelow(history, transaction.locks());
@@ -146,7 +146,7 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
     long id = place().id().value();
     long next = isOfFormat7 ? freeIdAfter(history.entries(), id) : id + 1;
     transaction.raiseVersion(next);
-    transaction.usage().obeyQuotas();
+    transaction.usage().enforceQuotas();
     boolean isNewest =
         place().kind() != GivenVersion.Kind.HELD
             && history
@@ -169,13 +169,13 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<Stored> put)
       if (twin.isPresent()) {
         // Report a repeat, so that the caller discards the bytes that were sent: no record names
         // them.
-        return new Stored(saved.metadata(), false, true);
+        return new PutOutcome(saved.metadata(), false, true);
       }
     }
     assert history.isConsistent() : value.key();
     Optional<StoredRecord> present =
         history.present().filter(record -> record.metadata().id() == id);
-    return new Stored(present.orElse(saved).metadata(), isNewest && place().ended().isEmpty());
+    return new PutOutcome(present.orElse(saved).metadata(), isNewest && place().ended().isEmpty());
   }
 
   /**

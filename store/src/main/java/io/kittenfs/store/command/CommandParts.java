@@ -67,71 +67,72 @@ final class CommandParts {
   private static final int MAX_BYTES_PER_CHAR = 3;
 
   /** The encodings of components, by their types. The only Optional is a time to live. */
-  static final Map<Class<?>, Part<?>> BY_TYPE =
+  static final Map<Class<?>, PartCodec<?>> BY_TYPE =
       Maps.uniqueIndex(
           List.of(
-              new Part<>(
+              new PartCodec<>(
                   Integer.class, ByteBuffer::putInt, ByteBuffer::getInt, any -> Integer.BYTES),
-              new Part<>(Long.class, ByteBuffer::putLong, ByteBuffer::getLong, any -> Long.BYTES),
-              new Part<>(
+              new PartCodec<>(
+                  Long.class, ByteBuffer::putLong, ByteBuffer::getLong, any -> Long.BYTES),
+              new PartCodec<>(
                   Boolean.class,
                   (out, flag) -> out.put((byte) (flag ? 1 : 0)),
                   CommandParts::flag,
                   any -> 1),
-              new Part<>(
+              new PartCodec<>(
                   byte[].class,
                   CommandParts::putBytes,
                   CommandParts::bytes,
                   all -> Integer.BYTES + all.length),
-              new Part<>(
+              new PartCodec<>(
                   String.class,
                   CommandParts::putText,
                   CommandParts::text,
                   text -> Integer.BYTES + MAX_BYTES_PER_CHAR * text.length()),
-              new Part<>(
+              new PartCodec<>(
                   Removal.class,
                   CommandParts::putRemoval,
                   CommandParts::removal,
                   any -> 1 + 2 * Long.BYTES),
-              new Part<>(
+              new PartCodec<>(
                   GivenTimes.class,
                   CommandParts::putSaved,
                   CommandParts::saved,
                   CommandParts::weightOfSaved),
-              new Part<>(
+              new PartCodec<>(
                   Key.class,
                   (out, key) -> putBytes(out, key.utf8()),
                   in -> Key.ofUtf8(bytes(in)),
                   key -> Integer.BYTES + key.utf8().length),
-              new Part<>(
+              new PartCodec<>(
                   KeyHash.class,
                   (out, hash) -> out.put(hash.bytes()),
                   CommandParts::hash,
                   any -> KeyHash.BYTES),
-              new Part<>(
+              new PartCodec<>(
                   BlobId.class,
                   (out, id) -> out.put(id.bytes()),
                   in -> BlobId.of(bytes(in, BlobId.BYTES)),
                   any -> BlobId.BYTES),
-              new Part<>(
+              new PartCodec<>(
                   Layer.class,
                   (out, layer) -> out.put(layer.code()),
                   in -> Layer.ofCode(in.get()),
                   any -> 1),
-              new Part<>(
+              new PartCodec<>(
                   SlotRange.class,
                   (out, range) ->
                       out.putInt(range.from()).putInt(range.to()).putLong(range.epoch()),
                   in -> new SlotRange(in.getInt(), in.getInt(), in.getLong()),
                   any -> 2 * Integer.BYTES + Long.BYTES),
-              new Part<>(
+              new PartCodec<>(
                   Optional.class, CommandParts::putTtl, CommandParts::ttl, any -> Long.BYTES),
-              new Part<>(
+              new PartCodec<>(
                   Precondition.class,
                   CommandParts::putCondition,
                   CommandParts::condition,
                   CommandParts::weight),
-              new Part<>(
+              new PartCodec<>(
                   IncomingRecord.class,
                   CommandParts::putIncoming,
                   CommandParts::incoming,

@@ -85,7 +85,7 @@ public final class CountCommand {
 
   private static void count(StoreTransaction transaction, byte[] key, byte[] row) {
     Layer layer = Layer.of(RowKeys.generationOf(key));
-    if (BucketShare.counts(layer)) {
+    if (BucketShare.countsAgainstQuota(layer)) {
       transaction.usage().count(layer, Formats.decode(row, StoredRecord::decode), true);
     }
   }

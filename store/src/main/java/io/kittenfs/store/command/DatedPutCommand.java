@@ -1,7 +1,7 @@
 package io.kittenfs.store.command;
 
 import com.google.common.base.Preconditions;
-import io.kittenfs.store.record.Stored;
+import io.kittenfs.store.record.PutOutcome;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -12,15 +12,15 @@ import java.util.Optional;
  * @param expiresMillis when the key expires; 0 to leave that to the time to live
  * @param put a {@link PutCommand}
  */
-public record DatedPutCommand(long modifiedMillis, long expiresMillis, StoreCommand<Stored> put)
-    implements StoreCommand<Stored> {
+public record DatedPutCommand(long modifiedMillis, long expiresMillis, StoreCommand<PutOutcome> put)
+    implements StoreCommand<PutOutcome> {
   /** Checks what is read from a log. */
   public DatedPutCommand {
     Preconditions.checkArgument(put instanceof PutCommand, "only a put has times");
   }
 
   @Override
-  public Stored apply(StoreTransaction transaction) {
+  public PutOutcome apply(StoreTransaction transaction) {
     Optional<Instant> expires =
         expiresMillis == 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(expiresMillis));
     return ((PutCommand) put).apply(transaction, Instant.ofEpochMilli(modifiedMillis), expires);

@@ -133,7 +133,7 @@ public final class Format4Commands {
               kept.get().metadata().key(),
               nowMillis);
       StoredRecord restored = kept.get().withVersion(transaction.nextVersion(nowMillis));
-      transaction.usage().obeyQuotas();
+      transaction.usage().enforceQuotas();
       transaction.remove(
           transaction.view().record(Layer.KEPT, slot, generation, hash).isPresent()
               ? Layer.KEPT

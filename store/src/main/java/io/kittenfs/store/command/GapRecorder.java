@@ -129,7 +129,7 @@ final class GapRecorder {
     view.gapState().ifPresent(state -> put(state.withTimes(dates::latest)));
   }
 
-  void addOfRecoveries(List<Gap> gaps) {
+  void addGapsOfRecoveries(List<Gap> gaps) {
     for (Gap gap : gaps) {
       txn.put(RowKeys.gapsOfRecoveries(), GapRows.encode(Gap.add(view.gapsOfRecoveries(), gap)));
     }

@@ -65,7 +65,7 @@ public final class GapsCommand {
     public Void apply(StoreTransaction transaction) {
       GapState state = transaction.view().gapState().orElseThrow(Releases::notUpgraded);
       transaction.gaps().put(state.withLoss(state.completeFrom(), recoveries));
-      transaction.gaps().addOfRecoveries(GapRows.decode(gaps));
+      transaction.gaps().addGapsOfRecoveries(GapRows.decode(gaps));
       return null;
     }
   }

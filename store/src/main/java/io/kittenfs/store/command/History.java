@@ -13,11 +13,11 @@ import io.kittenfs.model.Timeline;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.bucket.Versioning;
 import io.kittenfs.model.event.EventType;
+import io.kittenfs.store.record.ChangeMark;
 import io.kittenfs.store.record.ExpiryTime;
 import io.kittenfs.store.record.HistoryEntry;
 import io.kittenfs.store.record.KeyHistory;
 import io.kittenfs.store.record.Layer;
-import io.kittenfs.store.record.Mark;
 import io.kittenfs.store.record.SlotState;
 import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.record.StoredRecord;
@@ -223,7 +223,7 @@ final class History {
         slot, entry.layer().in(generation), entry.address(), entry.record(), changed);
     if (entry.layer() == Layer.VALUES) {
       row = Optional.of(changed);
-      transaction.changed(slot, state, key.hash(), key, Mark.TOUCHED, time.millis());
+      transaction.changed(slot, state, key.hash(), key, ChangeMark.TOUCHED, time.millis());
     } else {
       transaction.logChange(slot, state, entry.address());
     }
@@ -285,7 +285,7 @@ final class History {
 
   private void hide() {
     if (row.isPresent()) {
-      Mark mark = present().isPresent() ? Mark.DELETED : Mark.EXPIRED;
+      ChangeMark mark = present().isPresent() ? ChangeMark.DELETED : ChangeMark.EXPIRED;
       transaction.remove(slot, generation, key.hash(), row.get());
       row = Optional.empty();
       transaction.changed(slot, state, key.hash(), key, mark, time.millis());

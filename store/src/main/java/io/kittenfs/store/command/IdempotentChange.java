@@ -5,7 +5,7 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.store.command.Format4Commands.DeleteCommand;
 import io.kittenfs.store.command.Format4Commands.UndoCommand;
-import io.kittenfs.store.record.Stored;
+import io.kittenfs.store.record.PutOutcome;
 import java.util.Optional;
 
 /**
@@ -30,15 +30,15 @@ public record IdempotentChange(
   @Override
   public Optional<Metadata> apply(StoreTransaction transaction) {
     RememberedResult result = new RememberedResult(slot, request, digest, nowMillis);
-    Optional<Stored> earlier = result.find(transaction);
+    Optional<PutOutcome> earlier = result.find(transaction);
     if (earlier.isPresent()) {
-      return earlier.map(Stored::metadata);
+      return earlier.map(PutOutcome::metadata);
     }
     Optional<Metadata> changed = change.apply(transaction);
     changed.ifPresent(
         metadata ->
             result.save(
-                transaction, new Stored(metadata, false), transaction.nextVersion(nowMillis)));
+                transaction, new PutOutcome(metadata, false), transaction.nextVersion(nowMillis)));
     return changed;
   }
 

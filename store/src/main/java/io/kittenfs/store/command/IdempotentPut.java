@@ -2,7 +2,7 @@ package io.kittenfs.store.command;
 
 import com.google.common.base.Preconditions;
 import io.kittenfs.model.Key;
-import io.kittenfs.store.record.Stored;
+import io.kittenfs.store.record.PutOutcome;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -17,8 +17,8 @@ import java.util.Optional;
  * @param change stores the value
  */
 public record IdempotentPut(
-    int slot, Key request, byte[] digest, long nowMillis, StoreCommand<Stored> change)
-    implements StoreCommand<Stored> {
+    int slot, Key request, byte[] digest, long nowMillis, StoreCommand<PutOutcome> change)
+    implements StoreCommand<PutOutcome> {
   /** How long results are kept. */
   public static final Duration REMEMBERED = Duration.ofMinutes(10);
 
@@ -36,13 +36,13 @@ public record IdempotentPut(
   }
 
   @Override
-  public Stored apply(StoreTransaction transaction) {
+  public PutOutcome apply(StoreTransaction transaction) {
     RememberedResult result = new RememberedResult(slot, request, digest, nowMillis);
-    Optional<Stored> earlier = result.find(transaction);
+    Optional<PutOutcome> earlier = result.find(transaction);
     if (earlier.isPresent()) {
       return earlier.get();
     }
-    Stored stored = change.apply(transaction);
+    PutOutcome stored = change.apply(transaction);
     result.save(transaction, stored, stored.metadata().version());
     return stored;
   }

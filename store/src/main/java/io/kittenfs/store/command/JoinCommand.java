@@ -3,7 +3,7 @@ package io.kittenfs.store.command;
 import io.kittenfs.model.BucketName;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.PartKey;
-import io.kittenfs.store.record.Stored;
+import io.kittenfs.store.record.PutOutcome;
 import java.util.Optional;
 
 /**
@@ -13,10 +13,10 @@ import java.util.Optional;
  * @param part the key of any of the parts
  * @param target the key of the object
  */
-public record JoinCommand(Key part, Key target, StoreCommand<Stored> put)
-    implements StoreCommand<Stored> {
+public record JoinCommand(Key part, Key target, StoreCommand<PutOutcome> put)
+    implements StoreCommand<PutOutcome> {
   @Override
-  public Stored apply(StoreTransaction transaction) {
+  public PutOutcome apply(StoreTransaction transaction) {
     PartKey.of(part)
         .ifPresent(
             of ->

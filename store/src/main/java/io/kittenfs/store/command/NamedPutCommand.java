@@ -1,7 +1,7 @@
 package io.kittenfs.store.command;
 
 import io.kittenfs.model.event.EventType;
-import io.kittenfs.store.record.Stored;
+import io.kittenfs.store.record.PutOutcome;
 import java.util.Optional;
 
 /**
@@ -9,10 +9,10 @@ import java.util.Optional;
  *
  * @param type the name of an {@link EventType}
  */
-public record NamedPutCommand(String type, StoreCommand<Stored> put)
-    implements StoreCommand<Stored> {
+public record NamedPutCommand(String type, StoreCommand<PutOutcome> put)
+    implements StoreCommand<PutOutcome> {
   @Override
-  public Stored apply(StoreTransaction transaction) {
+  public PutOutcome apply(StoreTransaction transaction) {
     transaction.events().createAs(EventType.valueOf(type));
     return put.apply(transaction);
   }

@@ -8,7 +8,7 @@ import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
-import io.kittenfs.store.record.Stored;
+import io.kittenfs.store.record.PutOutcome;
 import io.kittenfs.store.record.StoredRecord;
 import io.kittenfs.store.value.BlobValue;
 import io.kittenfs.store.value.StagedValue;
@@ -39,15 +39,15 @@ public record PutCommand(
     Precondition condition,
     Optional<Duration> ttl,
     long nowMillis)
-    implements StoreCommand<Stored> {
+    implements StoreCommand<PutOutcome> {
 
   @Override
-  public Stored apply(StoreTransaction transaction) {
+  public PutOutcome apply(StoreTransaction transaction) {
     return apply(transaction, Instant.ofEpochMilli(nowMillis), Optional.empty());
   }
 
   /** Stores the value with these times. */
-  Stored apply(StoreTransaction transaction, Instant modified, Optional<Instant> expires) {
+  PutOutcome apply(StoreTransaction transaction, Instant modified, Optional<Instant> expires) {
     History history = History.of(transaction, slot, key, nowMillis);
     Optional<Metadata> present = history.present().map(StoredRecord::metadata);
     condition.require(present);
@@ -71,10 +71,10 @@ public record PutCommand(
             present.map(Metadata::created).orElse(modified),
             modified,
             expires.or(() -> ttl.map(history.time()::after)));
-    transaction.usage().obeyQuotas();
+    transaction.usage().enforceQuotas();
     Metadata stored = history.store(record, false).metadata();
     assert history.isConsistent() : key;
-    return new Stored(stored, present.isEmpty());
+    return new PutOutcome(stored, present.isEmpty());
   }
 
   /**

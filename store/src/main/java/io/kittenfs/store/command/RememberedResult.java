@@ -8,8 +8,8 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.store.record.Layer;
+import io.kittenfs.store.record.PutOutcome;
 import io.kittenfs.store.record.SlotState;
-import io.kittenfs.store.record.Stored;
 import io.kittenfs.store.record.StoredRecord;
 import io.kittenfs.store.value.BlobId;
 import io.kittenfs.store.value.BlobValue;
@@ -41,7 +41,7 @@ record RememberedResult(int slot, Key request, byte[] digest, long nowMillis) {
    *
    * @throws Refusal KEY_REUSED when a different request used the same idempotency key
    */
-  Optional<Stored> find(StoreTransaction transaction) {
+  Optional<PutOutcome> find(StoreTransaction transaction) {
     int generation = transaction.view().writable(slot).generation();
     return transaction
         .view()
@@ -53,7 +53,7 @@ record RememberedResult(int slot, Key request, byte[] digest, long nowMillis) {
   }
 
   /** Stores the result under a version that shows the time of the request. */
-  void save(StoreTransaction transaction, Stored result, long version) {
+  void save(StoreTransaction transaction, PutOutcome result, long version) {
     SlotState state = transaction.view().writable(slot);
     transaction.put(
         Layer.ANSWERS,
@@ -64,7 +64,7 @@ record RememberedResult(int slot, Key request, byte[] digest, long nowMillis) {
     transaction.logChange(slot, state, request.hash());
   }
 
-  private StoredRecord record(Stored stored, long version) {
+  private StoredRecord record(PutOutcome stored, long version) {
     Metadata of = stored.metadata();
     byte[] metadata =
         new StoredRecord(of, new BlobValue(NO_VALUE, of.size(), of.digest().asBytes(), 0)).encode();
@@ -89,7 +89,7 @@ record RememberedResult(int slot, Key request, byte[] digest, long nowMillis) {
         new InlineValue(bytes, 0, bytes.length, sha256.asBytes()));
   }
 
-  private Stored decode(ByteBuffer in) {
+  private PutOutcome decode(ByteBuffer in) {
     byte[] before = new byte[DIGEST_BYTES];
     in.get(before);
     if (!Arrays.equals(before, digest)) {
@@ -101,6 +101,6 @@ record RememberedResult(int slot, Key request, byte[] digest, long nowMillis) {
     boolean created = in.get() == 1;
     byte[] metadata = new byte[in.remaining()];
     in.get(metadata);
-    return new Stored(StoredRecord.decode(metadata).metadata(), created, true);
+    return new PutOutcome(StoredRecord.decode(metadata).metadata(), created, true);
   }
 }

@@ -66,7 +66,7 @@ public record RemoveCommand(
         return Optional.empty();
       }
       // Otherwise markers for keys that never existed could fill the disk.
-      transaction.usage().obeyQuotas();
+      transaction.usage().enforceQuotas();
     } else if (present.isPresent() && !transaction.retention().keeps()) {
       // Undo must not bring back an older value in place of the one that is not kept.
       history.entries().newest(Set.of(Layer.KEPT)).ifPresent(history::remove);

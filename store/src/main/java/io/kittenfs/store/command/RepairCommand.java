@@ -9,7 +9,7 @@ import io.kittenfs.model.VersionId;
 import io.kittenfs.store.record.HistoryEntry;
 import io.kittenfs.store.record.KeyHistory;
 import io.kittenfs.store.record.Layer;
-import io.kittenfs.store.record.Stored;
+import io.kittenfs.store.record.PutOutcome;
 import io.kittenfs.store.record.StoredRecord;
 import io.kittenfs.store.value.BlobValue;
 import java.util.ArrayList;
@@ -29,14 +29,15 @@ import java.util.stream.Stream;
  * @param id the value of the entry's {@link VersionId}
  * @param put a {@link PutCommand}, of whose fields only the MD5 and the checksum are used
  */
-public record RepairCommand(long id, StoreCommand<Stored> put) implements StoreCommand<Stored> {
+public record RepairCommand(long id, StoreCommand<PutOutcome> put)
+    implements StoreCommand<PutOutcome> {
   /** Checks what is read from a log. */
   public RepairCommand {
     Preconditions.checkArgument(put instanceof PutCommand, "only a put has bytes");
   }
 
   @Override
-  public Stored apply(StoreTransaction transaction) {
+  public PutOutcome apply(StoreTransaction transaction) {
     PutCommand right = (PutCommand) put;
     History history = History.of(transaction, right.slot(), right.key(), right.nowMillis());
     KeyHistory entries = history.entries();
@@ -47,7 +48,7 @@ public record RepairCommand(long id, StoreCommand<Stored> put) implements StoreC
           ErrorCode.CONFLICT, "A repair cannot change the size of a version. Nothing was stored.");
     }
     if (Arrays.equals(wrong.digest().asBytes(), right.value().digest())) {
-      return new Stored(wrong, false, true);
+      return new PutOutcome(wrong, false, true);
     }
     transaction.locks().overrule();
     List<HistoryEntry> sharing = new ArrayList<>(entries.twins(entry));
@@ -62,7 +63,7 @@ public record RepairCommand(long id, StoreCommand<Stored> put) implements StoreC
     }
     assert history.isConsistent() : right.key();
     KeyHistory after = history.entries();
-    return new Stored(after.withBytes(find(after)).readable().metadata(), false);
+    return new PutOutcome(after.withBytes(find(after)).readable().metadata(), false);
   }
 
   private HistoryEntry find(KeyHistory entries) {

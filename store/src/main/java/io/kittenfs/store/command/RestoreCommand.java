@@ -60,9 +60,9 @@ public record RestoreCommand(int slot, Key key, long id, Precondition condition,
     boolean hasFormat6 = transaction.view().hasFormat6();
     if (wanted.isForUndo()) {
       if (hasFormat6) {
-        transaction.usage().obeyQuotasOfUndo();
+        transaction.usage().enforceQuotasOfUndo();
       } else {
-        transaction.usage().obeyQuotas();
+        transaction.usage().enforceQuotas();
       }
       return history.restoreFromUndo(wanted, transaction.nextVersion(nowMillis));
     }

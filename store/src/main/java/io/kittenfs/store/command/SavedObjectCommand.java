@@ -2,7 +2,7 @@ package io.kittenfs.store.command;
 
 import com.google.common.base.Preconditions;
 import io.kittenfs.model.Origin;
-import io.kittenfs.store.record.Stored;
+import io.kittenfs.store.record.PutOutcome;
 import io.kittenfs.store.record.StoredRecord;
 import java.util.Optional;
 
@@ -13,16 +13,16 @@ import java.util.Optional;
  * @param storedBy empty if that is unknown
  * @param put a {@link DatedPutCommand}
  */
-public record SavedObjectCommand(String storedBy, StoreCommand<Stored> put)
-    implements StoreCommand<Stored> {
+public record SavedObjectCommand(String storedBy, StoreCommand<PutOutcome> put)
+    implements StoreCommand<PutOutcome> {
   /** Checks what is read from a log. */
   public SavedObjectCommand {
     Preconditions.checkArgument(put instanceof DatedPutCommand, "not a saved object");
   }
 
   @Override
-  public Stored apply(StoreTransaction transaction) {
-    Stored stored = put.apply(transaction);
+  public PutOutcome apply(StoreTransaction transaction) {
+    PutOutcome stored = put.apply(transaction);
     String sender = transaction.retention().author();
     if (!sender.isEmpty() || !storedBy.isEmpty()) {
       PutCommand value = (PutCommand) ((DatedPutCommand) put).put();

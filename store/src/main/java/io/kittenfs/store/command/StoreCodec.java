@@ -9,7 +9,6 @@ import io.kittenfs.store.command.Format4Commands.HoldingCommand;
 import io.kittenfs.store.command.Format4Commands.KeepingCommand;
 import io.kittenfs.store.command.Format4Commands.UndoCommand;
 import io.kittenfs.store.record.Formats;
-import io.kittenfs.store.record.Layer;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
@@ -31,134 +30,114 @@ import java.util.Objects;
  * new one may only be submitted when all workers know it.
  */
 public final class StoreCodec implements CommandCodec {
-  /** This version lacks {@link CheckpointCommand} and {@link DissolveCommand}. */
   private static final byte OLDEST_VERSION = 1;
-
-  /** This version lacks {@link TouchCommand}. */
-  private static final byte WITHOUT_TOUCH = 2;
-
-  /** This version lacks the commands that use a {@link Layer}. */
-  private static final byte WITHOUT_UNDO = 3;
-
-  /** The last version in directories of format 1. */
-  private static final byte WITH_LAYERS = 4;
-
-  /** The last version in directories of format 2. */
-  private static final byte WITHOUT_REGISTRY = 5;
-
-  /** The last version in directories of format 3. */
-  private static final byte WITHOUT_FEED = 6;
-
-  /** The last version in directories of format 4. */
-  private static final byte WITHOUT_INDEXES = 7;
-
-  /** The last version in directories of format 5. */
-  private static final byte WITHOUT_GAPS = 8;
-
-  /** The last version in directories of format 6. */
-  private static final byte WITHOUT_REPAIR = 9;
-
   private static final byte NEWEST_VERSION = 10;
   private static final int HEADER_BYTES = 2;
 
-  private record Format(byte version, int tag, Class<?> type, Part<?> fields) {}
+  /**
+   * The encoding of one command.
+   *
+   * @param version the version that added or last changed it. A data directory of format 1 can hold
+   *     versions up to 4, and each later format one more
+   */
+  private record Format(int version, int tag, Class<?> type, PartCodec<?> fields) {}
 
   private static final List<Format> FORMATS =
       List.of(
-          format(WITHOUT_TOUCH, 1, FormatCommand.class),
+          format(2, 1, FormatCommand.class),
           new Format(
-              WITHOUT_TOUCH,
+              2,
               2,
               PutCommand.class,
-              new Part<>(
+              new PartCodec<>(
                   PutCommand.class,
                   (out, put) -> put.encode(out),
                   PutCommand::decode,
                   PutCommand::weightOfParts)),
-          format(WITHOUT_TOUCH, 3, DeleteCommand.class),
-          format(WITHOUT_TOUCH, 4, ExpireCommand.class),
-          format(WITHOUT_TOUCH, 5, ClearCommand.class),
-          format(WITHOUT_TOUCH, 6, AssignCommand.class),
-          format(WITHOUT_TOUCH, 7, RevokeCommand.class),
-          format(WITHOUT_TOUCH, 8, DissolveCommand.class),
-          format(WITHOUT_UNDO, 9, TouchCommand.class),
-          format(WITHOUT_TOUCH, 10, MoveOutCommand.Begin.class),
-          format(WITHOUT_TOUCH, 11, MoveOutCommand.Freeze.class),
-          format(WITHOUT_TOUCH, 12, MoveOutCommand.FreezeEmpty.class),
-          format(WITHOUT_TOUCH, 13, MoveOutCommand.Abandon.class),
-          format(WITHOUT_TOUCH, 14, MoveOutCommand.Release.class),
-          format(WITHOUT_TOUCH, 15, MoveOutCommand.Confirm.class),
-          format(WITHOUT_TOUCH, 16, MoveOutCommand.Reclaim.class),
-          format(WITH_LAYERS, 17, KeepingCommand.class),
-          format(WITH_LAYERS, 18, UndoCommand.class),
-          format(WITH_LAYERS, 19, ForgetCommand.class),
-          format(WITHOUT_TOUCH, 20, MoveInCommand.Begin.class),
-          format(WITHOUT_TOUCH, 21, MoveInCommand.BeginEmpty.class),
-          format(WITHOUT_TOUCH, 22, MoveInCommand.Write.class),
-          format(WITHOUT_TOUCH, 23, MoveInCommand.Seal.class),
-          format(WITHOUT_TOUCH, 24, MoveInCommand.Own.class),
-          format(WITHOUT_TOUCH, 25, MoveInCommand.Abandon.class),
-          format(WITH_LAYERS, 26, IdempotentPut.class),
-          format(WITHOUT_REGISTRY, 27, IdempotentChange.class),
-          format(WITHOUT_REGISTRY, 28, DatedPutCommand.class),
-          format(WITHOUT_TOUCH, 30, ImportCommand.Begin.class),
-          format(WITHOUT_TOUCH, 31, ImportCommand.Write.class),
-          format(WITHOUT_TOUCH, 32, ImportCommand.Commit.class),
-          format(WITHOUT_TOUCH, 33, ImportCommand.Abort.class),
-          format(WITHOUT_TOUCH, 40, SweepCommand.Records.class),
-          format(WITHOUT_TOUCH, 41, SweepCommand.Generation.class),
-          format(WITHOUT_TOUCH, 42, SweepCommand.Changes.class),
-          format(WITHOUT_TOUCH, 43, SweepCommand.Blobs.class),
-          format(WITHOUT_TOUCH, 50, CheckpointCommand.class),
-          format(WITHOUT_FEED, 51, SaveRegistryCommand.class),
-          format(WITHOUT_FEED, 52, HoldingCommand.class),
-          format(WITHOUT_FEED, 53, TagCommand.class),
-          format(WITHOUT_INDEXES, 54, HorizonCommand.class),
-          format(WITHOUT_INDEXES, 55, MoveInCommand.OwnWatched.class),
-          format(WITHOUT_GAPS, 56, IndexCommand.Begin.class),
-          format(WITHOUT_GAPS, 57, IndexCommand.Add.class),
-          format(WITHOUT_GAPS, 58, IndexCommand.End.class),
-          format(WITHOUT_GAPS, 59, CountCommand.Begin.class),
-          format(WITHOUT_GAPS, 60, CountCommand.Step.class),
-          format(WITHOUT_GAPS, 61, WriteRulesCommand.class),
-          format(WITHOUT_GAPS, 62, JoinCommand.class),
-          format(WITHOUT_GAPS, 63, RetiringCommand.class),
-          format(WITHOUT_GAPS, 64, RemoveCommand.class),
-          format(WITHOUT_GAPS, 65, PurgeCommand.class),
-          format(WITHOUT_GAPS, 66, RestoreCommand.class),
-          format(WITHOUT_GAPS, 67, AddVersionCommand.class),
-          format(WITHOUT_GAPS, 68, TagVersionCommand.class),
-          format(WITHOUT_GAPS, 69, LockCommand.class),
-          format(WITHOUT_GAPS, 70, TimedCommand.class),
-          format(WITHOUT_REPAIR, 71, GapsCommand.Begin.class),
-          format(WITHOUT_REPAIR, 72, GapsCommand.Merge.class),
-          format(NEWEST_VERSION, 73, RepairCommand.class),
-          format(NEWEST_VERSION, 74, ClockCommand.Check.class),
-          format(NEWEST_VERSION, 75, ClockCommand.Redate.class),
-          format(NEWEST_VERSION, 76, ClockCommand.Settle.class),
-          format(NEWEST_VERSION, 77, ClockCommand.Skip.class),
-          format(NEWEST_VERSION, 80, GapsCommand.Recovered.class),
-          format(NEWEST_VERSION, 81, CountCommand.AddOverhead.class),
-          format(NEWEST_VERSION, 82, SavedObjectCommand.class),
-          format(NEWEST_VERSION, 83, AddVersionCommand.OfFormat7.class),
-          format(NEWEST_VERSION, 84, EventRulesCommand.class),
-          format(NEWEST_VERSION, 85, NamedPutCommand.class));
+          format(2, 3, DeleteCommand.class),
+          format(2, 4, ExpireCommand.class),
+          format(2, 5, ClearCommand.class),
+          format(2, 6, AssignCommand.class),
+          format(2, 7, RevokeCommand.class),
+          format(2, 8, DissolveCommand.class),
+          format(3, 9, TouchCommand.class),
+          format(2, 10, MoveOutCommand.Begin.class),
+          format(2, 11, MoveOutCommand.Freeze.class),
+          format(2, 12, MoveOutCommand.FreezeEmpty.class),
+          format(2, 13, MoveOutCommand.Abandon.class),
+          format(2, 14, MoveOutCommand.Release.class),
+          format(2, 15, MoveOutCommand.Confirm.class),
+          format(2, 16, MoveOutCommand.Reclaim.class),
+          format(4, 17, KeepingCommand.class),
+          format(4, 18, UndoCommand.class),
+          format(4, 19, ForgetCommand.class),
+          format(2, 20, MoveInCommand.Begin.class),
+          format(2, 21, MoveInCommand.BeginEmpty.class),
+          format(2, 22, MoveInCommand.Write.class),
+          format(2, 23, MoveInCommand.Seal.class),
+          format(2, 24, MoveInCommand.Own.class),
+          format(2, 25, MoveInCommand.Abandon.class),
+          format(4, 26, IdempotentPut.class),
+          format(5, 27, IdempotentChange.class),
+          format(5, 28, DatedPutCommand.class),
+          format(2, 30, ImportCommand.Begin.class),
+          format(2, 31, ImportCommand.Write.class),
+          format(2, 32, ImportCommand.Commit.class),
+          format(2, 33, ImportCommand.Abort.class),
+          format(2, 40, SweepCommand.Records.class),
+          format(2, 41, SweepCommand.Generation.class),
+          format(2, 42, SweepCommand.Changes.class),
+          format(2, 43, SweepCommand.Blobs.class),
+          format(2, 50, CheckpointCommand.class),
+          format(6, 51, SaveRegistryCommand.class),
+          format(6, 52, HoldingCommand.class),
+          format(6, 53, TagCommand.class),
+          format(7, 54, HorizonCommand.class),
+          format(7, 55, MoveInCommand.OwnWatched.class),
+          format(8, 56, IndexCommand.Begin.class),
+          format(8, 57, IndexCommand.Add.class),
+          format(8, 58, IndexCommand.End.class),
+          format(8, 59, CountCommand.Begin.class),
+          format(8, 60, CountCommand.Step.class),
+          format(8, 61, WriteRulesCommand.class),
+          format(8, 62, JoinCommand.class),
+          format(8, 63, RetiringCommand.class),
+          format(8, 64, RemoveCommand.class),
+          format(8, 65, PurgeCommand.class),
+          format(8, 66, RestoreCommand.class),
+          format(8, 67, AddVersionCommand.class),
+          format(8, 68, TagVersionCommand.class),
+          format(8, 69, LockCommand.class),
+          format(8, 70, TimedCommand.class),
+          format(9, 71, GapsCommand.Begin.class),
+          format(9, 72, GapsCommand.Merge.class),
+          format(10, 73, RepairCommand.class),
+          format(10, 74, ClockCommand.Check.class),
+          format(10, 75, ClockCommand.Redate.class),
+          format(10, 76, ClockCommand.Settle.class),
+          format(10, 77, ClockCommand.Skip.class),
+          format(10, 80, GapsCommand.Recovered.class),
+          format(10, 81, CountCommand.AddOverhead.class),
+          format(10, 82, SavedObjectCommand.class),
+          format(10, 83, AddVersionCommand.OfFormat7.class),
+          format(10, 84, EventRulesCommand.class),
+          format(10, 85, NamedPutCommand.class));
 
   private static final Map<Integer, Format> BY_TAG = Maps.uniqueIndex(FORMATS, Format::tag);
   private static final Map<Class<?>, Format> BY_TYPE = Maps.uniqueIndex(FORMATS, Format::type);
 
-  private static Format format(byte version, int tag, Class<? extends Record> type) {
-    return new Format(version, tag, type, Part.ofRecord(type, StoreCodec::part));
+  private static Format format(int version, int tag, Class<? extends Record> type) {
+    return new Format(version, tag, type, PartCodec.ofRecord(type, StoreCodec::part));
   }
 
   /** How a component of this type is encoded. */
-  private static Part<?> part(Type type) {
+  private static PartCodec<?> part(Type type) {
     Class<?> raw = TypeToken.of(type).getRawType();
     if (raw == List.class) {
-      return Part.ofList(part(((ParameterizedType) type).getActualTypeArguments()[0]));
+      return PartCodec.ofList(part(((ParameterizedType) type).getActualTypeArguments()[0]));
     }
     return raw == StoreCommand.class
-        ? new Part<>(
+        ? new PartCodec<>(
             StoreCommand.class,
             (out, inner) -> write(inner, out),
             StoreCodec::read,
@@ -183,7 +162,7 @@ public final class StoreCodec implements CommandCodec {
     if (format == null) {
       throw new IllegalArgumentException("not a store's command: " + command.getClass());
     }
-    format.fields().write(out.put(format.version()).put((byte) format.tag()), command);
+    format.fields().write(out.put((byte) format.version()).put((byte) format.tag()), command);
   }
 
   @Override

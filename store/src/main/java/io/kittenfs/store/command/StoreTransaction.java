@@ -14,6 +14,7 @@ import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.bucket.WriteRules;
 import io.kittenfs.model.event.EventFilter;
 import io.kittenfs.store.record.BucketRows;
+import io.kittenfs.store.record.ChangeMark;
 import io.kittenfs.store.record.Checkpoint;
 import io.kittenfs.store.record.CountProgress;
 import io.kittenfs.store.record.Counters;
@@ -25,7 +26,6 @@ import io.kittenfs.store.record.JumpState;
 import io.kittenfs.store.record.KeyHistory;
 import io.kittenfs.store.record.LastVersion;
 import io.kittenfs.store.record.Layer;
-import io.kittenfs.store.record.Mark;
 import io.kittenfs.store.record.NameEntry;
 import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.store.record.SlotRole;
@@ -285,7 +285,7 @@ final class StoreTransaction {
    * Reports the change of a key that its record's version does not show, and stores a mark for it
    * if the slot has a horizon.
    */
-  void changed(int slot, SlotState state, KeyHash hash, Key key, Mark mark, long nowMillis) {
+  void changed(int slot, SlotState state, KeyHash hash, Key key, ChangeMark mark, long nowMillis) {
     if (state.horizon() > 0) {
       put(
           Layer.MARKS,
@@ -323,7 +323,7 @@ final class StoreTransaction {
     }
     assert after.blob().map(id -> txn.get(RowKeys.liveBlob(id))).isEmpty()
         : "a blob has two owners";
-    own(after);
+    claimFile(after);
     locks.changed(slot, generation, before, Optional.of(after));
     gaps.changed(slot, generation, before, Optional.of(after));
     removals.changed(slot, generation, before, Optional.of(after));
@@ -339,7 +339,7 @@ final class StoreTransaction {
       int slot, int generation, KeyHash hash, StoredRecord before, StoredRecord after) {
     GenerationState state = view.generation(slot, generation);
     if (ObjectLock.of(before.metadata()).isNone() != ObjectLock.of(after.metadata()).isNone()) {
-      own(after);
+      claimFile(after);
     }
     locks.changed(slot, generation, Optional.of(before), Optional.of(after));
     gaps.changed(slot, generation, Optional.of(before), Optional.of(after));
@@ -427,7 +427,7 @@ final class StoreTransaction {
    * Marks the blob of a record as live. The blob's row has one byte if the record has a lock, and
    * is otherwise empty.
    */
-  private void own(StoredRecord record) {
+  private void claimFile(StoredRecord record) {
     record
         .blob()
         .ifPresent(

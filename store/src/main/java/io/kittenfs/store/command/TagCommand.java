@@ -6,8 +6,8 @@ import io.kittenfs.error.Refusal;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.store.record.ChangeMark;
 import io.kittenfs.store.record.ExpiryTime;
-import io.kittenfs.store.record.Mark;
 import io.kittenfs.store.record.SlotState;
 import io.kittenfs.store.record.StoredRecord;
 import java.nio.charset.StandardCharsets;
@@ -36,14 +36,14 @@ public record TagCommand(int slot, KeyHash hash, byte[] tags, long nowMillis)
       return Optional.empty();
     }
     Metadata tagged = tagged(present.get().metadata(), tags);
-    transaction.usage().obeyQuotas();
+    transaction.usage().enforceQuotas();
     transaction.writeKeepingValue(
         slot,
         state.generation(),
         hash,
         present.get(),
         new StoredRecord(tagged, present.get().value()));
-    transaction.changed(slot, state, hash, tagged.key(), Mark.TOUCHED, nowMillis);
+    transaction.changed(slot, state, hash, tagged.key(), ChangeMark.TOUCHED, nowMillis);
     return Optional.of(tagged);
   }
 

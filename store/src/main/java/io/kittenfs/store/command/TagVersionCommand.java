@@ -25,7 +25,7 @@ public record TagVersionCommand(int slot, Key key, long id, byte[] tags, long no
       return found.map(HistoryEntry::metadata);
     }
     Metadata tagged = TagCommand.tagged(found.get().metadata(), tags);
-    transaction.usage().obeyQuotas();
+    transaction.usage().enforceQuotas();
     history.rewrite(found.get(), new StoredRecord(tagged, found.get().record().value()));
     return Optional.of(tagged);
   }

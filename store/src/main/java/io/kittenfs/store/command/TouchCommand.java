@@ -3,8 +3,8 @@ package io.kittenfs.store.command;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
+import io.kittenfs.store.record.ChangeMark;
 import io.kittenfs.store.record.ExpiryTime;
-import io.kittenfs.store.record.Mark;
 import io.kittenfs.store.record.SlotState;
 import io.kittenfs.store.record.StoredRecord;
 import java.time.Duration;
@@ -55,7 +55,7 @@ public record TouchCommand(
       touched = transaction.dated(touched.withVersion(transaction.nextVersion(nowMillis)));
     }
     transaction.writeKeepingValue(slot, state.generation(), hash, present.get(), touched);
-    transaction.changed(slot, state, hash, touched.metadata().key(), Mark.TOUCHED, nowMillis);
+    transaction.changed(slot, state, hash, touched.metadata().key(), ChangeMark.TOUCHED, nowMillis);
     return Optional.of(touched.metadata());
   }
 }

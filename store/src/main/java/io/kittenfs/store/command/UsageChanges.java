@@ -31,7 +31,7 @@ final class UsageChanges {
   /** The changes by bucket. Sorted, so that all copies refuse for the same reason. */
   private final Map<String, Usage> changes = new TreeMap<>();
 
-  private boolean obeysQuotas;
+  private boolean enforcesQuotas;
   private boolean isUndo;
 
   /** See {@link PartKey#withCredit}. */
@@ -46,14 +46,14 @@ final class UsageChanges {
    * Makes {@link #write} refuse the command if it takes a bucket beyond its quota. Moves never call
    * this.
    */
-  void obeyQuotas() {
-    obeysQuotas = true;
+  void enforceQuotas() {
+    enforcesQuotas = true;
   }
 
   /**
    * As {@link #obeyQuotas}, with the limits of {@link io.kittenfs.model.bucket.Quota#allowsUndo}.
    */
-  void obeyQuotasOfUndo() {
+  void enforceQuotasOfUndo() {
     isUndo = true;
   }
 
@@ -65,7 +65,7 @@ final class UsageChanges {
       Optional<StoredRecord> before,
       Optional<StoredRecord> after) {
     Layer layer = Layer.of(generation);
-    if (BucketShare.counts(layer)
+    if (BucketShare.countsAgainstQuota(layer)
         && view.counted().hasPassed(RowKeys.record(slot, generation, hash))) {
       before.ifPresent(record -> count(layer, record, false));
       after.ifPresent(record -> count(layer, record, true));
@@ -74,7 +74,7 @@ final class UsageChanges {
 
   /** Follows a change of the header of a record. */
   void rewritten(int slot, int generation, KeyHash hash, StoredRecord before, StoredRecord after) {
-    if (BucketShare.counts(Layer.of(generation))
+    if (BucketShare.countsAgainstQuota(Layer.of(generation))
         && view.counted().hasPassed(RowKeys.record(slot, generation, hash))) {
       countOverhead(before, false);
       countOverhead(after, true);
@@ -143,7 +143,7 @@ final class UsageChanges {
           Usage before = view.usage(bucket);
           if (isUndo) {
             view.quota(bucket).requireForUndo(bucket, before, change);
-          } else if (obeysQuotas) {
+          } else if (enforcesQuotas) {
             view.quota(bucket).require(bucket, before.minus(Usage.of(0, credit)), change);
           }
           // At least zero, because records from before format 6 have added no overhead.

@@ -179,12 +179,12 @@ public final class Damage {
    * @param records finds the record at an address
    */
   public long values(BiFunction<Layer, KeyHash, Optional<StoredRecord>> records) {
-    values.entrySet().removeIf(value -> !isThere(value.getKey(), value.getValue(), records));
+    values.entrySet().removeIf(value -> !exists(value.getKey(), value.getValue(), records));
     updateMark();
     return Math.max(values.size(), found != null || isUnverified ? 1 : 0);
   }
 
-  private static boolean isThere(
+  private static boolean exists(
       Place place, long id, BiFunction<Layer, KeyHash, Optional<StoredRecord>> records) {
     try {
       return Stream.of(

@@ -193,7 +193,7 @@ public final class StoreDatabases {
    * @param live the open database that has been live until now
    * @throws IOException as {@link Database#replace}
    */
-  public void goOnWith(Next next, Database live) throws IOException {
+  public void switchTo(Next next, Database live) throws IOException {
     next.database().sync();
     Directories.sync(next.directory());
     // Written before the switch, so that nothing has changed if the disk is full.
@@ -209,7 +209,7 @@ public final class StoreDatabases {
   }
 
   /** As {@link #goOnWith(Next, Database)}, while the store is not open. */
-  public void goOnWith(Next next) throws IOException {
+  public void switchTo(Next next) throws IOException {
     next.database().close();
     Directories.sync(next.directory());
     byte[] name = next.directory().getFileName().toString().getBytes(StandardCharsets.ISO_8859_1);

@@ -4,8 +4,8 @@ import io.kittenfs.model.BucketName;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.VersionId;
+import io.kittenfs.store.record.ChangeMark;
 import io.kittenfs.store.record.Layer;
-import io.kittenfs.store.record.Mark;
 import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.record.StoredRecord;
 import io.kittenfs.wire.ListedKey;
@@ -74,7 +74,7 @@ final class ChangedKeys {
       add(
           isOfObjects
               ? removal(view, generation, key, mark)
-              : ListedKey.ofRemoved(key, mark.filter(Mark.EXPIRED::isIn).isPresent()));
+              : ListedKey.ofRemoved(key, mark.filter(ChangeMark.EXPIRED::isIn).isPresent()));
     } else if (!isOfObjects) {
       add(present(value.get().metadata()));
     }

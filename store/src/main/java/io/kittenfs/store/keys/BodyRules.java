@@ -83,7 +83,7 @@ public final class BodyRules {
       throws IOException {
     RepresentationFields fields = options.fields();
     String contentType = fields.contentType().orElse("");
-    writer.digestOn(cores);
+    writer.digestOnOtherCores(cores);
     body.source().ifPresent(writer::comesFrom);
     body.checkedSha256().ifPresent(writer::useCheckedDigest);
     try (DigestCheck digests = new DigestCheck(options, writer, body.checkedMd5(), cores)) {

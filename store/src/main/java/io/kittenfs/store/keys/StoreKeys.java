@@ -35,7 +35,7 @@ import io.kittenfs.store.blob.OpenValue;
 import io.kittenfs.store.blob.RelayedValue;
 import io.kittenfs.store.blob.ValueWriter;
 import io.kittenfs.store.record.Overhead;
-import io.kittenfs.store.record.Stored;
+import io.kittenfs.store.record.PutOutcome;
 import io.kittenfs.store.value.StagedValue;
 import io.kittenfs.wire.ValuePart;
 import java.io.IOException;
@@ -183,7 +183,7 @@ public final class StoreKeys implements KeyOperations {
             || !options.digests().ofValue().isEmpty()
             || options.fields().contentType().isEmpty();
     Optional<Key> part = parts.stream().findFirst().map(first -> Key.of(first.key()));
-    Optional<Stored> linked =
+    Optional<PutOutcome> linked =
         needsBytes
             ? Optional.empty()
             : call(
@@ -204,7 +204,7 @@ public final class StoreKeys implements KeyOperations {
                         result(store(store, key, options, new JoinedParts(store, parts), part))));
   }
 
-  private Stored store(
+  private PutOutcome store(
       Store store, Key key, PutOptions options, ReplayableBody body, Optional<Key> joins)
       throws IOException {
     // Check before the body is requested: it may be large, and after a refusal it can still go to
@@ -246,7 +246,7 @@ public final class StoreKeys implements KeyOperations {
         key, change.idempotencyKey().isPresent() ? new Precondition.None() : change.condition());
   }
 
-  private Stored commit(Store store, Key key, PutRequest request) {
+  private PutOutcome commit(Store store, Key key, PutRequest request) {
     AtomicBoolean isHandedOver = new AtomicBoolean();
     try {
       return admitted(
@@ -321,7 +321,7 @@ public final class StoreKeys implements KeyOperations {
       return CompletableFuture.completedFuture(Optional.empty());
     }
     try {
-      CompletableFuture<Stored> put = store.tryPut(key, request);
+      CompletableFuture<PutOutcome> put = store.tryPut(key, request);
       return admission
           .map(room -> put.whenComplete((stored, failure) -> room.close()))
           .orElse(put)
@@ -348,7 +348,7 @@ public final class StoreKeys implements KeyOperations {
         change.event());
   }
 
-  static WriteResult result(Stored stored) {
+  static WriteResult result(PutOutcome stored) {
     return WriteResult.of(stored.metadata(), stored.created());
   }
 

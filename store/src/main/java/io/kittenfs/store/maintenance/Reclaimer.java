@@ -99,7 +99,7 @@ public final class Reclaimer implements AutoCloseable {
   private long pauseEndsAt;
   private long measuredAt;
   private long tablesCheckedAt;
-  private long readsThen;
+  private long readsAtLastCheck;
   private int cursorPolls;
   private boolean wasBusy;
   private boolean hasWarned;
@@ -345,9 +345,9 @@ public final class Reclaimer implements AutoCloseable {
   private boolean isBusy(long now) {
     if (now - measuredAt >= interval.toNanos()) {
       long reads = database.reads();
-      wasBusy = (reads - readsThen) * 1e9 / (now - measuredAt) >= BUSY_READS_PER_SECOND;
+      wasBusy = (reads - readsAtLastCheck) * 1e9 / (now - measuredAt) >= BUSY_READS_PER_SECOND;
       measuredAt = now;
-      readsThen = reads;
+      readsAtLastCheck = reads;
     }
     return wasBusy;
   }

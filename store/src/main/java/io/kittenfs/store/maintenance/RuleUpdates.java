@@ -3,7 +3,7 @@ package io.kittenfs.store.maintenance;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.leveldb.Database;
 import io.kittenfs.log.CommandLog;
-import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.model.bucket.WriteRules;
 import io.kittenfs.store.command.EventRulesCommand;
 import io.kittenfs.store.command.WriteRulesCommand;
@@ -32,16 +32,16 @@ public record RuleUpdates(Database database, CommandLog log, StoreOptions option
    */
   @CanIgnoreReturnValue
   public long catchUp() {
-    PrefixRules known = options.buckets().rules().get();
+    ClusterSettings known = options.buckets().rules().get();
     boolean queuesEvents = options.commonFormat().getAsInt() >= Releases.FORMAT;
     if (known.storeVersion(queuesEvents) > version()) {
-      obey(known.forStores(queuesEvents));
+      applyRules(known.forStores(queuesEvents));
     }
     return version();
   }
 
   /** Adopts these rules, unless the store has newer ones. */
-  public void obey(WriteRules rules) {
+  public void applyRules(WriteRules rules) {
     log.submitAndWait(
         rules.events().isEmpty() ? WriteRulesCommand.of(rules) : EventRulesCommand.of(rules));
   }

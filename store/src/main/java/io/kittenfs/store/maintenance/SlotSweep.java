@@ -16,9 +16,9 @@ import io.kittenfs.store.command.ExpireCommand;
 import io.kittenfs.store.command.ForgetCommand;
 import io.kittenfs.store.command.SweepCommand;
 import io.kittenfs.store.database.RowWalk;
+import io.kittenfs.store.record.ChangeMark;
 import io.kittenfs.store.record.ExpiryTime;
 import io.kittenfs.store.record.Layer;
-import io.kittenfs.store.record.Mark;
 import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.store.record.SlotRole;
 import io.kittenfs.store.record.SlotState;
@@ -178,7 +178,7 @@ final class SlotSweep {
 
   /** Removes the marks that are too old, and the oldest ones of slots that have too many. */
   void forgetMarks(long nowMillis) {
-    long upTo = nowMillis - Mark.LIFETIME.toMillis();
+    long upTo = nowMillis - ChangeMark.LIFETIME.toMillis();
     Map<Integer, AtomicLong> excess = new HashMap<>();
     sweep(
         RowKeys.timesOfOthers(),
@@ -200,7 +200,7 @@ final class SlotSweep {
   private AtomicLong excessMarks(int slot) {
     return new AtomicLong(
         view.counters(slot, Layer.MARKS).keys()
-            - Math.max(Mark.MIN_PER_SLOT, view.counters(slot).keys()));
+            - Math.max(ChangeMark.MIN_PER_SLOT, view.counters(slot).keys()));
   }
 
   /**

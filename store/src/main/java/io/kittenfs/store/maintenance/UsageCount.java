@@ -106,7 +106,7 @@ public final class UsageCount {
       while (cursor.nextWithin(RowKeys.generations())) {
         Layer layer = Layer.of(RowKeys.generationOf(cursor.key()));
         Counters counters = Formats.decode(cursor.value(), GenerationState::decode).counters();
-        if (BucketShare.counts(layer)) {
+        if (BucketShare.countsAgainstQuota(layer)) {
           stored =
               stored.plus(Usage.of(layer == Layer.HELD ? 0 : counters.keys(), counters.bytes()));
         }

@@ -57,7 +57,7 @@ public record BucketShare(String bucket, Usage usage, Optional<String> upload) {
    * Whether the records of a layer count against quotas. Kept values do not, since they are removed
    * when space is needed.
    */
-  public static boolean counts(Layer layer) {
+  public static boolean countsAgainstQuota(Layer layer) {
     return layer == Layer.VALUES || layer == Layer.HELD || layer == Layer.VERSIONS;
   }
 

@@ -23,7 +23,7 @@ public enum Layer {
    */
   HELD(1 << 29, 5),
 
-  /** The last {@link Mark} of each key, in a slot with a horizon. */
+  /** The last {@link ChangeMark} of each key, in a slot with a horizon. */
   MARKS(1 << 28, 6),
   /**
    * Old versions and delete markers, any number for each key. They stay until they are removed by

@@ -20,8 +20,8 @@ import java.util.OptionalInt;
  * @param peer the id of the other group in that move; {@link #NOBODY} for none
  * @param generation the visible one; IMPORTING: the one being filled; NONE: none that exists
  * @param nextGeneration the number of the next new generation; never falls
- * @param horizon above this version, the slot has a {@link Mark} for each change that needs one; 0
- *     if it keeps none
+ * @param horizon above this version, the slot has a {@link ChangeMark} for each change that needs
+ *     one; 0 if it keeps none
  */
 @RecordBuilder
 public record SlotState(

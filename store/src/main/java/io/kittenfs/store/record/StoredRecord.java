@@ -174,7 +174,7 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
   private ByteBuffer header(int more) {
     byte[] key = metadata.key().utf8();
     byte[] contentType = metadata.contentType().getBytes(StandardCharsets.UTF_8);
-    byte[] further = FurtherFields.encode(metadata.fields());
+    byte[] further = FieldsFormat.encode(metadata.fields());
     int length = FIXED_HEADER_BYTES + key.length + contentType.length + more;
     boolean hasOrigin = !metadata.origin().equals(Origin.NONE);
     boolean hasFurther = hasOrigin || further.length > 0;
@@ -221,7 +221,7 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
             version,
             created,
             modified,
-            FurtherFields.decode(contentType, further),
+            FieldsFormat.decode(contentType, further),
             size,
             HashCode.fromBytes(digest),
             expiry(expires),

@@ -107,7 +107,7 @@ public final class TransferFormat {
     out.writeLong(metadata.expires().map(Instant::toEpochMilli).orElse(NEVER));
     out.writeLong(metadata.size());
     out.write(record.value().digest());
-    writeBytes(out, FurtherFields.encode(metadata.fields()));
+    writeBytes(out, FieldsFormat.encode(metadata.fields()));
   }
 
   /** Writes a record whose value is lost. */
@@ -234,7 +234,7 @@ public final class TransferFormat {
 
   private static RepresentationFields fields(String contentType, byte[] further) {
     try {
-      return FurtherFields.decode(contentType, further);
+      return FieldsFormat.decode(contentType, further);
     } catch (RuntimeException e) {
       throw damaged();
     }

@@ -1,7 +1,7 @@
 package io.kittenfs.store.runtime;
 
+import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.model.bucket.LockRule;
-import io.kittenfs.model.bucket.PrefixRules;
 import io.kittenfs.wire.UsagePage;
 import java.time.Duration;
 import java.util.function.Function;
@@ -15,9 +15,9 @@ import java.util.function.Supplier;
  * @param maxRetention the longest time for which a version can be locked
  */
 public record ClusterBuckets(
-    Supplier<PrefixRules> rules, Function<String, UsagePage> usage, Duration maxRetention) {
+    Supplier<ClusterSettings> rules, Function<String, UsagePage> usage, Duration maxRetention) {
   /** For a store of no cluster. */
   public static final ClusterBuckets NONE =
       new ClusterBuckets(
-          () -> PrefixRules.NONE, bucket -> UsagePage.UNCOUNTED, LockRule.DEFAULT_MAX);
+          () -> ClusterSettings.NONE, bucket -> UsagePage.UNCOUNTED, LockRule.DEFAULT_MAX);
 }

@@ -109,12 +109,13 @@ public final class IncomingMoves {
    *     sealed. They can never be completed, so the source may {@link OutgoingMoves#reclaim} these
    *     slots
    */
-  public List<SlotArrival> own(Collection<SlotArrival> arrivals, long lastVersion) {
-    return own(arrivals, lastVersion, 0);
+  public List<SlotArrival> takeOwnership(Collection<SlotArrival> arrivals, long lastVersion) {
+    return takeOwnership(arrivals, lastVersion, 0);
   }
 
   /** As {@link #own(Collection, long)}, for slots with this {@link Slots#horizon} at the source. */
-  public List<SlotArrival> own(Collection<SlotArrival> arrivals, long lastVersion, long horizon) {
+  public List<SlotArrival> takeOwnership(
+      Collection<SlotArrival> arrivals, long lastVersion, long horizon) {
     submitter.watch().expect(lastVersion);
     Map<SlotArrival, Boolean> owned =
         submitter.submitAll(

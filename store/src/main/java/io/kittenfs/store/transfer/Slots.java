@@ -117,7 +117,7 @@ public final class Slots {
   }
 
   /** Whether the slot can be read here, as far as this copy knows; it may be behind. */
-  public boolean isHere(int slot) {
+  public boolean isOwned(int slot) {
     return view.slot(slot).role().isOwner();
   }
 

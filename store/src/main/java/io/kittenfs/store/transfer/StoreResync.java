@@ -72,7 +72,7 @@ public final class StoreResync {
         values,
         (next, check) -> {
           check.run();
-          databases.goOnWith(next);
+          databases.switchTo(next);
         },
         () -> {});
   }

@@ -40,7 +40,7 @@ final class BlobFanOut implements BlobPeers.Replication {
   private final BlobSender sender;
   private final Supplier<ReplicaAddresses> others;
   private final BooleanSupplier leads;
-  private final SenderPlaces places;
+  private final SenderLimit places;
   private final Scheduler scheduler;
   private final Map<NodeAddress, BlobTransfer> transfers = new LinkedHashMap<>();
   private final Signal changed = new Signal();
@@ -58,7 +58,7 @@ final class BlobFanOut implements BlobPeers.Replication {
       BlobSender sender,
       Supplier<ReplicaAddresses> others,
       BooleanSupplier leads,
-      SenderPlaces places) {
+      SenderLimit places) {
     this.sender = sender;
     this.blob = sender.blob();
     this.others = others;

@@ -50,7 +50,7 @@ final class BlobTransfer {
   private final NodeAddress member;
   private final BlobSender sender;
   private final OutgoingBlob blob;
-  private final SenderPlaces places;
+  private final SenderLimit places;
   private final Scheduler scheduler;
   private final Runnable onChange;
 
@@ -62,7 +62,7 @@ final class BlobTransfer {
   /** The running attempt; null if there is none. */
   private Attempt running;
 
-  BlobTransfer(NodeAddress member, BlobSender sender, SenderPlaces places, Runnable onChange) {
+  BlobTransfer(NodeAddress member, BlobSender sender, SenderLimit places, Runnable onChange) {
     this.member = member;
     this.sender = sender;
     this.blob = sender.blob();

@@ -44,7 +44,7 @@ public final class HttpBlobPeers implements BlobPeers {
   private final Supplier<ReplicaAddresses> others;
   private final Supplier<Optional<NodeAddress>> leader;
   private final BooleanSupplier leads;
-  private final SenderPlaces places;
+  private final SenderLimit places;
   private final BooleanSupplier areFull;
 
   /** Members that did not answer when they were last asked for a file. They are asked last. */
@@ -65,7 +65,7 @@ public final class HttpBlobPeers implements BlobPeers {
       Supplier<ReplicaAddresses> others,
       Supplier<Optional<NodeAddress>> leader,
       BooleanSupplier leads,
-      SenderPlaces places,
+      SenderLimit places,
       BooleanSupplier areFull) {
     this.areFull = areFull;
     this.http = http;

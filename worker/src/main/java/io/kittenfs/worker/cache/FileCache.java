@@ -162,7 +162,7 @@ public final class FileCache implements Closeable {
         && version.digest().isPresent()
         && version.size() <= maxBytes / 2
         && fetches.size() < MAX_FETCHES
-        && space.spare() >= coming + version.size();
+        && space.bytesForCache() >= coming + version.size();
   }
 
   private Optional<CachedFile> fetch(Key key, ValueInfo version) {

@@ -47,7 +47,7 @@ public record DirectoryPool(Path path) implements DataDirectory {
   private DirectoryLock lockFirstFree() throws IOException {
     NavigableMap<Integer, Path> members = members();
     for (Path member : members.values()) {
-      if (WorkerIdentity.isOfRemoved(member)) {
+      if (WorkerIdentity.wasRemoved(member)) {
         continue;
       }
       Optional<DirectoryLock> lock = DirectoryLock.tryAcquire(member);

@@ -12,7 +12,7 @@ final class CheckedClaims {
   private static final long NEVER = -1;
 
   /** The term in which the claims were last reported to the master. */
-  private volatile long toldIn = NEVER;
+  private volatile long reportedInTerm = NEVER;
 
   private volatile boolean areRight;
 
@@ -22,8 +22,8 @@ final class CheckedClaims {
   }
 
   /** Notes that the next heartbeat reports the claims, as those of the leader in this term. */
-  void tell(long term) {
-    toldIn = term;
+  void markReported(long term) {
+    reportedInTerm = term;
   }
 
   /**
@@ -34,7 +34,7 @@ final class CheckedClaims {
    */
   void answered(Group known, boolean revokes) {
     // A master that has not processed the report does not know the leader of that term.
-    if (!revokes && known.led() != null && known.led().term() == toldIn) {
+    if (!revokes && known.led() != null && known.led().term() == reportedInTerm) {
       areRight = true;
     }
   }

@@ -296,7 +296,7 @@ public final class Replica implements StoreAccess {
   /** Whether this copy answers requests for the keys of this slot, as far as it knows. */
   boolean answersFor(int slot) {
     return claims.mayAnswer(group)
-        && store.ask(opened -> leads(opened) && opened.slots().isHere(slot)).orElse(false);
+        && store.ask(opened -> leads(opened) && opened.slots().isOwned(slot)).orElse(false);
   }
 
   /**
@@ -328,7 +328,7 @@ public final class Replica implements StoreAccess {
     boolean isStopped = status.role() == LogStatus.Role.STOPPED;
     Optional<String> lack = lackOfSpace.get();
     if (leads) {
-      claims.tell(status.term());
+      claims.markReported(status.term());
     }
     return new GroupReport(
         group.id(),

@@ -7,7 +7,7 @@ import io.kittenfs.model.cluster.Group;
 import io.kittenfs.model.cluster.Member;
 import io.kittenfs.model.cluster.NodeAddress;
 import io.kittenfs.store.Store;
-import io.kittenfs.wire.cluster.Starts;
+import io.kittenfs.wire.cluster.StartHistory;
 import io.kittenfs.worker.groups.lifecycle.ReplicaManager;
 import io.kittenfs.worker.groups.storage.OpenableStore;
 import io.kittenfs.worker.registration.WorkerIdentity;
@@ -123,7 +123,7 @@ public final class Replicas {
   private void requireAcceptedStart(int slot) {
     if (identity.waitsToVote() && owners.applyAsInt(slot) > Member.MAX_INDEX) {
       throw new KittenException(
-          ErrorCode.UNAVAILABLE, "This worker has restarted. " + Starts.WAITING_COPIES);
+          ErrorCode.UNAVAILABLE, "This worker has restarted. " + StartHistory.WAITING_COPIES);
     }
   }
 

@@ -196,10 +196,11 @@ public final class PeerWatch {
   }
 
   private Reach reachNow() {
-    return new Reach(those(Peer::isAnswering), those(Peer::isSilent), those(Peer::isRaftClosed));
+    return new Reach(
+        peersWhere(Peer::isAnswering), peersWhere(Peer::isSilent), peersWhere(Peer::isRaftClosed));
   }
 
-  private List<Integer> those(Predicate<Peer> condition) {
+  private List<Integer> peersWhere(Predicate<Peer> condition) {
     return peers.entrySet().stream()
         .filter(entry -> condition.test(entry.getValue()))
         .map(Map.Entry::getKey)

@@ -53,7 +53,7 @@ public interface Destination {
   List<SlotArrival> importEmpty(List<SlotArrival> arrivals, int from);
 
   /** Makes the destination obey these rules, unless it has later ones. May be repeated. */
-  void obey(WriteRules rules);
+  void applyRules(WriteRules rules);
 
   /** Adds the gaps in the histories of the source to those of the destination. May be repeated. */
   void merge(StoreGaps gaps);
@@ -65,7 +65,7 @@ public interface Destination {
    * @param horizon the horizon that all these slots share; 0 for none
    * @return the slots that the destination owns; it never owns the others from now on
    */
-  List<SlotArrival> own(List<SlotArrival> arrivals, long lastVersion, long horizon);
+  List<SlotArrival> takeOwnership(List<SlotArrival> arrivals, long lastVersion, long horizon);
 
   /** Makes the destination drop what it received. May be repeated. */
   void abandon(SlotArrival arrival);

@@ -112,7 +112,7 @@ public final class HttpDestination implements Destination {
    * master.
    */
   @Override
-  public void obey(WriteRules rules) {
+  public void applyRules(WriteRules rules) {
     if (step(RULES_VERSION.with(group)) < rules.version()) {
       step(OBEY.sending(rules, group));
     }
@@ -126,7 +126,8 @@ public final class HttpDestination implements Destination {
   }
 
   @Override
-  public List<SlotArrival> own(List<SlotArrival> arrivals, long lastVersion, long horizon) {
+  public List<SlotArrival> takeOwnership(
+      List<SlotArrival> arrivals, long lastVersion, long horizon) {
     SlotArrival[] slots = arrivals.toArray(SlotArrival[]::new);
     return List.of(
         horizon == 0

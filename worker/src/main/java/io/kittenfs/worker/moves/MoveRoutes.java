@@ -57,9 +57,9 @@ public final class MoveRoutes {
         .serve(ABANDON, this::abandon)
         .serve(IMPORT_EMPTY, this::importEmpty)
         .serve(RULES_VERSION, this::rulesVersion)
-        .serve(OBEY, this::obey)
+        .serve(OBEY, this::applyRules)
         .serve(MERGE_GAPS, this::merge)
-        .serve(OWN, this::own);
+        .serve(OWN, this::takeOwnership);
   }
 
   private void begin(Exchange exchange) throws IOException {
@@ -115,9 +115,9 @@ public final class MoveRoutes {
     RULES_VERSION.reply(exchange, store(exchange).call(store -> store.slots().rules().catchUp()));
   }
 
-  private void obey(Exchange exchange) throws IOException {
+  private void applyRules(Exchange exchange) throws IOException {
     WriteRules rules = OBEY.read(exchange);
-    store(exchange).with(store -> store.slots().rules().obey(rules));
+    store(exchange).with(store -> store.slots().rules().applyRules(rules));
     exchange.status(204);
   }
 
@@ -127,7 +127,7 @@ public final class MoveRoutes {
     exchange.status(204);
   }
 
-  private void own(Exchange exchange) throws IOException {
+  private void takeOwnership(Exchange exchange) throws IOException {
     List<SlotArrival> arrivals = checked(OWN.read(exchange));
     long lastVersion = exchange.query().requiredNumber("version", 0);
     long horizon =
@@ -135,7 +135,8 @@ public final class MoveRoutes {
             ? 0
             : exchange.query().requiredNumber("horizon", 1);
     List<SlotArrival> owned =
-        store(exchange).call(store -> store.slots().incoming().own(arrivals, lastVersion, horizon));
+        store(exchange)
+            .call(store -> store.slots().incoming().takeOwnership(arrivals, lastVersion, horizon));
     arrived.run();
     OWN.reply(exchange, owned.toArray(SlotArrival[]::new));
   }

@@ -210,7 +210,7 @@ final class SlotMove {
     // then.
     WriteRules rules = slots.rules().rules();
     if (rules.version() > 0) {
-      destination.obey(rules);
+      destination.applyRules(rules);
     }
     slots.gaps().ofLeavingSlot().ifPresent(destination::merge);
     List<SlotArrival> owned = new ArrayList<>();
@@ -218,7 +218,7 @@ final class SlotMove {
         .asMap()
         .forEach(
             (horizon, some) ->
-                owned.addAll(destination.own(List.copyOf(some), lastVersion, horizon)));
+                owned.addAll(destination.takeOwnership(List.copyOf(some), lastVersion, horizon)));
     reached(observer, MoveStep.OWNED, owned);
     slots.outgoing().confirm(owned);
     reached(observer, MoveStep.CONFIRMED, owned);

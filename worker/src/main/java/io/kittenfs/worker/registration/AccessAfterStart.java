@@ -1,9 +1,9 @@
 package io.kittenfs.worker.registration;
 
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.model.bucket.PublicPrefixes;
 import java.time.Duration;
 import java.util.List;
@@ -37,7 +37,7 @@ public final class AccessAfterStart {
    * The tokens. Refuses with UNAVAILABLE while this worker waits for a master, which makes clients
    * try again.
    */
-  public List<AccessToken> tokens() {
+  public List<Credential> tokens() {
     if (waits() && !identity.tokens().isEmpty()) {
       throw notYet();
     }
@@ -45,8 +45,8 @@ public final class AccessAfterStart {
   }
 
   /** The rules for prefixes. Refuses like {@link #tokens} if they have a public folder. */
-  public PrefixRules rules() {
-    if (waits() && !identity.rules().open().equals(PublicPrefixes.NONE)) {
+  public ClusterSettings rules() {
+    if (waits() && !identity.rules().publicPrefixes().equals(PublicPrefixes.NONE)) {
       throw notYet();
     }
     return identity.rules();

@@ -6,7 +6,7 @@ import io.kittenfs.model.cluster.Member;
 import io.kittenfs.wire.Releases;
 import io.kittenfs.wire.cluster.ClusterView;
 import io.kittenfs.wire.cluster.HeartbeatReply;
-import io.kittenfs.wire.cluster.Starts;
+import io.kittenfs.wire.cluster.StartHistory;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Comparator;
@@ -41,7 +41,7 @@ record Identity(
     Instant createdAt,
     ClusterView view,
     @JsonInclude(JsonInclude.Include.NON_NULL) Member.Vote vote,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Starts starts,
+    @JsonInclude(JsonInclude.Include.NON_NULL) StartHistory starts,
     @JsonInclude(JsonInclude.Include.NON_NULL) Long keepDeletedMs,
     @JsonInclude(JsonInclude.Include.NON_NULL) Integer commonFormat)
     implements IdentityBuilder.With {
@@ -63,7 +63,7 @@ record Identity(
   }
 
   Identity started(String withEngine, String process) {
-    Starts before = starts == null ? Starts.upTo(incarnation) : starts;
+    StartHistory before = starts == null ? StartHistory.upTo(incarnation) : starts;
     return with()
         .formatVersion(Releases.FORMAT)
         .incarnation(incarnation + 1)

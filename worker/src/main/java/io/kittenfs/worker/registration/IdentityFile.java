@@ -64,7 +64,7 @@ final class IdentityFile {
   }
 
   /** Whether the worker of this directory was removed from its cluster. */
-  static boolean isOfRemoved(Path directory) {
+  static boolean wasRemoved(Path directory) {
     return Files.exists(directory.resolve(REMOVED));
   }
 

@@ -46,7 +46,7 @@ public final class MasterChoice {
   }
 
   /** The master in this process. */
-  Optional<LocalWorkers.Master> own() {
+  Optional<LocalWorkers.Master> localMaster() {
     return local.master();
   }
 
@@ -84,18 +84,18 @@ public final class MasterChoice {
   }
 
   private Optional<NodeUrl> acting() {
-    return known().map(masters -> NodeUrl.parse(masters.acting()));
+    return knownMasters().map(masters -> NodeUrl.parse(masters.acting()));
   }
 
   private List<NodeUrl> all() {
     return Stream.concat(
             configured.stream(),
-            known().stream().flatMap(masters -> masters.urls().stream()).map(NodeUrl::parse))
+            knownMasters().stream().flatMap(masters -> masters.urls().stream()).map(NodeUrl::parse))
         .distinct()
         .toList();
   }
 
-  private Optional<Masters> known() {
+  private Optional<Masters> knownMasters() {
     return Optional.ofNullable(identity.view().masters());
   }
 }

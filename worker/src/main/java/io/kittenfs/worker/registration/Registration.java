@@ -16,7 +16,7 @@ import io.kittenfs.wire.RejectionReason;
 import io.kittenfs.wire.UsageStats;
 import io.kittenfs.wire.cluster.Heartbeat;
 import io.kittenfs.wire.cluster.HeartbeatReply;
-import io.kittenfs.wire.cluster.Starts;
+import io.kittenfs.wire.cluster.StartHistory;
 import io.kittenfs.worker.registration.RegistrationStatus.State;
 import java.io.Closeable;
 import java.time.Duration;
@@ -242,7 +242,7 @@ public final class Registration implements Closeable {
    * thread, because the master may wait for its disk.
    */
   private Optional<HeartbeatReply> sendLocally(Heartbeat heartbeat) {
-    Optional<LocalWorkers.Master> own = masters.own();
+    Optional<LocalWorkers.Master> own = masters.localMaster();
     if (own.isEmpty() || !localCall.isDone()) {
       return Optional.empty();
     }
@@ -300,7 +300,7 @@ public final class Registration implements Closeable {
   private String explained(RegistrationStatus failed) {
     return failed.detail()
         + (failed.state() == State.UNREACHABLE && identity.waitsToVote()
-            ? " " + Starts.WAITING_COPIES
+            ? " " + StartHistory.WAITING_COPIES
             : "");
   }
 

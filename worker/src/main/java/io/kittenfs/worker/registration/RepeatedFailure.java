@@ -14,7 +14,7 @@ final class RepeatedFailure {
 
   private final InstantSource clock;
   private String detail;
-  private Instant said;
+  private Instant loggedAt;
   private long count;
 
   RepeatedFailure(InstantSource clock) {
@@ -29,11 +29,11 @@ final class RepeatedFailure {
   Optional<Long> failed(String why) {
     count++;
     Instant now = clock.instant();
-    if (why.equals(detail) && now.isBefore(said.plus(PAUSE))) {
+    if (why.equals(detail) && now.isBefore(loggedAt.plus(PAUSE))) {
       return Optional.empty();
     }
     detail = why;
-    said = now;
+    loggedAt = now;
     return Optional.of(count);
   }
 

@@ -135,7 +135,7 @@ public final class WorkerClock implements InstantSource {
 
   private void report(ClockSkew skew) {
     boolean before = apart;
-    apart = skew.isApart(before);
+    apart = skew.isTooLargeToLead(before);
     if (apart && !before) {
       LOGGER.warn(
           "The clock of this worker is {} the median of the workers' clocks, so it does not lead"

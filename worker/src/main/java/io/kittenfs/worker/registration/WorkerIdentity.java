@@ -2,10 +2,10 @@ package io.kittenfs.worker.registration;
 
 import static io.kittenfs.error.KittenException.invalid;
 
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.model.cluster.Group;
 import io.kittenfs.model.cluster.Member;
 import io.kittenfs.model.cluster.NodeIdentity;
@@ -55,7 +55,7 @@ public final class WorkerIdentity {
 
   // The last view that this process and the master have in common; null when everything must be
   // sent.
-  private volatile Heartbeat.AcknowledgedView heard;
+  private volatile Heartbeat.AcknowledgedView acknowledgedView;
 
   private volatile boolean hasLearned;
 
@@ -91,8 +91,8 @@ public final class WorkerIdentity {
    * Whether the worker of this directory was removed from its cluster, so that it is no use
    * starting it again.
    */
-  public static boolean isOfRemoved(Path directory) {
-    return IdentityFile.isOfRemoved(directory);
+  public static boolean wasRemoved(Path directory) {
+    return IdentityFile.wasRemoved(directory);
   }
 
   /** Notes in the data directory that this worker was removed from its cluster. */
@@ -223,13 +223,13 @@ public final class WorkerIdentity {
   }
 
   /** The tokens of the cluster, as last received. */
-  public List<AccessToken> tokens() {
+  public List<Credential> tokens() {
     return received.tokens();
   }
 
   /** The cluster's rules for prefixes, as last received. */
-  public PrefixRules rules() {
-    return received.prefixRules();
+  public ClusterSettings rules() {
+    return received.settings();
   }
 
   /** Whether this process has received a view from a master. */
@@ -289,7 +289,7 @@ public final class WorkerIdentity {
    */
   Heartbeat heartbeat(NodeUrl url, UsageStats figures, WorkerReport report, Long clockOffset) {
     Identity now = identity;
-    Heartbeat.AcknowledgedView known = heard;
+    Heartbeat.AcknowledgedView known = acknowledgedView;
     return new Heartbeat(
         now.uuid(),
         process,
@@ -322,13 +322,13 @@ public final class WorkerIdentity {
 
   /** Whether the reply is from a master that does not have the earlier reports of this process. */
   boolean isNews(HeartbeatReply reply) {
-    Heartbeat.AcknowledgedView known = heard;
+    Heartbeat.AcknowledgedView known = acknowledgedView;
     return known == null || !known.session().equals(reply.session());
   }
 
   /** Makes the next heartbeat send everything again. */
   void forgetSession() {
-    heard = null;
+    acknowledgedView = null;
   }
 
   /** Applies a reply of the master: the index when there was none, and the view of the cluster. */
@@ -349,7 +349,7 @@ public final class WorkerIdentity {
     if (!learned.equals(identity)) {
       save(learned);
     }
-    heard =
+    acknowledgedView =
         reply.session() == null
             ? null
             : new Heartbeat.AcknowledgedView(reply.session(), learned.view().version());

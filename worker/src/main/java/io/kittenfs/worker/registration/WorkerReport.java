@@ -2,7 +2,7 @@ package io.kittenfs.worker.registration;
 
 import io.kittenfs.model.cluster.Member;
 import io.kittenfs.tls.CertificateEnd;
-import io.kittenfs.wire.cluster.DiskSpace;
+import io.kittenfs.wire.cluster.DiskReport;
 import io.kittenfs.wire.cluster.GroupReport;
 import io.kittenfs.wire.cluster.MoveProgress;
 import io.kittenfs.wire.cluster.Reach;
@@ -32,7 +32,7 @@ public record WorkerReport(
     Member.Vote vote,
     List<GroupReport> groups,
     String version,
-    DiskSpace disk,
+    DiskReport disk,
     Traffic traffic,
     List<CertificateEnd> endingCertificates,
     String zone,

@@ -62,7 +62,7 @@ class FirstAnswerAfterARecoveryTest {
             copy.ask(
                 store -> {
                   store.slots().assignAll(List.of(new SlotRange(SLOT, SLOT, 1)));
-                  return store.slots().isHere(SLOT);
+                  return store.slots().isOwned(SLOT);
                 }))
         .contains(true);
   }

@@ -272,7 +272,8 @@ class EmptySlotsMoveIT {
     Destination silent =
         new Forwarding(fixture.destination.destination()) {
           @Override
-          public List<SlotArrival> own(List<SlotArrival> arrivals, long lastVersion, long horizon) {
+          public List<SlotArrival> takeOwnership(
+              List<SlotArrival> arrivals, long lastVersion, long horizon) {
             together.add(arrivals.size());
             turns.countDown();
             throw new KittenException(ErrorCode.UNAVAILABLE, "No answer.");
@@ -289,9 +290,10 @@ class EmptySlotsMoveIT {
   private Destination counting(List<Integer> together) {
     return new Forwarding(fixture.destination.destination()) {
       @Override
-      public List<SlotArrival> own(List<SlotArrival> arrivals, long lastVersion, long horizon) {
+      public List<SlotArrival> takeOwnership(
+          List<SlotArrival> arrivals, long lastVersion, long horizon) {
         together.add(arrivals.size());
-        return super.own(arrivals, lastVersion, horizon);
+        return super.takeOwnership(arrivals, lastVersion, horizon);
       }
     };
   }
@@ -325,8 +327,8 @@ class EmptySlotsMoveIT {
     }
 
     @Override
-    public void obey(WriteRules rules) {
-      to.obey(rules);
+    public void applyRules(WriteRules rules) {
+      to.applyRules(rules);
     }
 
     @Override
@@ -335,8 +337,9 @@ class EmptySlotsMoveIT {
     }
 
     @Override
-    public List<SlotArrival> own(List<SlotArrival> arrivals, long lastVersion, long horizon) {
-      return to.own(arrivals, lastVersion, horizon);
+    public List<SlotArrival> takeOwnership(
+        List<SlotArrival> arrivals, long lastVersion, long horizon) {
+      return to.takeOwnership(arrivals, lastVersion, horizon);
     }
 
     @Override

@@ -58,7 +58,8 @@ class LeaderOfADestinationTest {
               new CancellableCalls(),
               refusal -> maps.learnLeader(GROUP, refusal));
       assertThrows(
-          KittenException.class, () -> destination.own(List.of(new SlotArrival(7, 2, 5)), 9, 0));
+          KittenException.class,
+          () -> destination.takeOwnership(List.of(new SlotArrival(7, 2, 5)), 9, 0));
     }
     assertThat(maps.leader(GROUP))
         .contains(NodeAddress.of(NodeUrl.parse("http://127.0.0.1:1"), NEXT));

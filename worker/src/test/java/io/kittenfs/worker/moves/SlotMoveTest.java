@@ -62,7 +62,7 @@ class SlotMoveTest {
     MoveObserver observer =
         (step, slot) -> {
           if (step == MoveStep.EQUAL) {
-            fixture.source.store().slots().rules().obey(rules);
+            fixture.source.store().slots().rules().applyRules(rules);
           } else if (step == MoveStep.OWNED) {
             assertEquals(rules, fixture.destination.store().slots().rules().rules());
           }

@@ -17,7 +17,7 @@ import io.kittenfs.transport.TestClients;
 import io.kittenfs.wire.Releases;
 import io.kittenfs.wire.UsageStats;
 import io.kittenfs.wire.cluster.ClusterView;
-import io.kittenfs.wire.cluster.DiskSpace;
+import io.kittenfs.wire.cluster.DiskReport;
 import io.kittenfs.wire.cluster.Heartbeat;
 import io.kittenfs.wire.cluster.HeartbeatReply;
 import io.kittenfs.wire.cluster.MoveProgress;
@@ -218,7 +218,7 @@ class RegistrationTest {
   void claimsAndProgressGoAndRepliesComeThroughTheHooks() {
     SlotReport slots = Samples.slotReport(List.of(new SlotRange(3, 5, 1)));
     MoveProgress moves = new MoveProgress(List.of(new MovingSlot(3, 1, 0, 0, 9)), 0, 0, 0, null);
-    DiskSpace disk = Samples.diskSpace(7, 9, true);
+    DiskReport disk = Samples.diskSpace(7, 9, true);
     List<HeartbeatReply> replies = new ArrayList<>();
     RegistrationHooks hooks =
         new RegistrationHooks(
@@ -280,7 +280,7 @@ class RegistrationTest {
         assertThat(stopCalls.take()).isEqualTo("because of " + reason);
         assertThat(refused.registerNow().state()).isEqualTo(State.REFUSED);
       }
-      assertThat(WorkerIdentity.isOfRemoved(directory)).isEqualTo(reason.equals("removed"));
+      assertThat(WorkerIdentity.wasRemoved(directory)).isEqualTo(reason.equals("removed"));
     }
     assertThat(stopCalls).isEmpty();
     assertThat(master.heard).hasSize(3);

@@ -3,7 +3,7 @@ package io.kittenfs.worker.registration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.fixture.Samples;
@@ -51,8 +51,8 @@ class WorkerIdentityTest {
 
   @Test
   void aDeletedTokenCountsNoMoreAlthoughTheDiskRefuses() throws IOException {
-    AccessToken token =
-        new AccessToken("id", "ci", "00", List.of(), List.of(), Instant.EPOCH, null, null);
+    Credential token =
+        new Credential("id", "ci", "00", List.of(), List.of(), Instant.EPOCH, null, null);
     WorkerIdentity identity = start();
     identity.learn(Samples.heartbeatReply(3, viewWith(identity.uuid(), 7, token)));
     assertThat(identity.tokens()).containsExactly(token);
@@ -60,7 +60,7 @@ class WorkerIdentityTest {
     Files.delete(file);
     Files.createDirectories(file.resolve("in-the-way"));
 
-    AccessToken tombstone = token.tombstone(Instant.MAX);
+    Credential tombstone = token.tombstone(Instant.MAX);
     assertThatThrownBy(
             () ->
                 identity.learn(Samples.heartbeatReply(3, viewWith(identity.uuid(), 8, tombstone))))
@@ -69,7 +69,7 @@ class WorkerIdentityTest {
     assertThat(identity.tokens()).containsExactly(tombstone);
   }
 
-  private static ClusterView viewWith(UUID worker, long version, AccessToken token) {
+  private static ClusterView viewWith(UUID worker, long version, Credential token) {
     ClusterView bare = viewWith(worker, 3);
     return new ClusterView(
         bare.cluster(), version, 4, bare.members(), null, null, null, List.of(token), null, null);

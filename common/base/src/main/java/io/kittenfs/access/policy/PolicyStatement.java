@@ -8,7 +8,7 @@ import io.kittenfs.access.Action;
 import io.kittenfs.access.Grant;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
-import io.kittenfs.text.Stars;
+import io.kittenfs.text.Wildcards;
 import io.kittenfs.wire.WireJson;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,7 +92,7 @@ public record PolicyStatement(String name, JsonNode json) {
   /** The actions that match an action name in a policy, which may contain stars. */
   public static Set<Action> meaning(String pattern) {
     return Action.all(
-        action -> Stars.match(Ascii.toLowerCase(pattern), Ascii.toLowerCase(action.text())));
+        action -> Wildcards.match(Ascii.toLowerCase(pattern), Ascii.toLowerCase(action.text())));
   }
 
   /** Its resources, without {@link #ARN}. */

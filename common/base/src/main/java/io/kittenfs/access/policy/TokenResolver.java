@@ -1,11 +1,11 @@
 package io.kittenfs.access.policy;
 
 import com.google.common.collect.Comparators;
-import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.Account;
+import io.kittenfs.access.Credential;
 import io.kittenfs.access.Grants;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.bucket.ClusterSettings;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -21,14 +21,14 @@ public final class TokenResolver {
   /** The longest chain of parents. A rotation may add one. */
   public static final int MAX_PARENTS = 4;
 
-  private final Map<String, AccessToken> byId = new HashMap<>();
-  private final PrefixRules rules;
-  private final Map<String, Optional<AccessToken>> resolved = new ConcurrentHashMap<>();
+  private final Map<String, Credential> byId = new HashMap<>();
+  private final ClusterSettings rules;
+  private final Map<String, Optional<Credential>> resolved = new ConcurrentHashMap<>();
 
   /**
    * @param tokens the stored tokens, and the token of the root user
    */
-  public TokenResolver(Stream<AccessToken> tokens, PrefixRules rules) {
+  public TokenResolver(Stream<Credential> tokens, ClusterSettings rules) {
     tokens
         .filter(token -> !token.wasDeleted())
         .forEach(token -> byId.putIfAbsent(token.id(), token));
@@ -39,32 +39,32 @@ public final class TokenResolver {
    * The token with its effective grants; empty if it or a parent is deleted or disabled. The result
    * may have expired.
    */
-  public Optional<AccessToken> withId(String id) {
+  public Optional<Credential> withId(String id) {
     return byId.containsKey(id)
         ? resolved.computeIfAbsent(id, any -> resolve(id, MAX_PARENTS + 1))
         : Optional.empty();
   }
 
-  private Optional<AccessToken> resolve(String id, int parents) {
-    AccessToken token = byId.get(id);
+  private Optional<Credential> resolve(String id, int parents) {
+    Credential token = byId.get(id);
     if (token == null || parents < 0 || token.account().is(Account.Flag.DISABLED)) {
       return Optional.empty();
     }
     if (token.account().parent() == null) {
-      return Optional.of(token.resolved(own(token), token.expiresAt()));
+      return Optional.of(token.resolved(ownGrants(token), token.expiresAt()));
     }
     return resolve(token.account().parent(), parents - 1)
         .map(
             parent ->
                 token.resolved(
-                    own(token).within(parent.grants()),
+                    ownGrants(token).within(parent.grants()),
                     Comparators.min(
                         token.expiresAt(),
                         parent.expiresAt(),
                         Comparator.nullsLast(Comparator.naturalOrder()))));
   }
 
-  private Grants own(AccessToken token) {
+  private Grants ownGrants(Credential token) {
     try {
       return token.account().equals(Account.NONE)
           ? token.grants()

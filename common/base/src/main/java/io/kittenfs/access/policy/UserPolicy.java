@@ -2,14 +2,14 @@ package io.kittenfs.access.policy;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Sets;
-import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.Account;
 import io.kittenfs.access.Action;
+import io.kittenfs.access.Credential;
 import io.kittenfs.access.Grant;
 import io.kittenfs.access.Grants;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
-import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.bucket.ClusterSettings;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -53,7 +53,7 @@ public record UserPolicy(Grants allowed, Map<PolicyStatement, Grants> denied) {
           "(?i)kms:.*|s3:(.*\\*.*|.*Replicat.*|ListenNotification|(Get|Put|Delete)ObjectVersion(Tagging|Attributes|Acl)|(Get|Put)(Bucket|Object)Acl|Put(Lifecycle|BucketObjectLock)Configuration|DeleteBucketPolicy|GetBucketPolicyStatus|BypassGovernanceRetention|ForceDeleteBucket|HeadBucket|RestoreObject)");
 
   /** The documents of all policies, by name. */
-  public static Map<String, String> all(PrefixRules rules) {
+  public static Map<String, String> all(ClusterSettings rules) {
     Map<String, String> all = new TreeMap<>(BUILT_IN);
     all.putAll(rules.policies());
     return all;
@@ -63,7 +63,7 @@ public record UserPolicy(Grants allowed, Map<PolicyStatement, Grants> denied) {
    * All that a token allows by itself, without its parent. Throws if a policy is missing, or a Deny
    * would take something away.
    */
-  public static Grants grantsOf(AccessToken token, PrefixRules rules) {
+  public static Grants grantsOf(Credential token, ClusterSettings rules) {
     Account account = token.account();
     UserPolicy sum =
         new UserPolicy(

@@ -83,15 +83,15 @@ public final class BucketSettings {
   }
 
   /** A copy of these settings with other public folders and lifecycle rules. */
-  public BucketSettings with(PublicPrefixes folders, List<PrefixRules.Expiry> rules) {
+  public BucketSettings with(PublicPrefixes folders, List<LifecycleRule> rules) {
     return withAll(Map.of(Setting.PUBLIC_FOLDERS, folders, Setting.LIFECYCLE, rules));
   }
 
-  public PublicPrefixes open() {
+  public PublicPrefixes publicPrefixes() {
     return get(Setting.PUBLIC_FOLDERS);
   }
 
-  public List<PrefixRules.Expiry> expiries() {
+  public List<LifecycleRule> expiries() {
     return get(Setting.LIFECYCLE);
   }
 
@@ -118,7 +118,7 @@ public final class BucketSettings {
   public int uploadDays(String key) {
     return expiries().stream()
         .filter(rule -> rule.enabled() && key.startsWith(rule.prefix()))
-        .mapToInt(PrefixRules.Expiry::abortUploadsAfterDays)
+        .mapToInt(LifecycleRule::abortUploadsAfterDays)
         .filter(days -> days > 0)
         .min()
         .orElse(DEFAULT_UPLOAD_DAYS);
@@ -154,11 +154,10 @@ public final class BucketSettings {
    * @param days 0 for no such rule
    */
   BucketSettings keepingVersions(String bucket, int days) {
-    List<PrefixRules.Expiry> rules = new ArrayList<>(expiries());
+    List<LifecycleRule> rules = new ArrayList<>(expiries());
     rules.removeIf(rule -> VERSIONS_RULE.equals(rule.id()));
     if (days > 0) {
-      rules.add(
-          new PrefixRules.Expiry(VERSIONS_RULE, bucket + "/", 0, true, true, days, 0, 0, true));
+      rules.add(new LifecycleRule(VERSIONS_RULE, bucket + "/", 0, true, true, days, 0, 0, true));
     }
     return with(Setting.LIFECYCLE, rules);
   }

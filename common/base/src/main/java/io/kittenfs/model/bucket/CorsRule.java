@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.text.Stars;
+import io.kittenfs.text.Wildcards;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -87,6 +87,6 @@ public record CorsRule(
 
   private static boolean matches(List<String> patterns, String text) {
     return patterns.stream()
-        .anyMatch(pattern -> Stars.match(Ascii.toLowerCase(pattern), Ascii.toLowerCase(text)));
+        .anyMatch(pattern -> Wildcards.match(Ascii.toLowerCase(pattern), Ascii.toLowerCase(text)));
   }
 }

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.google.common.base.CharMatcher;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.text.Stars;
+import io.kittenfs.text.Wildcards;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 /**
  * The prefixes of keys that need no token. Immutable.
  *
- * @param read anybody may read the values below these prefixes. An entry with {@link Stars} is a
- *     pattern for whole keys
+ * @param read anybody may read the values below these prefixes. An entry with {@link Wildcards} is
+ *     a pattern for whole keys
  * @param list anybody may list these
  * @param put anybody may store objects below these through S3, on nodes with {@code --minio}
  * @param delete as {@code put}, for deleting objects
@@ -119,7 +119,7 @@ public record PublicPrefixes(
   public boolean mayRead(String key) {
     return !read.isEmpty()
         && read.stream()
-            .anyMatch(it -> it.contains("*") ? Stars.match(it, key) : key.startsWith(it));
+            .anyMatch(it -> it.contains("*") ? Wildcards.match(it, key) : key.startsWith(it));
   }
 
   /** Whether anybody may read all keys with a prefix. */

@@ -44,7 +44,7 @@ public final class Setting<T> {
           new TypeReference<>() {},
           PublicPrefixes.NONE,
           Trait.OF_PREFIXES);
-  public static final Setting<List<PrefixRules.Expiry>> LIFECYCLE =
+  public static final Setting<List<LifecycleRule>> LIFECYCLE =
       new Setting<>(
           "lifecycle_rules",
           "expiries",

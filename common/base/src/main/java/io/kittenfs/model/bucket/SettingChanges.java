@@ -37,7 +37,7 @@ public record SettingChanges(@JsonValue Map<String, Map<String, Instant>> times)
   }
 
   /** Adds the differences between two states of all buckets. */
-  SettingChanges with(PrefixRules before, PrefixRules after, Instant now) {
+  SettingChanges with(ClusterSettings before, ClusterSettings after, Instant now) {
     Map<String, Map<String, Instant>> next = new TreeMap<>(times);
     for (String bucket : Sets.union(before.buckets().keySet(), after.buckets().keySet())) {
       if (!before.ofBucket(bucket).equals(after.ofBucket(bucket))) {

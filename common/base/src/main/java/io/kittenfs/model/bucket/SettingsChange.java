@@ -11,7 +11,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -84,7 +84,7 @@ public final class SettingsChange {
         .setAll(
             settings.with(
                 PublicPrefixes.from(
-                    kind -> kind.apply(settings.open()).stream().map(moved).toList()),
+                    kind -> kind.apply(settings.publicPrefixes()).stream().map(moved).toList()),
                 settings.expiries().stream()
                     .map(rule -> rule.withPrefix(moved.apply(rule.prefix())))
                     .toList()),
@@ -148,8 +148,8 @@ public final class SettingsChange {
 
   /** Notes the token that asks for this change; empty if the sender needs none. */
   @CanIgnoreReturnValue
-  public SettingsChange by(Optional<AccessToken> token) {
-    byWriter = token.filter(it -> !it.has(AccessToken.Right.ADMIN)).isPresent();
+  public SettingsChange by(Optional<Credential> token) {
+    byWriter = token.filter(it -> !it.has(Credential.Right.ADMIN)).isPresent();
     return this;
   }
 
@@ -200,7 +200,8 @@ public final class SettingsChange {
   public BucketSettings appliedTo(String bucket, BucketSettings now) {
     Map<Setting<?>, Object> changed = new HashMap<>(values);
     changed.computeIfPresent(
-        Setting.PUBLIC_FOLDERS, (same, open) -> now.open().replacing(scope, (PublicPrefixes) open));
+        Setting.PUBLIC_FOLDERS,
+        (same, open) -> now.publicPrefixes().replacing(scope, (PublicPrefixes) open));
     changed.put(
         Setting.QUOTA,
         new Quota(

@@ -278,7 +278,7 @@ public record Group(
    * The voters after the next change: one less while there is a member to remove, else one more.
    */
   @JsonIgnore
-  public List<PeerId> wanted() {
+  public List<PeerId> votersAfterChange() {
     return leaving().isPresent()
         ? staying()
         : Stream.concat(peers.stream(), joining().stream()).toList();

@@ -25,7 +25,7 @@ public record ClockSkew(long millis) {
    *
    * @param already whether it was too far off before; then a lower limit applies
    */
-  public boolean isApart(boolean already) {
+  public boolean isTooLargeToLead(boolean already) {
     return Math.abs(millis) > (already ? TOGETHER : APART);
   }
 

@@ -13,7 +13,7 @@ import java.time.Instant;
  *     up nothing, and for a single store
  * @param clockJump the last jump of the clock; null if there is none to report
  */
-public record Housekeeping(Instant verifiedAt, GivenUp undoGivenUp, ClockJump clockJump) {
+public record Housekeeping(Instant verifiedAt, EarlyRemovals undoGivenUp, ClockJump clockJump) {
   /** For a store that is closed. */
   public static final Housekeeping UNKNOWN = new Housekeeping(null, null, null);
 
@@ -30,7 +30,7 @@ public record Housekeeping(Instant verifiedAt, GivenUp undoGivenUp, ClockJump cl
   }
 
   /** A copy of this report with the values that its worker has given up, which may be null. */
-  public Housekeeping with(GivenUp ofWorker) {
+  public Housekeeping with(EarlyRemovals ofWorker) {
     return new Housekeeping(verifiedAt, ofWorker, clockJump);
   }
 

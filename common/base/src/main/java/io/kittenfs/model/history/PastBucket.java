@@ -62,7 +62,7 @@ public record PastBucket(String bucket, Instant time) {
   }
 
   /** The inverse of {@link #source}. */
-  public Key shown(Key source) {
+  public Key inPastBucket(Key source) {
     return Key.of(name() + source.text().substring(bucket.length()));
   }
 

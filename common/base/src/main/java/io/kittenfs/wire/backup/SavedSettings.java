@@ -2,12 +2,13 @@ package io.kittenfs.wire.backup;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.google.common.collect.ImmutableSortedMap;
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import io.kittenfs.access.policy.UserPolicy;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.BucketName;
 import io.kittenfs.model.bucket.BucketSettings;
-import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.bucket.ClusterSettings;
+import io.kittenfs.model.bucket.LifecycleRule;
 import io.kittenfs.model.bucket.PublicPrefixes;
 import io.kittenfs.model.bucket.Quota;
 import java.util.List;
@@ -18,16 +19,16 @@ import java.util.Objects;
  * The settings of a cluster. Backups contain this record, so every later release must read it.
  *
  * @param sealedTokens the tokens as JSON, sealed by the secret; omitted without tokens
- * @param buckets as {@link PrefixRules#further}; omitted without any
+ * @param buckets as {@link ClusterSettings#further}; omitted without any
  */
 public record SavedSettings(
     @JsonInclude(JsonInclude.Include.NON_NULL) byte[] sealedTokens,
     PublicPrefixes publicFolders,
-    List<PrefixRules.Expiry> lifecycleRules,
+    List<LifecycleRule> lifecycleRules,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, BucketSettings> buckets,
     @JsonInclude(JsonInclude.Include.NON_NULL) Users users) {
   /** Users and policies in clear, which only an import sends. */
-  public record Users(List<AccessToken> tokens, Map<String, String> policies) {
+  public record Users(List<Credential> tokens, Map<String, String> policies) {
     /** Refuses what {@code mc admin} could not have made. */
     public Users {
       policies
@@ -42,7 +43,7 @@ public record SavedSettings(
                   it.keys() != null
                       && it.followsPolicies()
                       && it.account().revision() == 0
-                      && !it.id().equals(AccessToken.ROOT)
+                      && !it.id().equals(Credential.ROOT)
                       && (it.id() + " " + it.sha256() + " " + it.name())
                           .matches("[0-9a-f]{12} [0-9a-f]{64} [\\w.@-]{1,64}"))) {
         throw KittenException.invalid("Each user needs an id, a hash, a name and keys.");
@@ -54,7 +55,7 @@ public record SavedSettings(
   public SavedSettings(
       byte[] sealedTokens,
       PublicPrefixes publicFolders,
-      List<PrefixRules.Expiry> lifecycleRules,
+      List<LifecycleRule> lifecycleRules,
       Map<String, BucketSettings> buckets) {
     this(sealedTokens, publicFolders, lifecycleRules, buckets, null);
   }
@@ -66,7 +67,7 @@ public record SavedSettings(
 
   public SavedSettings {
     Objects.requireNonNull(publicFolders, "public_folders");
-    for (PrefixRules.Expiry rule : lifecycleRules) {
+    for (LifecycleRule rule : lifecycleRules) {
       if (rule.prefix() == null || !rule.prefix().contains("/") || rule.days() < 1) {
         throw KittenException.invalid("A lifecycle rule needs a folder, and at least one day.");
       }

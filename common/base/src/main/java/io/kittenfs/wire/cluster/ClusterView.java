@@ -1,8 +1,8 @@
 package io.kittenfs.wire.cluster;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.kittenfs.access.AccessToken;
-import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.access.Credential;
+import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.model.cluster.Group;
 import io.kittenfs.model.cluster.Member;
 import io.kittenfs.model.cluster.SlotTable;
@@ -43,9 +43,9 @@ public record ClusterView(
     SlotTable slots,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Group> groups,
     @JsonInclude(JsonInclude.Include.NON_NULL) Integer replicas,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<AccessToken> tokens,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Credential> tokens,
     @JsonInclude(JsonInclude.Include.NON_NULL) Masters masters,
-    @JsonInclude(JsonInclude.Include.NON_NULL) PrefixRules rules,
+    @JsonInclude(JsonInclude.Include.NON_NULL) ClusterSettings rules,
     @JsonInclude(JsonInclude.Include.NON_NULL) Integer format) {
   /** The view of a node that knows nothing. */
   public static final ClusterView EMPTY = new ClusterView(null, 0, 0, List.of());
@@ -78,8 +78,8 @@ public record ClusterView(
   }
 
   /** The rules for prefixes, which may be none. */
-  public PrefixRules prefixRules() {
-    return rules == null ? PrefixRules.NONE : rules;
+  public ClusterSettings settings() {
+    return rules == null ? ClusterSettings.NONE : rules;
   }
 
   private static List<Group> sorted(List<Group> groups) {
@@ -99,9 +99,9 @@ public record ClusterView(
       SlotTable slots,
       List<Group> groups,
       Integer replicas,
-      List<AccessToken> tokens,
+      List<Credential> tokens,
       Masters masters,
-      PrefixRules rules) {
+      ClusterSettings rules) {
     this(
         cluster, version, nextIndex, members, slots, groups, replicas, tokens, masters, rules,
         null);

@@ -94,11 +94,11 @@ class GroupTest {
     Group coming = group.withChange(Group.Change.adding(other));
     Group going = group.withChange(Group.Change.removing(PeerId.parse("w0-00000000")));
 
-    assertThat(coming.wanted()).hasSize(4).contains(other);
+    assertThat(coming.votersAfterChange()).hasSize(4).contains(other);
     assertThat(coming.staying()).isEqualTo(group.peers());
-    assertThat(going.wanted()).isEqualTo(going.staying()).hasSize(2);
+    assertThat(going.votersAfterChange()).isEqualTo(going.staying()).hasSize(2);
     Group both = group.withChange(new Group.Change(other, PeerId.parse("w0-00000000")));
-    assertThat(both.wanted()).isEqualTo(going.staying());
+    assertThat(both.votersAfterChange()).isEqualTo(going.staying());
     assertThat(WireJson.read(WireJson.write(both), Group.class)).isEqualTo(both);
     assertThat(WireJson.read(WireJson.write(coming), Group.class)).isEqualTo(coming);
     assertThat(WireJson.write(going))

@@ -20,8 +20,8 @@ class ClockSkewTest {
     "-1500, false, false"
   })
   void twoSecondsEitherWayAreApartUntilItIsNearerAgain(long millis, boolean from, boolean until) {
-    assertThat(new ClockSkew(millis).isApart(false)).isEqualTo(from);
-    assertThat(new ClockSkew(millis).isApart(true)).isEqualTo(until);
+    assertThat(new ClockSkew(millis).isTooLargeToLead(false)).isEqualTo(from);
+    assertThat(new ClockSkew(millis).isTooLargeToLead(true)).isEqualTo(until);
   }
 
   @Test

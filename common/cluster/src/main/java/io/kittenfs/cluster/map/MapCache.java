@@ -257,12 +257,12 @@ public final class MapCache {
   public Set<Integer> allGroups() {
     Known now = known();
     Set<Integer> all = new TreeSet<>();
-    now.groups().forEach((id, group) -> addIfThere(all, id, group));
+    now.groups().forEach((id, group) -> addIfPresent(all, id, group));
     now.workers().keySet().forEach(worker -> all.add(Group.solo(worker).id()));
     return all;
   }
 
-  private static void addIfThere(Set<Integer> groups, int id, KnownGroup group) {
+  private static void addIfPresent(Set<Integer> groups, int id, KnownGroup group) {
     if (!group.workers().isEmpty()) {
       groups.add(id);
     }

@@ -3,18 +3,18 @@ package io.kittenfs.access.http;
 import static io.kittenfs.error.KittenException.invalid;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.kittenfs.access.AccessToken;
-import io.kittenfs.access.AccessToken.Right;
 import io.kittenfs.access.Action;
 import io.kittenfs.access.ChosenKeys;
 import io.kittenfs.access.ClusterSecret;
+import io.kittenfs.access.Credential;
+import io.kittenfs.access.Credential.Right;
 import io.kittenfs.access.Session;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.RequestNotes;
 import io.kittenfs.http.request.KeyPath;
-import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.model.bucket.Quota;
 import io.kittenfs.model.history.PastBucket;
 import java.time.Duration;
@@ -43,21 +43,21 @@ public final class AccessControl {
   private final HistoryAccess history;
   private final FailedAttempts failed;
   private final InstantSource clock;
-  private final Supplier<PrefixRules> rules;
-  private final Consumer<AccessToken> uses;
+  private final Supplier<ClusterSettings> rules;
+  private final Consumer<Credential> uses;
 
   /** The access control of a node without a root user and without rules. */
   public AccessControl(
-      Optional<ClusterSecret> secret, Supplier<List<AccessToken>> tokens, InstantSource clock) {
-    this(secret, Optional.empty(), tokens, () -> PrefixRules.NONE, clock);
+      Optional<ClusterSecret> secret, Supplier<List<Credential>> tokens, InstantSource clock) {
+    this(secret, Optional.empty(), tokens, () -> ClusterSettings.NONE, clock);
   }
 
   /** The access control of a node that does not report the use of tokens. */
   public AccessControl(
       Optional<ClusterSecret> secret,
       Optional<ChosenKeys> root,
-      Supplier<List<AccessToken>> tokens,
-      Supplier<PrefixRules> rules,
+      Supplier<List<Credential>> tokens,
+      Supplier<ClusterSettings> rules,
       InstantSource clock) {
     this(secret, root, tokens, rules, token -> {}, clock);
   }
@@ -70,16 +70,16 @@ public final class AccessControl {
   public AccessControl(
       Optional<ClusterSecret> secret,
       Optional<ChosenKeys> root,
-      Supplier<List<AccessToken>> tokens,
-      Supplier<PrefixRules> rules,
-      Consumer<AccessToken> uses,
+      Supplier<List<Credential>> tokens,
+      Supplier<ClusterSettings> rules,
+      Consumer<Credential> uses,
       InstantSource clock) {
     this.rules = rules;
     this.uses = uses;
     this.clock = clock;
     this.callers =
         secret
-            .map(known -> new Callers(known, root.map(AccessToken::ofRoot), tokens, rules, clock))
+            .map(known -> new Callers(known, root.map(Credential::ofRoot), tokens, rules, clock))
             .orElse(null);
     this.signed = callers == null ? null : new SignedUrls(callers, clock);
     this.history = new HistoryAccess(rules, clock);
@@ -206,7 +206,7 @@ public final class AccessControl {
   }
 
   /** The current rules for prefixes. */
-  public PrefixRules rules() {
+  public ClusterSettings rules() {
     return rules.get();
   }
 
@@ -220,7 +220,7 @@ public final class AccessControl {
           exchange.notes().administers();
         }
         if (access != Access.ADMINS_AND_THEIR_SESSIONS) {
-          caller.token().ifPresent(AccessToken::requireNoSession);
+          caller.token().ifPresent(Credential::requireNoSession);
         }
       }
       default -> {
@@ -276,7 +276,7 @@ public final class AccessControl {
    * Waits only for a key in the past.
    */
   public boolean showsTags(Exchange exchange, String key) {
-    if (callers == null || rules().of(key).open().mayRead(key)) {
+    if (callers == null || rules().of(key).publicPrefixes().mayRead(key)) {
       return true;
     }
     try {
@@ -292,7 +292,7 @@ public final class AccessControl {
   }
 
   /** Whether the owner of a token may see the tags of a key. */
-  public boolean showsTags(AccessToken token, String key) {
+  public boolean showsTags(Credential token, String key) {
     return token
         .grants()
         .allow(
@@ -302,7 +302,7 @@ public final class AccessControl {
   }
 
   /** Whether a request has the credentials of a node, as far as the cluster has any. */
-  public boolean isOfNode(Exchange exchange) {
+  public boolean isFromNode(Exchange exchange) {
     return callers == null || areOfNode(exchange.header("Authorization").orElse(null));
   }
 
@@ -338,7 +338,7 @@ public final class AccessControl {
    *
    * @return empty when there is none, or it expired
    */
-  public Optional<AccessToken> signer(String accessKey) {
+  public Optional<Credential> signer(String accessKey) {
     return callers.withAccessKey(accessKey);
   }
 
@@ -348,7 +348,7 @@ public final class AccessControl {
    * @param start the key of an object, the prefix of a list, or a bucket with its slash
    * @throws KittenException FORBIDDEN when the token does not allow it
    */
-  public void require(AccessToken token, Action action, String start) {
+  public void require(Credential token, Action action, String start) {
     require(token, action, start, action.isOfObject());
   }
 
@@ -356,7 +356,7 @@ public final class AccessControl {
    * Checks that the owner of a token may perform an action on one key, or on all keys with a
    * prefix.
    */
-  public void require(AccessToken token, Action action, String start, boolean isKey) {
+  public void require(Credential token, Action action, String start, boolean isKey) {
     Optional<PastBucket> past = history.pastOf(start);
     if (past.isPresent()) {
       history.require(token, action, past.get(), start, isKey);
@@ -369,7 +369,7 @@ public final class AccessControl {
    * The current state of a token, for a long-running request. Throws FORBIDDEN if the token's keys
    * are no longer valid.
    */
-  public AccessToken current(AccessToken token) {
+  public Credential current(Credential token) {
     return (token.session() == null ? signer(token.accessKey()) : session(token.session().token()))
         .filter(now -> now.secretKey().equals(token.secretKey()) && !now.isExpired(clock.instant()))
         .orElseThrow(() -> new KittenException(ErrorCode.FORBIDDEN, "This token has ended."));
@@ -379,7 +379,7 @@ public final class AccessControl {
    * The session with this token, which may have expired. Its holder has yet to prove its secret
    * key.
    */
-  public Optional<AccessToken> session(String token) {
+  public Optional<Credential> session(String token) {
     return callers.sessions().open(token);
   }
 
@@ -388,7 +388,7 @@ public final class AccessControl {
    *
    * @param policy a policy document that narrows the session; null for none
    */
-  public AccessToken beginSession(
+  public Credential beginSession(
       Exchange exchange,
       Session.Owner owner,
       String policy,
@@ -399,19 +399,19 @@ public final class AccessControl {
           ErrorCode.CONFLICT,
           "This store has no secret, and needs no login. Start it with --plain-http.");
     }
-    AccessToken made = callers.sessions().begin(owner, policy, clock.instant(), length, random);
+    Credential made = callers.sessions().begin(owner, policy, clock.instant(), length, random);
     noteUse(exchange, made);
     return made;
   }
 
   /** Compares a signature with the keys of a token, unless somebody seems to guess them. */
   public <T> Optional<T> verify(
-      Exchange exchange, AccessToken token, Supplier<Optional<T>> comparison) {
+      Exchange exchange, Credential token, Supplier<Optional<T>> comparison) {
     return callers.guesses().check(exchange, token, comparison);
   }
 
   /** All tokens as they are stored, and the token of the root user. */
-  public List<AccessToken> storedTokens() {
+  public List<Credential> storedTokens() {
     return callers == null ? List.of() : callers.stored();
   }
 
@@ -420,18 +420,18 @@ public final class AccessControl {
    *
    * @throws KittenException FORBIDDEN when the token does not have it
    */
-  public void require(AccessToken token, Right right) {
+  public void require(Credential token, Right right) {
     Caller.of(token).require(right);
   }
 
   /** Checks that a token, which has sent this request, has the admin right, and notes its use. */
-  public void requireAdmin(Exchange exchange, AccessToken token) {
+  public void requireAdmin(Exchange exchange, Credential token) {
     require(token, Right.ADMIN);
     exchange.notes().administers();
   }
 
   /** The token of a request that has been allowed; empty if it has the secret, or needs nothing. */
-  public Optional<AccessToken> tokenOf(Exchange exchange) {
+  public Optional<Credential> tokenOf(Exchange exchange) {
     return callers == null ? Optional.empty() : identified(exchange).token();
   }
 
@@ -489,7 +489,7 @@ public final class AccessControl {
     Caller caller = callerOf(exchange);
     requirePresent(key);
     require(caller, KeyActions.of(method), key);
-    AccessToken token = caller.token().orElseThrow(AccessControl::nothingToSignWith);
+    Credential token = caller.token().orElseThrow(AccessControl::nothingToSignWith);
     return signed.sign(token, method, key, ttl);
   }
 
@@ -523,7 +523,7 @@ public final class AccessControl {
   }
 
   /** Notes that a request has a token, or a valid signature by it. */
-  public void noteUse(Exchange exchange, AccessToken token) {
+  public void noteUse(Exchange exchange, Credential token) {
     exchange.notes().sentBy(new RequestNotes.Sender(token.id(), token.name()));
     if (token.session() == null || token.session().kind() == Session.Kind.TOKEN) {
       uses.accept(token);

@@ -1,7 +1,7 @@
 package io.kittenfs.access.http;
 
-import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.Account;
+import io.kittenfs.access.Credential;
 import io.kittenfs.access.Person;
 import java.util.List;
 import java.util.Optional;
@@ -13,15 +13,15 @@ import java.util.function.Supplier;
  * longer give their policies has none until the next login. The acting master then stores that
  * their rights have ended. Does not wait. Thread-safe.
  */
-public final class AdmittedTokens implements Supplier<List<AccessToken>> {
-  private final Supplier<List<AccessToken>> stored;
+public final class AdmittedTokens implements Supplier<List<Credential>> {
+  private final Supplier<List<Credential>> stored;
   private final Optional<OpenIdSettings> provider;
   private volatile Result last = new Result(List.of(), List.of());
 
-  private record Result(List<AccessToken> stored, List<AccessToken> admitted) {}
+  private record Result(List<Credential> stored, List<Credential> admitted) {}
 
   /** Filters the tokens from {@code stored}, which must supply an immutable list. */
-  public AdmittedTokens(Supplier<List<AccessToken>> stored, Optional<OpenIdSettings> provider) {
+  public AdmittedTokens(Supplier<List<Credential>> stored, Optional<OpenIdSettings> provider) {
     this.stored = stored;
     this.provider = provider;
   }
@@ -29,8 +29,8 @@ public final class AdmittedTokens implements Supplier<List<AccessToken>> {
   /** Returns the same list until the stored one is replaced. */
   @Override
   @SuppressWarnings("ReferenceEquality") // Comparing the content of the lists would take long.
-  public List<AccessToken> get() {
-    List<AccessToken> now = stored.get();
+  public List<Credential> get() {
+    List<Credential> now = stored.get();
     Result known = last;
     if (known.stored() != now) {
       known = new Result(now, now.stream().flatMap(token -> admitted(token).stream()).toList());
@@ -40,11 +40,11 @@ public final class AdmittedTokens implements Supplier<List<AccessToken>> {
   }
 
   /** Whether a token is admitted unchanged. */
-  public boolean leaves(AccessToken token) {
+  public boolean leaves(Credential token) {
     return admitted(token).filter(token::equals).isPresent();
   }
 
-  private Optional<AccessToken> admitted(AccessToken token) {
+  private Optional<Credential> admitted(Credential token) {
     Account account = token.account();
     if (account.person().isEmpty()) {
       return Optional.of(token);

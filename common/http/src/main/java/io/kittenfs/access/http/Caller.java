@@ -1,9 +1,9 @@
 package io.kittenfs.access.http;
 
-import io.kittenfs.access.AccessToken;
-import io.kittenfs.access.AccessToken.Right;
 import io.kittenfs.access.Account;
 import io.kittenfs.access.Action;
+import io.kittenfs.access.Credential;
+import io.kittenfs.access.Credential.Right;
 import io.kittenfs.access.Person;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -16,19 +16,19 @@ import java.util.Optional;
  * @param token the token that was sent; empty for a sender with the cluster's secret, which gives
  *     all rights
  */
-record Caller(String name, Optional<AccessToken> token) {
+record Caller(String name, Optional<Credential> token) {
   /** Another node of the cluster. */
   static final Caller NODE = new Caller("another node", Optional.empty());
 
   /** A sender of the cluster's secret itself. */
   static final Caller OPERATOR = new Caller("the cluster's secret", Optional.empty());
 
-  static Caller of(AccessToken token) {
+  static Caller of(Credential token) {
     return new Caller("token " + token.name() + " (" + token.id() + ")", Optional.of(token));
   }
 
   boolean mayDestroy() {
-    return token.map(AccessToken::mayDestroy).orElse(true);
+    return token.map(Credential::mayDestroy).orElse(true);
   }
 
   boolean has(Right right) {
@@ -54,7 +54,7 @@ record Caller(String name, Optional<AccessToken> token) {
 
   /** Explains why the token does not allow an action. */
   KittenException refusal(Action action, String start) {
-    AccessToken own = token.orElseThrow();
+    Credential own = token.orElseThrow();
     if (own.grants().all().isEmpty() && own.name().startsWith(Person.PREFIX)) {
       return forbidden(
           "The "

@@ -1,14 +1,14 @@
 package io.kittenfs.access.http;
 
 import com.google.common.hash.HashCode;
-import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.ClusterSecret;
+import io.kittenfs.access.Credential;
 import io.kittenfs.access.Session;
 import io.kittenfs.access.policy.TokenResolver;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.bucket.ClusterSettings;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.InstantSource;
@@ -26,10 +26,10 @@ import java.util.stream.Stream;
  */
 final class Callers {
   private final ClusterSecret secret;
-  private final Supplier<List<AccessToken>> tokens;
+  private final Supplier<List<Credential>> tokens;
   private final InstantSource clock;
-  private final Optional<AccessToken> root;
-  private final Supplier<PrefixRules> rules;
+  private final Optional<Credential> root;
+  private final Supplier<ClusterSettings> rules;
   private final PasswordGuesses guesses;
   private volatile Known known;
 
@@ -38,9 +38,9 @@ final class Callers {
    */
   Callers(
       ClusterSecret secret,
-      Optional<AccessToken> root,
-      Supplier<List<AccessToken>> tokens,
-      Supplier<PrefixRules> rules,
+      Optional<Credential> root,
+      Supplier<List<Credential>> tokens,
+      Supplier<ClusterSettings> rules,
       InstantSource clock) {
     this.rules = rules;
     this.guesses = new PasswordGuesses(clock);
@@ -48,7 +48,7 @@ final class Callers {
     this.tokens = tokens;
     this.clock = clock;
     this.root = root;
-    this.known = Known.of(List.of(), PrefixRules.NONE, root, secret);
+    this.known = Known.of(List.of(), ClusterSettings.NONE, root, secret);
   }
 
   /**
@@ -56,16 +56,16 @@ final class Callers {
    * them.
    */
   private record Known(
-      List<AccessToken> list,
-      Map<HashCode, AccessToken> byHash,
+      List<Credential> list,
+      Map<HashCode, Credential> byHash,
       long rulesVersion,
       TokenResolver resolver,
       Sessions sessions,
-      Map<String, AccessToken> byAccessKey) {
+      Map<String, Credential> byAccessKey) {
     static Known of(
-        List<AccessToken> list,
-        PrefixRules rules,
-        Optional<AccessToken> root,
+        List<Credential> list,
+        ClusterSettings rules,
+        Optional<Credential> root,
         ClusterSecret secret) {
       TokenResolver resolver =
           new TokenResolver(Stream.concat(root.stream(), list.stream()), rules);
@@ -83,11 +83,11 @@ final class Callers {
       return known;
     }
 
-    private void add(AccessToken token) {
+    private void add(Credential token) {
       byHash.putIfAbsent(HashCode.fromString(token.sha256()), token);
 
       byAccessKey.putIfAbsent(token.accessKey(), token);
-      byHash.putIfAbsent(AccessToken.hashOf(token.accessKey() + ":" + token.secretKey()), token);
+      byHash.putIfAbsent(Credential.hashOf(token.accessKey() + ":" + token.secretKey()), token);
     }
   }
 
@@ -110,27 +110,27 @@ final class Callers {
       return Caller.NODE;
     }
     for (String password : passwords(credentials.get(0))) {
-      Optional<AccessToken> session =
+      Optional<Credential> session =
           password.startsWith(Sessions.PREFIX) ? ofSession(password) : Optional.empty();
       if (session.isPresent()) {
-        AccessToken held = unexpired(session.get());
+        Credential held = unexpired(session.get());
         return Caller.of(
             held.session().kind() == Session.Kind.PASSWORD
                 ? tokenOf(held.id()).orElseThrow(Callers::unknown)
                 : held);
       }
-      HashCode sha256 = AccessToken.hashOf(password);
+      HashCode sha256 = Credential.hashOf(password);
       if (secret.hasHash(sha256)) {
         return Caller.OPERATOR;
       }
       Known now = known();
-      Supplier<Optional<AccessToken>> lookup =
+      Supplier<Optional<Credential>> lookup =
           () ->
               Optional.ofNullable(now.byHash().get(sha256))
                   .flatMap(found -> now.resolver().withId(found.id()));
-      AccessToken user =
+      Credential user =
           now.byAccessKey().get(password.substring(0, Math.max(0, password.indexOf(':'))));
-      Optional<AccessToken> token =
+      Optional<Credential> token =
           user == null ? lookup.get() : guesses.check(exchange, user, lookup);
       if (token.isPresent()) {
         return Caller.of(unexpired(token.get()));
@@ -142,7 +142,7 @@ final class Callers {
   /**
    * Opens a session from its token and its secret key, joined by a colon; empty if either is wrong.
    */
-  private Optional<AccessToken> ofSession(String pair) {
+  private Optional<Credential> ofSession(String pair) {
     int colon = Math.max(0, pair.indexOf(':'));
     return sessions()
         .open(pair.substring(0, colon))
@@ -162,13 +162,13 @@ final class Callers {
   }
 
   /** The token with this access key, if it is valid now. */
-  Optional<AccessToken> withAccessKey(String accessKey) {
+  Optional<Credential> withAccessKey(String accessKey) {
     return Optional.ofNullable(known().byAccessKey().get(accessKey))
         .flatMap(token -> tokenOf(token.id()))
         .filter(token -> !token.isExpired(clock.instant()));
   }
 
-  private AccessToken unexpired(AccessToken token) {
+  private Credential unexpired(Credential token) {
     if (token.expiresAt() != null && token.isExpired(clock.instant())) {
       throw unauthenticated(
           "This token expired at "
@@ -179,12 +179,12 @@ final class Callers {
   }
 
   /** The token with this id; empty when it was deleted, or there never was one. */
-  Optional<AccessToken> tokenOf(String id) {
+  Optional<Credential> tokenOf(String id) {
     return known().resolver().withId(id);
   }
 
   /** All tokens as they are stored, and the token of the root user. */
-  List<AccessToken> stored() {
+  List<Credential> stored() {
     return List.copyOf(known().byAccessKey().values());
   }
 
@@ -198,9 +198,9 @@ final class Callers {
    */
   @SuppressWarnings("ReferenceEquality") // Comparing the content of the lists would take long.
   private Known known() {
-    List<AccessToken> now = tokens.get();
+    List<Credential> now = tokens.get();
     Known before = known;
-    PrefixRules policies = rules.get();
+    ClusterSettings policies = rules.get();
     if (before.list() == now && before.rulesVersion() == policies.version()) {
       return before;
     }

@@ -1,11 +1,11 @@
 package io.kittenfs.access.http;
 
 import com.google.common.collect.Maps;
-import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.Action;
+import io.kittenfs.access.Credential;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.model.bucket.Versioning;
 import io.kittenfs.model.history.PastBucket;
 import java.time.Instant;
@@ -18,11 +18,11 @@ import java.util.function.Supplier;
 
 /** The part of {@link AccessControl} for the history of buckets. Thread-safe. */
 public final class HistoryAccess {
-  private final Supplier<PrefixRules> rules;
+  private final Supplier<ClusterSettings> rules;
   private final InstantSource clock;
   private volatile Function<String, Optional<PastBucket>> pasts = any -> Optional.empty();
 
-  HistoryAccess(Supplier<PrefixRules> rules, InstantSource clock) {
+  HistoryAccess(Supplier<ClusterSettings> rules, InstantSource clock) {
     this.rules = rules;
     this.clock = clock;
   }
@@ -52,7 +52,7 @@ public final class HistoryAccess {
    * Checks an action in a past bucket. Only grants for the real bucket apply, and they must include
    * old versions.
    */
-  void require(AccessToken token, Action action, PastBucket past, String start, boolean isKey) {
+  void require(Credential token, Action action, PastBucket past, String start, boolean isKey) {
     if (!action.verb().reads()) {
       throw past.readOnly();
     }
@@ -69,7 +69,7 @@ public final class HistoryAccess {
               .formatted(source, ofVersions.text()));
     }
     if (rules.get().ofBucket(past.bucket()).versioning() == Versioning.OFF
-        && !token.has(AccessToken.Right.ADMIN)) {
+        && !token.has(Credential.Right.ADMIN)) {
       throw new KittenException(
           ErrorCode.FORBIDDEN,
           "The bucket "
@@ -80,24 +80,24 @@ public final class HistoryAccess {
   }
 
   /** As {@link #requireOwn}, for a request that lists only the names of former values. */
-  void requireOwnNames(AccessToken token, String start) {
+  void requireOwnNames(Credential token, String start) {
     if (!seesAllNames(token)) {
       requireOwn(token, start);
     }
   }
 
   /** The time of each deletion of a bucket whose earlier keys a token must not learn of. */
-  public Map<String, Instant> closedNames(AccessToken token, String start) {
+  public Map<String, Instant> closedNames(Credential token, String start) {
     return seesAllNames(token)
         ? Map.of()
-        : Map.copyOf(Maps.transformValues(closedTo(token, start), PrefixRules.Deletion::time));
+        : Map.copyOf(Maps.transformValues(closedTo(token, start), ClusterSettings.Deletion::time));
   }
 
   /**
    * Whether a token may list the versions of all keys. Such a token also sees the names in deleted
    * buckets; otherwise a deleted bucket would stop the backups of a whole store.
    */
-  private static boolean seesAllNames(AccessToken token) {
+  private static boolean seesAllNames(Credential token) {
     return token.mayForAll(Action.LIST_BUCKET_VERSIONS, "");
   }
 
@@ -105,7 +105,7 @@ public final class HistoryAccess {
    * Prevents the new owner of a deleted bucket's name from reaching the objects that undo still
    * keeps of the old bucket.
    */
-  void requireOwn(AccessToken token, String start) {
+  void requireOwn(Credential token, String start) {
     closedTo(token, start)
         .forEach(
             (bucket, deletion) -> {
@@ -116,11 +116,11 @@ public final class HistoryAccess {
             });
   }
 
-  private Map<String, PrefixRules.Deletion> closedTo(AccessToken token, String start) {
+  private Map<String, ClusterSettings.Deletion> closedTo(Credential token, String start) {
     return Maps.filterEntries(
         rules.get().deletions(),
         bucket ->
-            !token.has(AccessToken.Right.ADMIN)
+            !token.has(Credential.Right.ADMIN)
                 && (start.startsWith(bucket.getKey() + "/") || bucket.getKey().startsWith(start))
                 && clock.instant().isBefore(bucket.getValue().keptUntil())
                 && !bucket.getValue().owners().include(token, bucket.getKey()));

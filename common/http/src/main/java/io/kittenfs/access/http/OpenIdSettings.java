@@ -2,7 +2,7 @@ package io.kittenfs.access.http;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableSetMultimap;
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -46,7 +46,7 @@ public record OpenIdSettings(
 
   /** A hash of the issuer and the client id, which a stored person has as its provider. */
   public String id() {
-    return AccessToken.hashOf(
+    return Credential.hashOf(
             CharMatcher.is('/').trimTrailingFrom(issuer.replace(DISCOVERY, "")) + " " + clientId)
         .toString()
         .substring(0, 32);

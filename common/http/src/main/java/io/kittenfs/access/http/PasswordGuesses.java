@@ -2,7 +2,7 @@ package io.kittenfs.access.http;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
@@ -35,7 +35,8 @@ final class PasswordGuesses {
    * By source, the time in milliseconds at which its wrong passwords are forgotten. Each wrong
    * password adds one interval.
    */
-  private final Cache<Source, Long> paidOff = CacheBuilder.newBuilder().maximumSize(10_000).build();
+  private final Cache<Source, Long> forgottenAt =
+      CacheBuilder.newBuilder().maximumSize(10_000).build();
 
   /**
    * @param client a hash of the last entry in X-Forwarded-For; null for all clients at the address
@@ -50,7 +51,7 @@ final class PasswordGuesses {
     this.clock = clock;
   }
 
-  private static List<Source> sources(Exchange exchange, AccessToken user) {
+  private static List<Source> sources(Exchange exchange, Credential user) {
     String forwarded = String.join(",", exchange.headers("X-Forwarded-For"));
     return List.of(
         new Source(user.id(), exchange.remoteAddress(), null),
@@ -68,8 +69,8 @@ final class PasswordGuesses {
    * @throws KittenException UNAVAILABLE after too many wrong passwords, whether or not this one is
    *     right
    */
-  <T> Optional<T> check(Exchange exchange, AccessToken user, Supplier<Optional<T>> comparison) {
-    if (user.hasPassword() && paidOff.size() > 0) {
+  <T> Optional<T> check(Exchange exchange, Credential user, Supplier<Optional<T>> comparison) {
+    if (user.hasPassword() && forgottenAt.size() > 0) {
       sources(exchange, user).forEach(this::requireTurn);
     }
     Optional<T> result = comparison.get();
@@ -78,7 +79,7 @@ final class PasswordGuesses {
       sources(exchange, user)
           .forEach(
               source ->
-                  paidOff
+                  forgottenAt
                       .asMap()
                       .merge(
                           source,
@@ -89,12 +90,12 @@ final class PasswordGuesses {
   }
 
   private void requireTurn(Source source) {
-    Long end = paidOff.getIfPresent(source);
+    Long end = forgottenAt.getIfPresent(source);
     long left = end == null ? 0 : end - clock.millis();
     if (left < 0
         || left
             > 10 * BURST * INTERVAL_MILLIS) { // The penalty has ended, or the clock was set back.
-      paidOff.invalidate(source);
+      forgottenAt.invalidate(source);
     } else if (left >= BURST * INTERVAL_MILLIS) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE,

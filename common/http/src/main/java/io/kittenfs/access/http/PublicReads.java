@@ -24,7 +24,7 @@ final class PublicReads {
    */
   static Optional<Exchange> admit(
       Exchange exchange, BucketSettings bucket, Access access, String start) {
-    PublicPrefixes open = bucket.open();
+    PublicPrefixes open = bucket.publicPrefixes();
     boolean isPublic =
         switch (access) {
           case PER_KEY_OR_SIGNED -> open.mayRead(start);

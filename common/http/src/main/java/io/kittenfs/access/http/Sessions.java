@@ -3,8 +3,8 @@ package io.kittenfs.access.http;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.io.BaseEncoding;
-import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.ClusterSecret;
+import io.kittenfs.access.Credential;
 import io.kittenfs.access.Session;
 import io.kittenfs.access.policy.TokenResolver;
 import io.kittenfs.access.policy.UserPolicy;
@@ -31,7 +31,7 @@ final class Sessions {
   private final ClusterSecret key;
   private final TokenResolver tokens;
 
-  private final Cache<String, AccessToken> opened =
+  private final Cache<String, Credential> opened =
       CacheBuilder.newBuilder().maximumSize(KEPT).build();
 
   Sessions(ClusterSecret secret, TokenResolver tokens) {
@@ -40,7 +40,7 @@ final class Sessions {
   }
 
   /** Begins a session. Throws FORBIDDEN if the owner's token has just been deleted or disabled. */
-  AccessToken begin(
+  Credential begin(
       Session.Owner owner, String policy, Instant now, Duration length, RandomGenerator random) {
     long start = now.getEpochSecond();
     Session session = new Session(owner, policy, start, start + length.toSeconds());
@@ -52,14 +52,14 @@ final class Sessions {
    * Opens a session token; empty if the token was altered, or its parent is gone. The session may
    * have expired.
    */
-  Optional<AccessToken> open(String token) {
-    AccessToken known = opened.getIfPresent(token);
+  Optional<Credential> open(String token) {
+    Credential known = opened.getIfPresent(token);
     if (known != null || !token.startsWith(PREFIX)) {
       return Optional.ofNullable(known);
     }
     try {
       Optional<byte[]> plain = key.unseal(BASE64.decode(token.substring(PREFIX.length())));
-      Optional<AccessToken> found =
+      Optional<Credential> found =
           plain.isEmpty()
               ? Optional.empty()
               : resolve(WireJson.read(plain.get(), Session.class), token);
@@ -70,13 +70,13 @@ final class Sessions {
     }
   }
 
-  private Optional<AccessToken> resolve(Session session, String token) {
+  private Optional<Credential> resolve(Session session, String token) {
     Instant end = Instant.ofEpochSecond(session.end());
     return parentOf(session)
         .map(
             parent -> {
               String accessKey =
-                  "ASIA" + BaseEncoding.base32().encode(AccessToken.hashOf(token).asBytes(), 0, 10);
+                  "ASIA" + BaseEncoding.base32().encode(Credential.hashOf(token).asBytes(), 0, 10);
               // Another password of the parent gives another secret key.
               String secretKey = key.sign(token + "\n" + parent.secretKey());
               return parent
@@ -95,18 +95,18 @@ final class Sessions {
             });
   }
 
-  private Optional<AccessToken> parentOf(Session session) {
+  private Optional<Credential> parentOf(Session session) {
     Session.Owner owner = session.owner();
     Instant start = Instant.ofEpochSecond(session.start());
     return switch (owner.kind()) {
       case TOKEN, PASSWORD -> tokens.withId(owner.id());
       case SECRET ->
           Optional.of(
-              new AccessToken(
+              new Credential(
                   owner.id(),
                   "console",
                   "",
-                  List.of(AccessToken.Right.ADMIN),
+                  List.of(Credential.Right.ADMIN),
                   List.of(),
                   start,
                   null,

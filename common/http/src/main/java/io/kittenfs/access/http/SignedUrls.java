@@ -2,7 +2,7 @@ package io.kittenfs.access.http;
 
 import static io.kittenfs.error.KittenException.invalid;
 
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
@@ -37,7 +37,7 @@ final class SignedUrls {
    *
    * @throws KittenException INVALID_REQUEST when the time is zero or too long
    */
-  UrlSignature sign(AccessToken token, String method, String key, Duration ttl) {
+  UrlSignature sign(Credential token, String method, String key, Duration ttl) {
     if (ttl.isZero() || ttl.compareTo(MAX_TTL) > 0) {
       throw invalid(
           "The ttl of a signed URL must be a time such as 1h or 7d, and at most "
@@ -48,7 +48,7 @@ final class SignedUrls {
   }
 
   /** When a URL expires: not later than its token. */
-  private static Instant end(AccessToken token, Instant until) {
+  private static Instant end(Credential token, Instant until) {
     return token.isExpired(until) ? token.expiresAt() : until;
   }
 
@@ -60,7 +60,7 @@ final class SignedUrls {
    * @throws KittenException FORBIDDEN when the signature is invalid
    */
   Caller signerOf(Exchange exchange, UrlSignature signature, String method, String key) {
-    AccessToken signer =
+    Credential signer =
         callers
             .tokenOf(signature.token())
             .or(() -> callers.sessions().open(signature.token()))

@@ -1,7 +1,7 @@
 package io.kittenfs.access.http;
 
 import com.google.common.hash.Hashing;
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Query;
@@ -62,7 +62,7 @@ public record UrlSignature(String token, String until, String signature) {
    *
    * @param until when the signature expires, rounded up to whole seconds
    */
-  static UrlSignature make(AccessToken token, String method, String key, Instant until) {
+  static UrlSignature make(Credential token, String method, String key, Instant until) {
     String seconds = Long.toString(until.plusNanos(999_999_999).getEpochSecond());
     return new UrlSignature(
         token.session() == null ? token.id() : token.session().token(),
@@ -71,7 +71,7 @@ public record UrlSignature(String token, String until, String signature) {
   }
 
   /** Whether this token signed this method and key. */
-  boolean isOf(AccessToken signer, String method, String key) {
+  boolean isOf(Credential signer, String method, String key) {
     // A constant-time comparison, so that the timing reveals nothing.
     return MessageDigest.isEqual(
         hmac(signer, method, until, key).getBytes(StandardCharsets.UTF_8),
@@ -82,7 +82,7 @@ public record UrlSignature(String token, String until, String signature) {
    * Computes the signature. The key comes last, because it may contain any character, while the
    * other parts contain no line end.
    */
-  private static String hmac(AccessToken token, String method, String until, String key) {
+  private static String hmac(Credential token, String method, String until, String key) {
     return Hashing.hmacSha256(token.sha256().getBytes(StandardCharsets.US_ASCII))
         .hashString(method + "\n" + until + "\n" + key, StandardCharsets.UTF_8)
         .toString();

@@ -27,7 +27,7 @@ public final class LastingFields {
     String answered = response.getHeaders().get(RequestId.HEADER);
     String given = request.getHeaders().get(RequestId.HEADER);
     if (answered == null && given != null) {
-      answered = RequestId.given(given).orElseGet(RequestId::make);
+      answered = RequestId.fromClient(given).orElseGet(RequestId::make);
       response.getHeaders().put(RequestId.HEADER, answered);
     }
     return Optional.ofNullable(answered);

@@ -92,7 +92,7 @@ final class AwsRequests extends Handler.Wrapper {
         && fields.contains(HttpHeader.ACCESS_CONTROL_REQUEST_METHOD)) {
       return isPreflightForS3(fields, path);
     }
-    return isOfBucket(path)
+    return isForBucket(path)
         && (isForm(request, path)
             || (strictBuckets && !fields.contains(HttpHeader.AUTHORIZATION))
             || hasPublicPrefix(path));
@@ -104,12 +104,12 @@ final class AwsRequests extends Handler.Wrapper {
    */
   private boolean isPreflightForS3(HttpFields fields, String path) {
     return fields.contains(HttpHeader.ACCESS_CONTROL_REQUEST_HEADERS, "x-amz-date")
-        || isOfBucket(path)
+        || isForBucket(path)
         || (path.startsWith("/kv/") && hasPublicPrefix(path.substring("/kv".length())));
   }
 
   /** Whether a path begins with a bucket, and is not that of a route. */
-  private boolean isOfBucket(String path) {
+  private boolean isForBucket(String path) {
     if (keys.prefix(path).isPresent()) {
       return false;
     }
@@ -129,7 +129,7 @@ final class AwsRequests extends Handler.Wrapper {
       return !control
           .rules()
           .ofBucket(KeyRouter.firstSegments(path, 1).substring(1))
-          .open()
+          .publicPrefixes()
           .equals(PublicPrefixes.NONE);
     } catch (KittenException e) {
       // This node does not know the rules; the S3 route reports that to the client.

@@ -1,7 +1,7 @@
 package io.kittenfs.http.server;
 
 import com.google.common.base.Strings;
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import io.kittenfs.http.settings.HttpSettings;
 import java.util.Set;
 import org.eclipse.jetty.http.HttpHeader;
@@ -50,8 +50,7 @@ final class ImportGate extends Handler.Wrapper {
                 secret ->
                     secret.isOfNode(credentials)
                         || secret.hasHash(
-                            AccessToken.hashOf(
-                                credentials.substring(credentials.indexOf(' ') + 1))))
+                            Credential.hashOf(credentials.substring(credentials.indexOf(' ') + 1))))
             .isPresent();
   }
 }

@@ -82,7 +82,7 @@ final class LoggedRequests implements RequestLog, AutoCloseable {
     boolean isForS3 = AwsRequests.wasForS3(request);
     RequestNotes notes = notesOf(request);
     List<RequestNotes.NamedKey> listed = notes.takeListed();
-    if (isForS3 || !isOfNode(path, request.getHeaders())) {
+    if (isForS3 || !isFromNode(path, request.getHeaders())) {
       log.add(
           new AnsweredRequest(
               id,
@@ -116,7 +116,7 @@ final class LoggedRequests implements RequestLog, AutoCloseable {
    * @param begun when it arrived, by {@link System#nanoTime}
    */
   void log(ReadExchange read, long begun, boolean isWhole) {
-    if (!isOfNode(read.rawPath(), read.fields())) {
+    if (!isFromNode(read.rawPath(), read.fields())) {
       log.add(
           new AnsweredRequest(
               null,
@@ -136,7 +136,7 @@ final class LoggedRequests implements RequestLog, AutoCloseable {
    * Whether a request comes from another node. Nodes prove that with the cluster's secret. Without
    * a secret, any client could claim to be a node, so the route decides.
    */
-  private boolean isOfNode(String path, HttpFields fields) {
+  private boolean isFromNode(String path, HttpFields fields) {
     if (control.isOpen()) {
       return path.startsWith("/local/")
           || path.equals("/heartbeat")

@@ -2,11 +2,11 @@ package io.kittenfs.access.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.ClusterSecret;
+import io.kittenfs.access.Credential;
 import io.kittenfs.access.Session;
 import io.kittenfs.access.policy.TokenResolver;
-import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.bucket.ClusterSettings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -17,20 +17,20 @@ import org.junit.jupiter.api.Test;
 
 /** A session opens only as it was sealed, and lasts no longer than its parent. */
 class SessionsTest {
-  private static final AccessToken PARENT =
-      AccessToken.of(
-          AccessToken.hashOf("parent"),
+  private static final Credential PARENT =
+      Credential.of(
+          Credential.hashOf("parent"),
           "parent",
-          List.of(AccessToken.Right.READ),
+          List.of(Credential.Right.READ),
           List.of(),
           Instant.EPOCH,
           Optional.of(Instant.ofEpochSecond(2_000)));
 
-  private static Sessions node(ClusterSecret secret, AccessToken... tokens) {
-    return new Sessions(secret, new TokenResolver(Stream.of(tokens), PrefixRules.NONE));
+  private static Sessions node(ClusterSecret secret, Credential... tokens) {
+    return new Sessions(secret, new TokenResolver(Stream.of(tokens), ClusterSettings.NONE));
   }
 
-  private static AccessToken until(long end) {
+  private static Credential until(long end) {
     return node(GuardedRoutes.CLUSTER, PARENT)
         .begin(
             Session.Owner.of(PARENT), null, Instant.EPOCH, Duration.ofSeconds(end), new Random(1));
@@ -45,7 +45,7 @@ class SessionsTest {
 
   @Test
   void noChangedOneHasItsSecretKey() {
-    AccessToken made = until(1_000);
+    Credential made = until(1_000);
     String token = made.session().token();
     Sessions other = node(GuardedRoutes.CLUSTER, PARENT);
 
@@ -56,7 +56,7 @@ class SessionsTest {
           List.of(
               token.substring(0, i),
               token.substring(0, i) + (char) (token.charAt(i) ^ 1) + token.substring(i + 1))) {
-        assertThat(other.open(changed).map(AccessToken::secretKey))
+        assertThat(other.open(changed).map(Credential::secretKey))
             .isNotEqualTo(Optional.of(made.secretKey()));
       }
     }

@@ -4,8 +4,8 @@ import static io.kittenfs.access.http.GuardedRoutes.SECRET;
 import static io.kittenfs.access.http.GuardedRoutes.bearer;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.access.AccessToken;
-import io.kittenfs.access.AccessToken.Right;
+import io.kittenfs.access.Credential;
+import io.kittenfs.access.Credential.Right;
 import io.kittenfs.fixture.LogOutput;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
@@ -37,21 +37,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SignedUrlsTest {
   private static final Instant NOW = Instant.EPOCH;
   private static final Instant IN_AN_HOUR = NOW.plusSeconds(3600);
-  private static final AccessToken PHOTOS =
+  private static final Credential PHOTOS =
       token("photos", List.of(Right.READ, Right.WRITE), List.of("photos/"), null);
-  private static final AccessToken READER =
+  private static final Credential READER =
       token("reader", List.of(Right.READ), List.of(), NOW.plusSeconds(60));
 
   private final AdjustableClock clock = new AdjustableClock();
   private final AtomicInteger answered = new AtomicInteger();
-  private volatile List<AccessToken> tokens = List.of(PHOTOS, READER);
+  private volatile List<Credential> tokens = List.of(PHOTOS, READER);
   private HttpService service;
   private RawClient client;
 
-  private static AccessToken token(
+  private static Credential token(
       String token, List<Right> rights, List<String> prefixes, Instant expiresAt) {
-    return AccessToken.of(
-        AccessToken.hashOf(token), token, rights, prefixes, NOW, Optional.ofNullable(expiresAt));
+    return Credential.of(
+        Credential.hashOf(token), token, rights, prefixes, NOW, Optional.ofNullable(expiresAt));
   }
 
   @BeforeEach
@@ -98,7 +98,7 @@ class SignedUrlsTest {
     Json.write(exchange, 200, "done");
   }
 
-  private static String query(AccessToken token, String method, String key, Instant until) {
+  private static String query(Credential token, String method, String key, Instant until) {
     return UrlSignature.make(token, method, key, until).query();
   }
 
@@ -177,7 +177,7 @@ class SignedUrlsTest {
   @ParameterizedTest
   @CsvSource({"photos, GET, private, 3600", "reader, PUT, a, 30", "photos, GET, photos/1, 8000000"})
   void opensNoMoreThanItsTokenAndNotForEver(String name, String method, String key, long seconds) {
-    AccessToken token = name.equals("photos") ? PHOTOS : READER;
+    Credential token = name.equals("photos") ? PHOTOS : READER;
     String query = query(token, method, key, NOW.plusSeconds(seconds));
     assertThat(status(method, "/kv/" + key + "?" + query)).isEqualTo(403);
     assertThat(answered).hasValue(0);
@@ -209,7 +209,7 @@ class SignedUrlsTest {
   /** As in docs/security.md, with OpenSSL. */
   @Test
   void othersMakeTheSameSignature() {
-    AccessToken example = token("kfs_example", List.of(Right.READ), List.of(), null);
+    Credential example = token("kfs_example", List.of(Right.READ), List.of(), null);
     Instant until = Instant.parse("2027-01-01T00:00:00Z");
 
     assertThat(query(example, "GET", "photos/cat.jpg", until))

@@ -4,8 +4,8 @@ import static io.kittenfs.access.http.GuardedRoutes.SECRET;
 import static io.kittenfs.access.http.GuardedRoutes.bearer;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.access.AccessToken;
-import io.kittenfs.access.AccessToken.Right;
+import io.kittenfs.access.Credential;
+import io.kittenfs.access.Credential.Right;
 import io.kittenfs.fixture.LogOutput;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
@@ -41,7 +41,7 @@ class WhoMayDoWhatTest {
 
   private final AdjustableClock clock = new AdjustableClock();
   private final AtomicInteger answered = new AtomicInteger();
-  private volatile List<AccessToken> tokens =
+  private volatile List<Credential> tokens =
       List.of(
           token("reader", List.of(Right.READ), List.of(), null),
           token("writer", List.of(Right.WRITE), List.of(), null),
@@ -52,10 +52,10 @@ class WhoMayDoWhatTest {
   private HttpService service;
   private RawClient client;
 
-  private static AccessToken token(
+  private static Credential token(
       String token, List<Right> rights, List<String> prefixes, Instant expiresAt) {
-    return AccessToken.of(
-        AccessToken.hashOf(token), token, rights, prefixes, NOW, Optional.ofNullable(expiresAt));
+    return Credential.of(
+        Credential.hashOf(token), token, rights, prefixes, NOW, Optional.ofNullable(expiresAt));
   }
 
   @BeforeEach

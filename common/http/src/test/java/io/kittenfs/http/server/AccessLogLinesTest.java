@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import io.kittenfs.access.http.Access;
 import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.access.http.GuardedRoutes;
@@ -46,11 +46,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AccessLogLinesTest {
   private static final String TOKEN = "kfs_only-its-owner-knows-this";
   private static final String BEARER = GuardedRoutes.bearer(TOKEN);
-  private static final AccessToken KNOWN =
-      AccessToken.of(
-          AccessToken.hashOf(TOKEN),
+  private static final Credential KNOWN =
+      Credential.of(
+          Credential.hashOf(TOKEN),
           "laptop",
-          List.of(AccessToken.Right.READ),
+          List.of(Credential.Right.READ),
           List.of(),
           Instant.EPOCH,
           Optional.empty());
@@ -64,7 +64,7 @@ class AccessLogLinesTest {
   void start() {
     file = directory.resolve("access.log");
     HttpSettings settings = LoopbackSettings.anyPort().withAccessLog(Optional.of(file));
-    List<AccessToken> tokens = List.of(KNOWN);
+    List<Credential> tokens = List.of(KNOWN);
     service =
         HttpService.start(
             settings,

@@ -82,7 +82,7 @@ public record CreateGroups(
 
   private Stream<Integer> members(int leader, RegistrySnapshot now) {
     List<Group> before = now.view().groups();
-    List<Integer> ring = ringBehind(leader);
+    List<Integer> ring = workersAfter(leader);
     Map<Integer, Long> memberships = new TreeMap<>();
     for (int worker : ring) {
       memberships.put(worker, before.stream().filter(group -> group.involves(worker)).count());
@@ -98,7 +98,7 @@ public record CreateGroups(
   }
 
   /** The other workers in the order of the ring, starting with the one after the leader. */
-  private List<Integer> ringBehind(int leader) {
+  private List<Integer> workersAfter(int leader) {
     int position = workers.indexOf(leader);
     return IntStream.range(1, workers.size())
         .mapToObj(step -> workers.get((position + step) % workers.size()))

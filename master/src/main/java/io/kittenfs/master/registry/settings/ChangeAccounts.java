@@ -1,8 +1,8 @@
 package io.kittenfs.master.registry.settings;
 
-import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.Account;
 import io.kittenfs.access.AccountChange;
+import io.kittenfs.access.Credential;
 import io.kittenfs.access.Grants;
 import io.kittenfs.access.Person;
 import io.kittenfs.access.Session;
@@ -13,7 +13,7 @@ import io.kittenfs.error.Refusal;
 import io.kittenfs.master.registry.RegistryCommand;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.master.registry.TokenRow;
-import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.bucket.ClusterSettings;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -37,14 +37,14 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
   @Override
   public Applied<Void> applyTo(RegistrySnapshot now) {
     TokenRow row = now.tokens();
-    for (AccessToken token : change.tokens()) {
+    for (Credential token : change.tokens()) {
       row = with(row, token);
     }
     for (String id : change.deleted()) {
       row = without(row, id);
     }
-    PrefixRules rules = rulesAfter(now.rules());
-    for (AccessToken token : change.policy() == null ? change.tokens() : row.tokens()) {
+    ClusterSettings rules = rulesAfter(now.rules());
+    for (Credential token : change.policy() == null ? change.tokens() : row.tokens()) {
       if (change.policy() == null || token.account().policies().contains(change.policy())) {
         Grants unused = UserPolicy.grantsOf(token, rules);
       }
@@ -56,7 +56,7 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
     return row.find(it -> it.id().equals(id)).isEmpty() ? row : row.removing(id, time);
   }
 
-  private PrefixRules rulesAfter(PrefixRules before) {
+  private ClusterSettings rulesAfter(ClusterSettings before) {
     if (change.policy() == null) {
       return before;
     }
@@ -65,8 +65,8 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
     return ChangeRules.checked(before, before.withPolicies(policies, time), false);
   }
 
-  private TokenRow with(TokenRow row, AccessToken token) {
-    Optional<AccessToken> stored =
+  private TokenRow with(TokenRow row, Credential token) {
+    Optional<Credential> stored =
         row.tokens().stream().filter(it -> it.id().equals(token.id())).findAny();
     if (stored.isEmpty()) {
       TokenRow before =
@@ -80,7 +80,7 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
     }
     return stored.get().equals(token)
         ? row
-        : row.told(
+        : row.mergedWith(
             List.of(
                 token.with(
                     token.account().withRevision(Math.max(revision + 1, time.toEpochMilli())))));
@@ -89,7 +89,7 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
   /**
    * Checks a new person. If room is short, forgets an idle person who has no key and no session.
    */
-  private TokenRow readyFor(Person person, AccessToken token, TokenRow row) {
+  private TokenRow readyFor(Person person, Credential token, TokenRow row) {
     if (row.find(person::owns).isPresent()) {
       throw outdated(token);
     }
@@ -107,7 +107,7 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
         : row;
   }
 
-  private boolean isIdlePerson(AccessToken token, TokenRow row) {
+  private boolean isIdlePerson(Credential token, TokenRow row) {
     Instant limit = time.minus(IDLE);
     return token.account().person().filter(it -> it.since() < limit.getEpochSecond()).isPresent()
         && token.createdAt().isBefore(limit)
@@ -118,7 +118,7 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
         && row.childrenOf(token.id()).stream().allMatch(key -> key.isExpired(time));
   }
 
-  private void requirePlace(TokenRow row, AccessToken token) {
+  private void requirePlace(TokenRow row, Credential token) {
     String parent = token.account().parent();
     if (row.find(it -> it.accessKey().equals(token.accessKey())).isPresent()) {
       throw outdated(token);
@@ -130,7 +130,7 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
           ErrorCode.CONFLICT,
           "There are too many tokens. Delete one, or ask an admin. Nothing was changed.");
     }
-    for (int parents = 1; parent != null && !parent.equals(AccessToken.ROOT); parents++) {
+    for (int parents = 1; parent != null && !parent.equals(Credential.ROOT); parents++) {
       String id = parent;
       parent =
           row.find(it -> it.id().equals(id)).orElseThrow(() -> outdated(token)).account().parent();
@@ -141,7 +141,7 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
     }
   }
 
-  private static Refusal outdated(AccessToken token) {
+  private static Refusal outdated(Credential token) {
     return new Refusal(
         ErrorCode.PRECONDITION_FAILED,
         "Another request has just changed " + token.name() + ". Nothing was changed; try again.");

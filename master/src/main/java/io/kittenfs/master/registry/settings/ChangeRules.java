@@ -1,14 +1,14 @@
 package io.kittenfs.master.registry.settings;
 
-import io.kittenfs.access.AccessToken;
 import io.kittenfs.access.ChosenKeys;
+import io.kittenfs.access.Credential;
 import io.kittenfs.access.policy.TokenResolver;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.master.registry.RegistryCommand;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.model.bucket.BucketSettings;
-import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.model.bucket.PublicPrefixes;
 import io.kittenfs.model.bucket.Setting;
 import io.kittenfs.model.bucket.SettingsChange;
@@ -40,7 +40,7 @@ public record ChangeRules(SettingsChange change, Instant time, Duration keepDele
 
   @Override
   public Applied<Void> applyTo(RegistrySnapshot now) {
-    PrefixRules next =
+    ClusterSettings next =
         now.rules()
             .with(
                 change,
@@ -50,11 +50,11 @@ public record ChangeRules(SettingsChange change, Instant time, Duration keepDele
     return now.with(checked(now.rules(), next, change.isByWriter())).answer(null);
   }
 
-  private Stream<AccessToken> validTokens(RegistrySnapshot now) {
-    List<AccessToken> stored = now.tokens().tokens();
+  private Stream<Credential> validTokens(RegistrySnapshot now) {
+    List<Credential> stored = now.tokens().tokens();
     // The registry has the root user's service accounts but not the root user, so a placeholder
     // stands in.
-    AccessToken root = AccessToken.ofRoot(new ChosenKeys("root", "placeholder"));
+    Credential root = Credential.ofRoot(new ChosenKeys("root", "placeholder"));
     TokenResolver resolver =
         new TokenResolver(Stream.concat(Stream.of(root), stored.stream()), now.rules());
     return stored.stream()
@@ -62,7 +62,7 @@ public record ChangeRules(SettingsChange change, Instant time, Duration keepDele
         .filter(token -> !token.isExpired(time));
   }
 
-  private static int size(PrefixRules rules) {
+  private static int size(ClusterSettings rules) {
     return WireJson.write(rules).length - WireJson.write(rules.changes()).length;
   }
 
@@ -80,7 +80,8 @@ public record ChangeRules(SettingsChange change, Instant time, Duration keepDele
   }
 
   /** Returns these rules, unless they are beyond a limit, or contradict each other. */
-  static PrefixRules checked(PrefixRules before, PrefixRules rules, boolean isByWriter) {
+  static ClusterSettings checked(
+      ClusterSettings before, ClusterSettings rules, boolean isByWriter) {
     rules
         .buckets()
         .forEach(
@@ -105,7 +106,7 @@ public record ChangeRules(SettingsChange change, Instant time, Duration keepDele
     return rules;
   }
 
-  private static int eventBytes(PrefixRules rules) {
+  private static int eventBytes(ClusterSettings rules) {
     return rules.writeRules().events().entrySet().stream()
         .mapToInt(
             it ->
@@ -120,7 +121,7 @@ public record ChangeRules(SettingsChange change, Instant time, Duration keepDele
       throw conflict("A bucket with object lock always keeps versions.");
     }
     if (settings.get(Setting.PUBLIC_ACCESS_BLOCK).keepsPrivate()
-        && !settings.open().equals(PublicPrefixes.NONE)) {
+        && !settings.publicPrefixes().equals(PublicPrefixes.NONE)) {
       throw new Refusal(
           ErrorCode.FORBIDDEN,
           "The bucket %1$s cannot have both public folders and a public access block. First run `kittenfs public kv:%1$s/ --off`, or `aws s3api delete-public-access-block --bucket %1$s`. Nothing was changed."

@@ -1,11 +1,11 @@
 package io.kittenfs.master.registry.settings;
 
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import io.kittenfs.master.registry.RegistryCommand;
 import io.kittenfs.master.registry.RegistrySnapshot;
 
 /** Adds a token. Refused with CONFLICT when there are too many. */
-public record CreateToken(AccessToken token) implements RegistryCommand<Void> {
+public record CreateToken(Credential token) implements RegistryCommand<Void> {
 
   @Override
   public Applied<Void> applyTo(RegistrySnapshot now) {

@@ -2,13 +2,14 @@ package io.kittenfs.master.registry.settings;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.master.registry.RegistryCommand;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.master.registry.TokenRow;
 import io.kittenfs.model.bucket.BucketSettings;
-import io.kittenfs.model.bucket.PrefixRules;
+import io.kittenfs.model.bucket.ClusterSettings;
+import io.kittenfs.model.bucket.LifecycleRule;
 import io.kittenfs.model.bucket.PublicPrefixes;
 import io.kittenfs.model.bucket.Setting;
 import io.kittenfs.model.bucket.Versioning;
@@ -30,14 +31,14 @@ import java.util.stream.Stream;
  * Adds the tokens and rules of a backup. What the cluster has stays, and a token that either the
  * cluster or the backup knows as deleted is deleted.
  *
- * @param buckets as {@link PrefixRules#further}
+ * @param buckets as {@link ClusterSettings#further}
  * @param mayChange whether changes are allowed: the cluster has no keys, or the restore is forced
  * @param isForced whether rules are also restored in a cluster that has had rules
  */
 public record RestoreSettings(
     SavedTokens tokens,
     PublicPrefixes open,
-    List<PrefixRules.Expiry> expiries,
+    List<LifecycleRule> expiries,
     Map<String, BucketSettings> buckets,
     boolean mayChange,
     boolean isForced,
@@ -52,10 +53,10 @@ public record RestoreSettings(
   public record SavedTokens(
       UUID cluster,
       Instant savedAt,
-      List<AccessToken> all,
+      List<Credential> all,
       @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> policies) {
     /** Saved tokens without policies. */
-    public SavedTokens(UUID cluster, Instant savedAt, List<AccessToken> all) {
+    public SavedTokens(UUID cluster, Instant savedAt, List<Credential> all) {
       this(cluster, savedAt, all, Map.of());
     }
   }
@@ -66,7 +67,7 @@ public record RestoreSettings(
   }
 
   /** The name of a token in reports. */
-  public static String nameOf(AccessToken token) {
+  public static String nameOf(Credential token) {
     return "token " + token.name();
   }
 
@@ -77,7 +78,7 @@ public record RestoreSettings(
     List<String> leftOut = new ArrayList<>();
     List<Failure> failed = new ArrayList<>();
     TokenRow row = tokensAfter(now, ofTokens, leftOut, failed);
-    PrefixRules rules = rulesAfter(now.rules(), ofRules, leftOut);
+    ClusterSettings rules = rulesAfter(now.rules(), ofRules, leftOut);
     RegistrySnapshot after = now;
     List<String> restored = new ArrayList<>();
     List<String> needsForce = new ArrayList<>();
@@ -116,14 +117,14 @@ public record RestoreSettings(
 
   private TokenRow tokensAfter(
       RegistrySnapshot now, List<String> changed, List<String> leftOut, List<Failure> failed) {
-    Map<String, AccessToken> known =
-        now.tokens().tokens().stream().collect(Collectors.toMap(AccessToken::id, token -> token));
+    Map<String, Credential> known =
+        now.tokens().tokens().stream().collect(Collectors.toMap(Credential::id, token -> token));
     // Deletions come first, because a new token may have the access key of a deleted one.
     TokenRow row =
-        now.tokens().told(tokens.all().stream().filter(AccessToken::wasDeleted).toList());
+        now.tokens().mergedWith(tokens.all().stream().filter(Credential::wasDeleted).toList());
     boolean mayHaveForgotten = mayHaveForgotten(now, known.keySet());
-    for (AccessToken token : tokens.all()) {
-      AccessToken own = known.get(token.id());
+    for (Credential token : tokens.all()) {
+      Credential own = known.get(token.id());
       if (token.wasDeleted()) {
         if (own != null && !own.wasDeleted()) {
           changed.add("the deletion of " + nameOf(token));
@@ -158,11 +159,12 @@ public record RestoreSettings(
   private boolean mayHaveForgotten(RegistrySnapshot now, Set<String> known) {
     return tokens.savedAt().plus(TokenRow.TOMBSTONE).isBefore(time)
         && (Objects.equals(tokens.cluster(), now.view().cluster())
-            || tokens.all().stream().map(AccessToken::id).anyMatch(known::contains));
+            || tokens.all().stream().map(Credential::id).anyMatch(known::contains));
   }
 
-  private PrefixRules rulesAfter(PrefixRules own, List<String> changed, List<String> leftOut) {
-    PublicPrefixes ownOpen = own.open();
+  private ClusterSettings rulesAfter(
+      ClusterSettings own, List<String> changed, List<String> leftOut) {
+    PublicPrefixes ownOpen = own.publicPrefixes();
     PublicPrefixes added =
         PublicPrefixes.from(
             kind ->
@@ -175,8 +177,8 @@ public record RestoreSettings(
     added.all().distinct().forEach(prefix -> changed.add("public folder kv:" + prefix));
     PublicPrefixes both =
         PublicPrefixes.from(kind -> concat(kind.apply(ownOpen), kind.apply(added)));
-    List<PrefixRules.Expiry> all = new ArrayList<>(own.allRules());
-    for (PrefixRules.Expiry rule : PrefixRules.allRules(expiries, buckets)) {
+    List<LifecycleRule> all = new ArrayList<>(own.allRules());
+    for (LifecycleRule rule : ClusterSettings.allRules(expiries, buckets)) {
       String name = "lifecycle rule for kv:" + rule.prefix();
       if (own.of(rule.prefix()).expiries().stream().noneMatch(other -> replaces(other, rule))) {
         all.add(rule);
@@ -189,11 +191,11 @@ public record RestoreSettings(
     buckets.forEach(
         (name, saved) ->
             others.put(name, new Merge(name, saved, changed, leftOut).into(own.ofBucket(name))));
-    NavigableMap<String, BucketSettings> next = PrefixRules.byBucket(both, all, others);
+    NavigableMap<String, BucketSettings> next = ClusterSettings.byBucket(both, all, others);
     next.replaceAll(
         (name, merged) -> {
           if (!merged.get(Setting.PUBLIC_ACCESS_BLOCK).keepsPrivate()
-              || merged.open().equals(PublicPrefixes.NONE)) {
+              || merged.publicPrefixes().equals(PublicPrefixes.NONE)) {
             return merged;
           }
           changed.removeIf(
@@ -202,7 +204,7 @@ public record RestoreSettings(
                       || it.equals(nameOf(Setting.PUBLIC_ACCESS_BLOCK, name)));
           leftOut.add("public access of the bucket " + name + " (this cluster has the opposite)");
           return merged
-              .with(Setting.PUBLIC_FOLDERS, own.ofBucket(name).open())
+              .with(Setting.PUBLIC_FOLDERS, own.ofBucket(name).publicPrefixes())
               .with(
                   Setting.PUBLIC_ACCESS_BLOCK, own.ofBucket(name).get(Setting.PUBLIC_ACCESS_BLOCK));
         });
@@ -243,7 +245,7 @@ public record RestoreSettings(
    * Whether the cluster's rule takes the place of a saved one: both expire keys of the same prefix,
    * or they have the same id in one bucket.
    */
-  private static boolean replaces(PrefixRules.Expiry own, PrefixRules.Expiry saved) {
+  private static boolean replaces(LifecycleRule own, LifecycleRule saved) {
     String bucket = saved.prefix().substring(0, saved.prefix().indexOf('/') + 1);
     return (own.prefix().equals(saved.prefix()) && own.days() > 0 && saved.days() > 0)
         || (Objects.equals(own.id(), saved.id()) && own.prefix().startsWith(bucket));

@@ -2,7 +2,7 @@ package io.kittenfs.master.registry.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import io.kittenfs.master.registry.RegistryRows;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.model.bucket.PublicPrefixes;
@@ -22,21 +22,21 @@ class RestoreSettingsTest {
       new RegistryRows().read(new TreeMap<>(Arrays::compareUnsigned));
   private static final Instant SAVED = Instant.parse("2026-01-01T00:00:00Z");
   private static final Instant A_YEAR_LATER = SAVED.plus(Duration.ofDays(365));
-  private static final AccessToken KEPT = token("kept", SAVED);
-  private static final AccessToken STOLEN = token("stolen", SAVED);
+  private static final Credential KEPT = token("kept", SAVED);
+  private static final Credential STOLEN = token("stolen", SAVED);
 
-  private static AccessToken token(String name, Instant time) {
-    return AccessToken.of(
-        AccessToken.hashOf(name),
+  private static Credential token(String name, Instant time) {
+    return Credential.of(
+        Credential.hashOf(name),
         name,
-        List.of(AccessToken.Right.READ),
+        List.of(Credential.Right.READ),
         List.of(),
         time,
         Optional.empty());
   }
 
   private static RegistrySnapshot restored(
-      RegistrySnapshot now, Instant time, AccessToken... tokens) {
+      RegistrySnapshot now, Instant time, Credential... tokens) {
     RestoreSettings.SavedTokens saved =
         new RestoreSettings.SavedTokens(new UUID(1, 2), SAVED, List.of(tokens));
     return new RestoreSettings(saved, PublicPrefixes.NONE, List.of(), Map.of(), true, true, time)
@@ -47,7 +47,7 @@ class RestoreSettingsTest {
   private static List<String> valid(RegistrySnapshot now) {
     return now.tokens().tokens().stream()
         .filter(token -> !token.wasDeleted())
-        .map(AccessToken::name)
+        .map(Credential::name)
         .toList();
   }
 
@@ -64,7 +64,7 @@ class RestoreSettingsTest {
 
   @Test
   void inWhicheverOrderBackupsAreRestored() {
-    AccessToken deleted = STOLEN.tombstone(A_YEAR_LATER);
+    Credential deleted = STOLEN.tombstone(A_YEAR_LATER);
     assertThat(valid(restored(restored(EMPTY, SAVED, STOLEN), SAVED, deleted))).isEmpty();
     assertThat(valid(restored(restored(EMPTY, SAVED, deleted), SAVED, STOLEN))).isEmpty();
   }

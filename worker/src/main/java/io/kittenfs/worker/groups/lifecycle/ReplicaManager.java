@@ -378,7 +378,7 @@ public final class ReplicaManager implements Closeable {
   public void markDiverged(int group, long checkpoint) {
     ReplicaDigest unused =
         ReplicaReports.digest(replicas.ofReplicated(group, ErrorCode.NOT_FOUND), checkpoint);
-    files.divergence(group).setForGood();
+    files.divergence(group).setPermanently();
   }
 
   /** Hands a group that this worker leads to another member, if that member is not far behind. */

@@ -33,7 +33,7 @@ public final class ReplicaOrders {
   private final Map<Integer, Replica> replicas;
   private final Function<Group, Replica> opener;
   private final ReplicaSpace space;
-  private final Runnable tellMaster;
+  private final Runnable requestHeartbeat;
 
   /**
    * @param identity has the groups as the master reported them
@@ -48,14 +48,14 @@ public final class ReplicaOrders {
       Map<Integer, Replica> replicas,
       Function<Group, Replica> opener,
       ReplicaSpace space,
-      Runnable tellMaster) {
+      Runnable requestHeartbeat) {
     this.identity = identity;
     this.files = files;
 
     this.replicas = replicas;
     this.opener = opener;
     this.space = space;
-    this.tellMaster = tellMaster;
+    this.requestHeartbeat = requestHeartbeat;
   }
 
   /**
@@ -90,14 +90,14 @@ public final class ReplicaOrders {
   private void end(Replica replica) {
     Group former = replica.group();
     Group present = identity.view().group(former.id()).orElseThrow();
-    if (replica.state() != ReplicaState.LEFT || !isOfNoUse(present)) {
+    if (replica.state() != ReplicaState.LEFT || !isObsolete(present)) {
       return;
     }
     try {
       files.giveUp(former);
       replicas.remove(former.id());
       LOGGER.warn("Group {} was recovered without this worker's copy", former.id());
-      tellMaster.run();
+      requestHeartbeat.run();
     } catch (IOException e) {
       LOGGER.warn("The copy of group {} could not be given up", former.id(), e);
     }
@@ -108,7 +108,7 @@ public final class ReplicaOrders {
    * group continues gets an order; the others are kept until the group has all its copies again, or
    * until this worker joins it.
    */
-  private boolean isOfNoUse(Group present) {
+  private boolean isObsolete(Group present) {
     boolean hasCopies =
         present.isDissolved()
             || (present.peers().size() >= present.copies() && present.change() == null);
@@ -128,7 +128,7 @@ public final class ReplicaOrders {
       files.recover(former, group);
       replicas.put(group.id(), opener.apply(group));
       LOGGER.warn("Group {} was recovered and continues with this worker's copy", group.id());
-      tellMaster.run();
+      requestHeartbeat.run();
     } catch (IOException e) {
       LOGGER.error("Group {} could not be recovered", group.id(), e);
     }
@@ -177,18 +177,18 @@ public final class ReplicaOrders {
     if (leader
         .ask(store -> store.slots().change(order.revoked(), order.assignments()))
         .orElse(false)) {
-      tellMaster.run();
+      requestHeartbeat.run();
     }
     if (order.dissolve() && leader.run(store -> store.slots().dissolve())) {
       LOGGER.info("Group {} is dissolved and accepts no more slots", group.id());
-      tellMaster.run();
+      requestHeartbeat.run();
     }
     if (order.term() > 0) {
       LOGGER.info("Group {} holds an election, so that its members can change", group.id());
       log.raiseTerm(order.term());
     } else if (group.change() != null
         && log.state().agreed().filter(now -> now.isOf(group.peers())).isPresent()) {
-      log.changeMembers(group.peers(), group.wanted());
+      log.changeMembers(group.peers(), group.votersAfterChange());
     }
   }
 
@@ -210,7 +210,7 @@ public final class ReplicaOrders {
       files.begin(group);
       // Registered even if it does not open, because opening is tried again, as for any other copy.
       replicas.put(group.id(), opener.apply(group));
-      tellMaster.run();
+      requestHeartbeat.run();
     } catch (IOException e) {
       LOGGER.error("The copy of group {} could not be created", group.id(), e);
     }
@@ -238,7 +238,7 @@ public final class ReplicaOrders {
         files.giveUp(group);
         replicas.remove(group.id());
         LOGGER.info("This worker has left group {}", group.id());
-        tellMaster.run();
+        requestHeartbeat.run();
       }
     } catch (IOException e) {
       LOGGER.warn("The copy of group {} could not be given up", group.id(), e);

@@ -36,7 +36,7 @@ public final class ReplicaSupervisor {
   private final ReopenBackoff reopenings;
   private final BooleanSupplier wanted;
   private final Runnable handOver;
-  private final Runnable tellMaster;
+  private final Runnable requestHeartbeat;
 
   /**
    * @param replicas the copies that are here, which may change
@@ -51,14 +51,14 @@ public final class ReplicaSupervisor {
       LongSupplier nanoTime,
       BooleanSupplier wanted,
       Runnable handOver,
-      Runnable tellMaster) {
+      Runnable requestHeartbeat) {
     this.replicas = replicas;
     this.files = files;
     this.space = space;
     this.reopenings = new ReopenBackoff(MAX_PAUSE, nanoTime);
     this.wanted = wanted;
     this.handOver = handOver;
-    this.tellMaster = tellMaster;
+    this.requestHeartbeat = requestHeartbeat;
   }
 
   /** Opens a copy, or begins to replace its database, unless it should be closed. */
@@ -88,7 +88,7 @@ public final class ReplicaSupervisor {
                       "{} MiB are free on this worker's disk: its copies of replicated groups open"
                           + " again",
                       space.freeMebibytes()));
-      tellMaster.run();
+      requestHeartbeat.run();
     }
     if (space.isEnough()) {
       replicas.forEach(this::keepOpen);
@@ -166,7 +166,7 @@ public final class ReplicaSupervisor {
     }
     LOGGER.error("Group {}: {}", group, why);
     replica.closeSoon(why);
-    tellMaster.run();
+    requestHeartbeat.run();
   }
 
   /** Deletes former copies that were kept for this long; returns whether there were any. */

@@ -50,7 +50,7 @@ public record StoreOpener(
     Scheduler scheduler,
     RandomGenerator random) {
   /** Opens the store of node-local keys. */
-  public Store own() throws IOException {
+  public Store openNodeLocal() throws IOException {
     return open(data.resolve("own"), StoreOptions.ownStore(), "own");
   }
 

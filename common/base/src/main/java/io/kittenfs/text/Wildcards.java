@@ -5,8 +5,8 @@ import com.google.common.collect.Iterables;
 import java.util.List;
 
 /** Patterns in which a star stands for any text, slashes included. */
-public final class Stars {
-  private Stars() {}
+public final class Wildcards {
+  private Wildcards() {}
 
   /** Whether all of a text matches. Never backtracks, so no text makes it slow. */
   public static boolean match(String pattern, String text) {

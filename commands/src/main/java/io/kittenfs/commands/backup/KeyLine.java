@@ -31,14 +31,14 @@ import java.util.Optional;
  * @param storedBy names the token that stored a value without a version; empty if that is unknown
  */
 @RecordBuilder
-record Line(
+record KeyLine(
     Key key,
     String etag,
     GivenTimes times,
-    Optional<Line> ofFirstRun,
+    Optional<KeyLine> ofFirstRun,
     Optional<Map<String, String>> fields,
     String storedBy)
-    implements LineBuilder.With {
+    implements KeyLineBuilder.With {
   /** A line as it is stored. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record Json(
@@ -74,28 +74,28 @@ record Line(
     }
   }
 
-  Line(Key key, String etag, GivenTimes times) {
+  KeyLine(Key key, String etag, GivenTimes times) {
     this(key, etag, times, Optional.empty(), Optional.empty(), "");
   }
 
-  static Line ofUnsaved(Key key) {
-    return new Line(key, "", GivenTimes.NONE);
+  static KeyLine ofUnsaved(Key key) {
+    return new KeyLine(key, "", GivenTimes.NONE);
   }
 
   /** The line of a present value. */
-  static Line of(ListingEntry listed) {
+  static KeyLine of(ListingEntry listed) {
     RemoteKeys.Entry entry = RemoteKeys.entry(listed);
-    return new Line(Key.of(entry.key()), entry.etag(), entry.times())
+    return new KeyLine(Key.of(entry.key()), entry.etag(), entry.times())
         .asNewest(Optional.ofNullable(listed.version()), listed.nullVersion() != null);
   }
 
   /** This line with the id that its value has in a bucket with versions. */
-  Line asNewest(Optional<String> id, boolean isNull) {
+  KeyLine asNewest(Optional<String> id, boolean isNull) {
     return id.map(
             text ->
                 new GivenVersion(
                     VersionId.of(text), GivenVersion.Kind.VERSION, isNull, Optional.empty()))
-        .map(place -> new Line(key, etag, times.with(place)))
+        .map(place -> new KeyLine(key, etag, times.with(place)))
         .orElse(this);
   }
 
@@ -103,7 +103,7 @@ record Line(
    * The line of a former value or a delete marker. Its version id and digest take the place of the
    * ETag.
    */
-  static Line of(VersionEntry former) {
+  static KeyLine of(VersionEntry former) {
     Optional<ListingEntry> value = Optional.ofNullable(former.value());
     GivenVersion.Kind kind =
         switch (former.kind()) {
@@ -111,7 +111,7 @@ record Line(
           case UNDO -> GivenVersion.Kind.HELD;
           default -> GivenVersion.Kind.VERSION;
         };
-    return new Line(
+    return new KeyLine(
         Key.of(former.key()),
         former.version() + " " + value.map(ListingEntry::digest).orElse(""),
         new GivenTimes(
@@ -126,7 +126,7 @@ record Line(
   }
 
   /** This line with the origin and the fields that the list of histories has for its version. */
-  Line with(VersionEntry entry, Optional<VersionDetails> details) throws CommandFailure {
+  KeyLine with(VersionEntry entry, Optional<VersionDetails> details) throws CommandFailure {
     StoredFields.requireTags(details.map(VersionDetails::fields).orElse(Map.of())::get);
     GivenOrigin origin =
         details
@@ -167,8 +167,8 @@ record Line(
    * This line as that of a later run, which replaces the former line of its key. The line of the
    * first run is kept for earlier releases.
    */
-  Line replacing(Optional<Line> former) {
-    Line first = former.map(line -> line.ofFirstRun.orElse(line)).orElse(ofUnsaved(key));
+  KeyLine replacing(Optional<KeyLine> former) {
+    KeyLine first = former.map(line -> line.ofFirstRun.orElse(line)).orElse(ofUnsaved(key));
     return withOfFirstRun(Optional.of(first));
   }
 
@@ -188,9 +188,9 @@ record Line(
         later);
   }
 
-  static Line of(Json json) {
-    Line line =
-        new Line(
+  static KeyLine of(Json json) {
+    KeyLine line =
+        new KeyLine(
             Key.of(Strings.nullToEmpty(json.key())),
             Strings.nullToEmpty(json.etag()),
             new GivenTimes(

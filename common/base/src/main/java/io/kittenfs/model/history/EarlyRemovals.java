@@ -10,14 +10,14 @@ import java.time.Instant;
  * @param first when the worker erased the first value; changes after a restart
  * @param last when the worker erased the last value
  */
-public record GivenUp(long objects, long bytes, Instant first, Instant last) {
+public record EarlyRemovals(long objects, long bytes, Instant first, Instant last) {
   /** One value of this size. */
-  public static GivenUp of(long size, Instant time) {
-    return new GivenUp(1, size, time, time);
+  public static EarlyRemovals of(long size, Instant time) {
+    return new EarlyRemovals(1, size, time, time);
   }
 
   /** Adds values that were erased later. */
-  public GivenUp plus(GivenUp later) {
-    return new GivenUp(objects + later.objects, bytes + later.bytes, first, later.last);
+  public EarlyRemovals plus(EarlyRemovals later) {
+    return new EarlyRemovals(objects + later.objects, bytes + later.bytes, first, later.last);
   }
 }

@@ -10,14 +10,13 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multimaps;
-import io.kittenfs.access.AccessToken;
+import io.kittenfs.access.Credential;
 import io.kittenfs.access.FormerOwners;
 import io.kittenfs.model.BucketName;
 import io.kittenfs.model.event.EventRule;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.*;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -41,17 +40,17 @@ import java.util.stream.Stream;
  * @param policies the documents of the policies for users, by name
  */
 @RecordBuilder
-public record PrefixRules(
+public record ClusterSettings(
     long version,
     long writeVersion,
     NavigableMap<String, BucketSettings> buckets,
     SettingChanges changes,
     Map<String, Deletion> deletions,
     Map<String, String> policies)
-    implements PrefixRulesBuilder.With {
+    implements ClusterSettingsBuilder.With {
   /** The settings of a new cluster. */
-  public static final PrefixRules NONE =
-      new PrefixRules(0, 0, ImmutableSortedMap.of(), SettingChanges.NONE, Map.of(), Map.of());
+  public static final ClusterSettings NONE =
+      new ClusterSettings(0, 0, ImmutableSortedMap.of(), SettingChanges.NONE, Map.of(), Map.of());
 
   /**
    * Extra time for which a deletion is remembered, because the stores need some time to remove the
@@ -84,7 +83,7 @@ public record PrefixRules(
   }
 
   /** Copies the map. */
-  public PrefixRules {
+  public ClusterSettings {
     buckets =
         ImmutableSortedMap.copyOf(
             Maps.filterValues(buckets, it -> !it.equals(BucketSettings.NONE)));
@@ -96,7 +95,7 @@ public record PrefixRules(
   record Json(
       long version,
       PublicPrefixes open,
-      List<Expiry> expiries,
+      List<LifecycleRule> expiries,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
           long writeVersion,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
@@ -111,18 +110,18 @@ public record PrefixRules(
   Json json() {
     return new Json(
         version,
-        open(),
+        publicPrefixes(),
         expiries(),
         writeVersion,
-        further(),
+        newerSettings(),
         changes.equals(SettingChanges.NONE) ? null : changes,
         deletions,
         policies);
   }
 
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
-  static PrefixRules fromJson(Json json) {
-    return new PrefixRules(
+  static ClusterSettings fromJson(Json json) {
+    return new ClusterSettings(
         json.version(),
         json.writeVersion(),
         byBucket(json.open(), allRules(json.expiries(), json.buckets()), json.buckets()),
@@ -132,21 +131,22 @@ public record PrefixRules(
   }
 
   /** All lifecycle rules, from what {@link #expiries} and {@link #further} return. */
-  public static List<Expiry> allRules(List<Expiry> expiries, Map<String, BucketSettings> further) {
+  public static List<LifecycleRule> allRules(
+      List<LifecycleRule> expiries, Map<String, BucketSettings> newerSettings) {
     return Stream.concat(
             expiries.stream()
                 .filter(
                     rule ->
-                        further
+                        newerSettings
                             .getOrDefault(top(rule.prefix()), BucketSettings.NONE)
                             .expiries()
                             .isEmpty()),
-            further.values().stream().flatMap(it -> it.expiries().stream()))
+            newerSettings.values().stream().flatMap(it -> it.expiries().stream()))
         .toList();
   }
 
   /** All lifecycle rules. */
-  public List<Expiry> allRules() {
+  public List<LifecycleRule> allRules() {
     return buckets.values().stream().flatMap(it -> it.expiries().stream()).toList();
   }
 
@@ -155,10 +155,13 @@ public record PrefixRules(
    * all further settings from {@code others}.
    */
   public static NavigableMap<String, BucketSettings> byBucket(
-      PublicPrefixes open, List<Expiry> expiries, Map<String, BucketSettings> others) {
-    Set<String> opened = open.all().map(PrefixRules::top).collect(Collectors.toSet());
+      PublicPrefixes publicPrefixes,
+      List<LifecycleRule> expiries,
+      Map<String, BucketSettings> others) {
+    Set<String> opened = publicPrefixes.all().map(ClusterSettings::top).collect(Collectors.toSet());
     IdentityHashMap<List<String>, ListMultimap<String, String>> indexed = new IdentityHashMap<>();
-    ListMultimap<String, Expiry> rules = Multimaps.index(expiries, rule -> top(rule.prefix()));
+    ListMultimap<String, LifecycleRule> rules =
+        Multimaps.index(expiries, rule -> top(rule.prefix()));
     NavigableMap<String, BucketSettings> all = new TreeMap<>();
     Stream.of(opened, rules.keySet(), others.keySet())
         .flatMap(Set::stream)
@@ -174,8 +177,9 @@ public record PrefixRules(
                                 kind ->
                                     indexed
                                         .computeIfAbsent(
-                                            kind.apply(open),
-                                            prefixes -> Multimaps.index(prefixes, PrefixRules::top))
+                                            kind.apply(publicPrefixes),
+                                            prefixes ->
+                                                Multimaps.index(prefixes, ClusterSettings::top))
                                         .get(name)),
                             rules.get(name))));
     return all;
@@ -183,67 +187,6 @@ public record PrefixRules(
 
   private static String top(String prefix) {
     return prefix.substring(0, Math.max(0, prefix.indexOf('/')));
-  }
-
-  /**
-   * A lifecycle rule: deletes the keys with a prefix some days after they were stored. A number of
-   * days is 0 for an action that it does not have.
-   *
-   * @param inFilter whether an S3 client has put the prefix into a Filter, where it expects it
-   *     again
-   * @param noncurrentDays the days after which old versions are removed, counted from when they
-   *     were deleted or replaced
-   * @param abortUploadsAfterDays see {@link BucketSettings#uploadDays}
-   * @param newerVersions how many of the newest old versions of a key stay regardless of their age
-   * @param expiredMarkers whether it removes a delete marker that is the only version of its key
-   */
-  @RecordBuilder
-  public record Expiry(
-      String id,
-      String prefix,
-      int days,
-      boolean enabled,
-      boolean inFilter,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
-          int noncurrentDays,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
-          int abortUploadsAfterDays,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
-          int newerVersions,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
-          boolean expiredMarkers)
-      implements PrefixRulesExpiryBuilder.With {
-    /** A rule that only deletes keys. */
-    public Expiry(String id, String prefix, int days, boolean enabled, boolean inFilter) {
-      this(id, prefix, days, enabled, inFilter, 0, 0, 0, false);
-    }
-
-    /** Whether it is for all keys of its bucket. */
-    public boolean coversBucket() {
-      return prefix.indexOf('/') == prefix.length() - 1;
-    }
-
-    /** Whether this rule only deletes keys, which is all that earlier releases understand. */
-    boolean onlyDeletes() {
-      return noncurrentDays == 0 && abortUploadsAfterDays == 0 && !expiredMarkers;
-    }
-
-    /**
-     * When a value expires that was stored at this time: as in S3, at the first midnight (UTC)
-     * after the rule's days have passed.
-     */
-    public Instant dueFor(Instant modified) {
-      return midnightAfter(modified, days);
-    }
-
-    /** As {@link #dueFor}, for an old version that was deleted or replaced at this time. */
-    public Instant dueForOld(Instant ended) {
-      return midnightAfter(ended, noncurrentDays);
-    }
-
-    private static Instant midnightAfter(Instant start, int count) {
-      return start.plus(Duration.ofDays(count + 1L)).truncatedTo(ChronoUnit.DAYS);
-    }
   }
 
   /** The settings that apply to a key, or to a prefix. */
@@ -257,16 +200,19 @@ public record PrefixRules(
   }
 
   /** All public folders. Scans all buckets; requests for keys use {@link #of}. */
-  public PublicPrefixes open() {
+  public PublicPrefixes publicPrefixes() {
     return PublicPrefixes.from(
-        kind -> buckets.values().stream().flatMap(it -> kind.apply(it.open()).stream()).toList());
+        kind ->
+            buckets.values().stream()
+                .flatMap(it -> kind.apply(it.publicPrefixes()).stream())
+                .toList());
   }
 
   /**
    * The lifecycle rules that delete keys. Rules with 0 days are left out, because earlier releases
    * would take them for rules that delete.
    */
-  public List<Expiry> expiries() {
+  public List<LifecycleRule> expiries() {
     return allRules().stream().filter(rule -> rule.days() > 0).toList();
   }
 
@@ -274,7 +220,7 @@ public record PrefixRules(
    * The settings that {@link #open} and {@link #expiries} leave out, by bucket; earlier releases do
    * not know them. The result has all lifecycle rules of a bucket, or none.
    */
-  public Map<String, BucketSettings> further() {
+  public Map<String, BucketSettings> newerSettings() {
     Map<String, BucketSettings> rest =
         new TreeMap<>(
             Maps.transformValues(
@@ -282,7 +228,7 @@ public record PrefixRules(
                 it ->
                     it.with(
                         PublicPrefixes.NONE,
-                        it.expiries().stream().allMatch(Expiry::onlyDeletes)
+                        it.expiries().stream().allMatch(LifecycleRule::onlyDeletes)
                             ? List.of()
                             : it.expiries())));
     rest.values().removeIf(BucketSettings.NONE::equals);
@@ -332,7 +278,7 @@ public record PrefixRules(
   }
 
   /** The rules after a change in a store without tokens. */
-  public PrefixRules with(SettingsChange change, Instant now, Duration keepDeleted) {
+  public ClusterSettings with(SettingsChange change, Instant now, Duration keepDeleted) {
     return with(change, now, keepDeleted, Stream::empty);
   }
 
@@ -342,11 +288,11 @@ public record PrefixRules(
    * @param keepDeleted for how long undo keeps objects
    * @param tokens as {@link FormerOwners#of} takes them
    */
-  public PrefixRules with(
+  public ClusterSettings with(
       SettingsChange change,
       Instant now,
       Duration keepDeleted,
-      Supplier<Stream<AccessToken>> tokens) {
+      Supplier<Stream<Credential>> tokens) {
     String scope = change.scope();
     String bucket = change.needsBucket() ? BucketName.require(top(scope)) : top(scope);
     NavigableMap<String, BucketSettings> next = new TreeMap<>(buckets);
@@ -372,19 +318,19 @@ public record PrefixRules(
   }
 
   /** The next version with these settings; this instance if they are unchanged. */
-  public PrefixRules with(NavigableMap<String, BucketSettings> others, Instant now) {
+  public ClusterSettings with(NavigableMap<String, BucketSettings> others, Instant now) {
     return with(others, deletions, now);
   }
 
-  private PrefixRules with(
+  private ClusterSettings with(
       NavigableMap<String, BucketSettings> others, Map<String, Deletion> deleted, Instant now) {
     // Rises by at least two, because storeVersion may add one.
     long next = Math.max(version + 2, now.toEpochMilli());
-    PrefixRules after = with().version(next).buckets(others).deletions(deleted).build();
+    ClusterSettings after = with().version(next).buckets(others).deletions(deleted).build();
     if (after.buckets.equals(buckets) && deleted.equals(deletions)) {
       return this;
     }
-    return new PrefixRules(
+    return new ClusterSettings(
         next,
         after.writeRules().equals(writeRules()) ? writeVersion : next,
         others,
@@ -394,7 +340,7 @@ public record PrefixRules(
   }
 
   /** The next version with these policies; this instance if they are unchanged. */
-  public PrefixRules withPolicies(Map<String, String> others, Instant now) {
+  public ClusterSettings withPolicies(Map<String, String> others, Instant now) {
     return others.equals(policies)
         ? this
         : with().version(Math.max(version + 1, now.toEpochMilli())).policies(others).build();

@@ -7,7 +7,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.ParseResult;
 
 /** Prints how times and sizes in the arguments were understood, and then runs the command. */
-public final class Readings implements CommandLine.IExecutionStrategy {
+public final class ArgumentEcho implements CommandLine.IExecutionStrategy {
   /** A converter or a converted value that can say what a text means. */
   public interface Explaining {
     /**
@@ -21,7 +21,7 @@ public final class Readings implements CommandLine.IExecutionStrategy {
   public int execute(ParseResult parsed) {
     for (CommandLine command : parsed.asCommandLineList()) {
       command.getCommandSpec().args().stream()
-          .flatMap(Readings::remarks)
+          .flatMap(ArgumentEcho::remarks)
           .forEach(command.getErr()::println);
     }
     return new CommandLine.RunLast().execute(parsed);

@@ -1,7 +1,7 @@
 package io.kittenfs.commands.backup;
 
 /** A section of a backup. Each part has a list of keys, and runs of values. */
-enum Part {
+enum Section {
   PRESENT("kittenfs-keys", "", "keys"),
   /** One held value for each key, in the backups of 1.0.0, and of clusters that ran it. */
   HELD("kittenfs-held-keys", "held", "held versions"),
@@ -12,7 +12,7 @@ enum Part {
   private final String runs;
   private final String plural;
 
-  Part(String list, String runs, String plural) {
+  Section(String list, String runs, String plural) {
     this.list = list;
     this.runs = runs;
     this.plural = plural;
@@ -31,7 +31,7 @@ enum Part {
     return runs + number;
   }
 
-  static Part ofRun(String name) {
+  static Section ofRun(String name) {
     return name.equals(HELD.runs) ? HELD : name.startsWith(HISTORY.runs) ? HISTORY : PRESENT;
   }
 

@@ -1,6 +1,6 @@
 package io.kittenfs.commands;
 
-import io.kittenfs.cli.Readings;
+import io.kittenfs.cli.ArgumentEcho;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.text.DurationText;
 import io.kittenfs.text.TimeText;
@@ -16,9 +16,10 @@ import picocli.CommandLine.TypeConversionException;
  * @param text the form that is sent to nodes, which measure a span by their own clock
  * @param understood the message that shows the user how the input was read
  */
-public record Since(String text, Optional<String> understood) implements Readings.Explaining {
+public record TimeOption(String text, Optional<String> understood)
+    implements ArgumentEcho.Explaining {
   /** A value that no user has typed, and so needs no message. */
-  public Since(String text) {
+  public TimeOption(String text) {
     this(text, Optional.empty());
   }
 
@@ -32,9 +33,9 @@ public record Since(String text, Optional<String> understood) implements Reading
   }
 
   /** Reads a {@link TimeText}. */
-  public record Converter(CommandContext context) implements ITypeConverter<Since> {
+  public record Converter(CommandContext context) implements ITypeConverter<TimeOption> {
     @Override
-    public Since convert(String typed) {
+    public TimeOption convert(String typed) {
       TimeText reader = new TimeText(context.clock().instant().atZone(context.zone()));
       Instant time;
       try {
@@ -52,7 +53,7 @@ public record Since(String text, Optional<String> understood) implements Reading
               || (DurationText.parse(typed).isPresent() && DurationText.remark(typed).isEmpty());
       String warning =
           DurationText.mayMeanMonths(typed) ? "Warning: M is minutes, not months. " : "";
-      return new Since(
+      return new TimeOption(
           text,
           Optional.of(warning + typed + " is " + reader.describe(time) + ".")
               .filter(any -> !isPlain || context.isAtTerminal().getAsBoolean()));

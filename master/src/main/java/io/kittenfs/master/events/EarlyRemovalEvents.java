@@ -1,6 +1,6 @@
 package io.kittenfs.master.events;
 
-import io.kittenfs.model.history.GivenUp;
+import io.kittenfs.model.history.EarlyRemovals;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -11,7 +11,7 @@ import java.util.List;
  * early to make room. Each event has the worker's totals, so it is also true for a master that has
  * just started. Not thread-safe.
  */
-final class GivenUpReports {
+final class EarlyRemovalEvents {
   /**
    * The least time between events. On a disk that stays full, values are erased all the time, and
    * their events would displace all others.
@@ -19,8 +19,8 @@ final class GivenUpReports {
   private static final Duration INTERVAL = Duration.ofMinutes(1);
 
   // The totals that were last seen and last reported; null until there are any.
-  private GivenUp seen;
-  private GivenUp reported;
+  private EarlyRemovals seen;
+  private EarlyRemovals reported;
 
   private Instant reportedAt = Instant.EPOCH;
 
@@ -29,8 +29,8 @@ final class GivenUpReports {
    *
    * @param totals from the worker's last heartbeat; null if it has given up nothing
    */
-  List<GivenUp> due(GivenUp totals, Instant now) {
-    List<GivenUp> due = new ArrayList<>();
+  List<EarlyRemovals> due(EarlyRemovals totals, Instant now) {
+    List<EarlyRemovals> due = new ArrayList<>();
     boolean hasRestarted = seen != null && (totals == null || !totals.first().equals(seen.first()));
     if (hasRestarted && !seen.equals(reported)) {
       due.add(seen);

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param renewing when the worker last reported that the copy is being replaced; null when it is
  *     not
  */
-record Absence(Instant since, Instant back, Instant renewing) {
+record ReplicaAbsence(Instant since, Instant back, Instant renewing) {
   /** How long a copy must take part until its absence is over. */
   private static final Duration STEADY = Duration.ofMinutes(1);
 
@@ -27,14 +27,15 @@ record Absence(Instant since, Instant back, Instant renewing) {
    * @param now the time of the heartbeat
    * @return empty when the copy is not absent
    */
-  static Optional<Absence> after(Absence before, Optional<GroupReport> copy, Instant now) {
+  static Optional<ReplicaAbsence> after(
+      ReplicaAbsence before, Optional<GroupReport> copy, Instant now) {
     Instant since = before == null ? now : before.sinceAsOf(now);
     if (copy.filter(GroupReport::takesPart).isEmpty()) {
       boolean isRenewing = copy.filter(GroupReport::renewing).isPresent();
-      return Optional.of(new Absence(since, null, isRenewing ? now : null));
+      return Optional.of(new ReplicaAbsence(since, null, isRenewing ? now : null));
     }
     return Optional.ofNullable(before)
-        .map(known -> new Absence(since, known.back == null ? now : known.back, null))
+        .map(known -> new ReplicaAbsence(since, known.back == null ? now : known.back, null))
         .filter(known -> known.back.plus(STEADY).isAfter(now));
   }
 
@@ -43,7 +44,7 @@ record Absence(Instant since, Instant back, Instant renewing) {
   }
 
   /** Whether the copy is absent now and is not being replaced. */
-  boolean counts() {
+  boolean isOngoing() {
     return back == null && renewing == null;
   }
 }

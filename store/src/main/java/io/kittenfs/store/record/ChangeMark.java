@@ -14,7 +14,7 @@ import java.util.Optional;
  * A change of a key that the version of its record does not show. It is stored as a record of one
  * byte.
  */
-public enum Mark {
+public enum ChangeMark {
   DELETED('d'),
   EXPIRED('e'),
 
@@ -29,7 +29,7 @@ public enum Mark {
 
   private final byte code;
 
-  Mark(char code) {
+  ChangeMark(char code) {
     this.code = (byte) code;
   }
 

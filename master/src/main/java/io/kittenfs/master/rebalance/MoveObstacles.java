@@ -1,7 +1,7 @@
 package io.kittenfs.master.rebalance;
 
 import io.kittenfs.master.membership.ClusterFacts;
-import io.kittenfs.master.membership.Discarded;
+import io.kittenfs.master.membership.LostData;
 import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.master.plan.Move;
 import io.kittenfs.master.registry.RegistrySnapshot;
@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Explains what keeps slots from moving, human-readable: pure functions of the cluster's facts. */
-public final class Obstacles {
-  private Obstacles() {}
+public final class MoveObstacles {
+  private MoveObstacles() {}
 
   /** Why no slot can move yet; empty when slots can move. */
   public static Optional<String> toAnyMove(ClusterFacts facts) {
@@ -296,7 +296,7 @@ public final class Obstacles {
             + ", so its slots cannot move. Start it again; if it is lost for good, `kittenfs cluster rm "
             + index
             + " --discard` removes it with what only it has: "
-            + Discarded.of(worker)
+            + LostData.of(worker)
             + ".");
   }
 }

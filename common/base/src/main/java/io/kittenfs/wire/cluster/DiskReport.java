@@ -31,7 +31,7 @@ import java.util.List;
  * @param housekeeping null, and not written, if the worker does not report it
  */
 @RecordBuilder
-public record DiskSpace(
+public record DiskReport(
     long free,
     long total,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
@@ -52,19 +52,19 @@ public record DiskSpace(
     @JsonInclude(JsonInclude.Include.NON_NULL) DiskLoad load,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DiskFault> faults,
     @JsonInclude(JsonInclude.Include.NON_NULL) Housekeeping housekeeping)
-    implements DiskSpaceBuilder.With {
+    implements DiskReportBuilder.With {
   /** Copies the list. */
-  public DiskSpace {
+  public DiskReport {
     faults = faults == null ? List.of() : List.copyOf(faults);
   }
 
   /** A disk without faults. */
-  public DiskSpace(long free, long total, boolean nearlyFull, boolean full) {
+  public DiskReport(long free, long total, boolean nearlyFull, boolean full) {
     this(free, total, nearlyFull, 0, full, false, null, 0, false, null, false, 0, null, null, null);
   }
 
   /** This state with these faults. */
-  public DiskSpace with(long damagedValues, boolean hasFailed) {
+  public DiskReport with(long damagedValues, boolean hasFailed) {
     return with().corrupt(damagedValues).failed(hasFailed).build();
   }
 }

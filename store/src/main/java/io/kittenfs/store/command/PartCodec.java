@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param weight an upper bound of the size of a value, calculated without encoding it
  */
-record Part<T>(
+record PartCodec<T>(
     Class<T> type,
     BiConsumer<ByteBuffer, T> writer,
     Function<ByteBuffer, T> reader,
@@ -31,8 +31,8 @@ record Part<T>(
   }
 
   /** The encoding of lists of these elements. */
-  static Part<?> ofList(Part<?> element) {
-    return new Part<>(
+  static PartCodec<?> ofList(PartCodec<?> element) {
+    return new PartCodec<>(
         List.class,
         (out, list) -> CommandParts.putList(out, (List<?>) list, element::write),
         in -> CommandParts.list(in, element.reader()),
@@ -40,13 +40,17 @@ record Part<T>(
   }
 
   /** The encoding of a record class: its components, one after the other. */
-  static <R extends Record> Part<R> ofRecord(Class<R> type, Function<Type, Part<?>> partOf) {
+  static <R extends Record> PartCodec<R> ofRecord(
+      Class<R> type, Function<Type, PartCodec<?>> partOf) {
     RecordComponent[] components = type.getRecordComponents();
-    List<Part<?>> parts =
-        Stream.of(components).map(RecordComponent::getGenericType).<Part<?>>map(partOf).toList();
+    List<PartCodec<?>> parts =
+        Stream.of(components)
+            .map(RecordComponent::getGenericType)
+            .<PartCodec<?>>map(partOf)
+            .toList();
     Class<?>[] types = Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
     Constructor<R> constructor = call(() -> type.getConstructor(types));
-    return new Part<>(
+    return new PartCodec<>(
         type,
         (out, record) -> {
           for (int i = 0; i < components.length; i++) {

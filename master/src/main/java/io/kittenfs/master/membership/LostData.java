@@ -11,15 +11,15 @@ import io.kittenfs.wire.cluster.WorkerStatus;
  *     never reported
  * @param bytes the sum of their values' sizes; null if it never reported
  */
-public record Discarded(int slots, Long keys, Long bytes) {
+public record LostData(int slots, Long keys, Long bytes) {
   /** The data that would be lost with this worker. */
-  public static Discarded of(WorkerStatus worker) {
+  public static LostData of(WorkerStatus worker) {
     if (worker.lastSeen() == null) {
-      return new Discarded(worker.slots(), null, null);
+      return new LostData(worker.slots(), null, null);
     }
     // The last report may still include cluster keys of slots that have moved away since.
     boolean ownsSlots = worker.slots() > 0;
-    return new Discarded(
+    return new LostData(
         worker.slots(),
         worker.keys() + (ownsSlots ? worker.clusterKeys() : 0),
         worker.bytes() + (ownsSlots ? worker.clusterBytes() : 0));

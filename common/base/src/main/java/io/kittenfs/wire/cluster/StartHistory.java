@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * @param later the process ids of the starts after it. A master may have accepted them, too, with a
  *     reply that was lost
  */
-public record Starts(long accepted, List<String> later) {
+public record StartHistory(long accepted, List<String> later) {
   /** Why a worker that has started takes no part in its groups, and the remedies. */
   public static final String WAITING_COPIES =
       "The copies of a worker stay closed until a master has checked that its directory is not"
@@ -22,18 +22,18 @@ public record Starts(long accepted, List<String> later) {
   private static final int MAX_LATER = 100;
 
   /** Copies the list. */
-  public Starts {
+  public StartHistory {
     later = List.copyOf(later);
   }
 
   /** The starts of a directory whose last one was accepted. */
-  public static Starts upTo(long incarnation) {
-    return new Starts(incarnation, List.of());
+  public static StartHistory upTo(long incarnation) {
+    return new StartHistory(incarnation, List.of());
   }
 
   /** These starts and one more. */
-  public Starts and(String process) {
-    return new Starts(
+  public StartHistory and(String process) {
+    return new StartHistory(
         accepted,
         Stream.concat(later.stream(), Stream.of(process))
             .skip(Math.max(0, later.size() + 1 - MAX_LATER))

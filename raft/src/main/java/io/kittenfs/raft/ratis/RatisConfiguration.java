@@ -16,14 +16,14 @@ import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
 /** The configuration of Ratis; everything else has its default. */
-final class RatisPropertiesOf {
+final class RatisConfiguration {
   /**
    * The maximum size of an entry: the bytes of KittenFS and, with a wide margin, those that Ratis
    * adds.
    */
   static final int MAX_ENTRY_BYTES = 1 << 20;
 
-  private RatisPropertiesOf() {}
+  private RatisConfiguration() {}
 
   static RaftProperties settings(RatisSettings settings) {
     RaftProperties properties = new RaftProperties();

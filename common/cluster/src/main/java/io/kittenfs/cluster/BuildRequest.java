@@ -9,10 +9,10 @@ import java.io.OutputStream;
  * A JSON body that names the stored values from which the owner of a key builds a new value, by
  * copying or joining them.
  */
-final class Instructions extends ReplayableBody {
+final class BuildRequest extends ReplayableBody {
   private final byte[] json;
 
-  Instructions(Object document) {
+  BuildRequest(Object document) {
     this.json = WireJson.write(document);
   }
 

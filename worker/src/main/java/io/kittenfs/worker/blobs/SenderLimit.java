@@ -7,7 +7,7 @@ import java.util.concurrent.Semaphore;
  * Limits the files that a worker sends to members at a time; each takes a thread at both ends. Some
  * places are kept for files that are complete and lack their majority. Thread-safe.
  */
-public final class SenderPlaces {
+public final class SenderLimit {
   private static final int ALL = 96;
   private static final int KEPT = 32;
 

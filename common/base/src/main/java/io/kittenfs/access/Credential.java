@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  * @param session not stored; null unless a request has a session in place of this token
  */
 @RecordBuilder
-public record AccessToken(
+public record Credential(
     String id,
     String name,
     @JsonInclude(JsonInclude.Include.NON_NULL) String sha256,
@@ -50,7 +50,7 @@ public record AccessToken(
     @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = NoAccount.class) Account account,
     @JsonIgnore Grants grants,
     @JsonIgnore Session.Keys session)
-    implements AccessTokenBuilder.With {
+    implements CredentialBuilder.With {
   private static final int ID_DIGITS = 12;
 
   /** The id of the root user. */
@@ -70,7 +70,7 @@ public record AccessToken(
   }
 
   /** A token without an account. */
-  public AccessToken(
+  public Credential(
       String id,
       String name,
       String sha256,
@@ -95,7 +95,7 @@ public record AccessToken(
   }
 
   /** Copies the lists, and checks what arrives from other nodes. */
-  public AccessToken {
+  public Credential {
     Objects.requireNonNull(id, "id");
     Objects.requireNonNull(name, "name");
     Objects.requireNonNull(createdAt, "created_at");
@@ -111,7 +111,7 @@ public record AccessToken(
   }
 
   /** The stored part of a new token with this hash. */
-  public static AccessToken of(
+  public static Credential of(
       HashCode sha256,
       String name,
       List<Right> rights,
@@ -119,7 +119,7 @@ public record AccessToken(
       Instant createdAt,
       Optional<Instant> expiresAt) {
     String hex = sha256.toString();
-    return new AccessToken(
+    return new Credential(
         hex.substring(0, ID_DIGITS),
         name,
         hex,
@@ -131,12 +131,12 @@ public record AccessToken(
   }
 
   /** A token without any rights, whose text nobody knows. */
-  public static AccessToken blank(String name, Instant createdAt, RandomGenerator random) {
+  public static Credential blank(String name, Instant createdAt, RandomGenerator random) {
     return of(hashOf(newText(random)), name, List.of(), List.of(), createdAt, Optional.empty());
   }
 
   /** A token without any rights, of which only the given S3 keys are ever shown. */
-  public static AccessToken ofKeys(ChosenKeys keys, Instant createdAt, RandomGenerator random) {
+  public static Credential ofKeys(ChosenKeys keys, Instant createdAt, RandomGenerator random) {
     return blank(asName(keys.accessKey()), createdAt, random).with(keys);
   }
 
@@ -145,9 +145,9 @@ public record AccessToken(
    *
    * @param until when the tombstone may be forgotten
    */
-  public AccessToken tombstone(Instant until) {
+  public Credential tombstone(Instant until) {
     Instant end = isExpired(until) ? expiresAt : until;
-    return new AccessToken(id, name, null, List.of(), List.of(), createdAt, end, null)
+    return new Credential(id, name, null, List.of(), List.of(), createdAt, end, null)
         .with(account.person().map(Account.NONE::withPerson).orElse(Account.NONE));
   }
 
@@ -179,22 +179,22 @@ public record AccessToken(
   }
 
   /** A copy of this token with S3 keys that its owner has chosen. */
-  public AccessToken with(ChosenKeys chosen) {
+  public Credential with(ChosenKeys chosen) {
     return with().keys(chosen).grants(null).build();
   }
 
   /** A copy of this token with another name. */
-  public AccessToken named(String other) {
+  public Credential named(String other) {
     return with().name(other).grants(null).build();
   }
 
   /** A copy of this token with another account. */
-  public AccessToken with(Account other) {
+  public Credential with(Account other) {
     return with().account(other).grants(null).build();
   }
 
   /** A copy of this token with another expiry time; null for never. */
-  public AccessToken until(Instant end) {
+  public Credential until(Instant end) {
     return with().expiresAt(end).grants(null).build();
   }
 
@@ -202,12 +202,12 @@ public record AccessToken(
    * A copy of this token with its effective grants and expiry time, which include what its account
    * adds and what its parent takes away.
    */
-  public AccessToken resolved(Grants effective, Instant end) {
+  public Credential resolved(Grants effective, Instant end) {
     return with().expiresAt(end).grants(effective).build();
   }
 
   /** A copy of this token for the holder of a session, who signs with the session's secret key. */
-  public AccessToken as(Session.Keys held) {
+  public Credential as(Session.Keys held) {
     return with().sha256(held.secretKey()).session(held).build();
   }
 
@@ -235,7 +235,7 @@ public record AccessToken(
   }
 
   /** Refuses to let anybody but an admin touch a key that an admin has disabled. */
-  public void requireMayChange(AccessToken key) {
+  public void requireMayChange(Credential key) {
     if (key.account.wasDisabledByAdmin() && !has(Right.ADMIN)) {
       throw new KittenException(
           ErrorCode.FORBIDDEN,
@@ -266,7 +266,7 @@ public record AccessToken(
    * Sets a password that is also the secret key. If the password changes, the token's text, its
    * sessions and its signed URLs stop working.
    */
-  public AccessToken withPassword(String password, RandomGenerator random) {
+  public Credential withPassword(String password, RandomGenerator random) {
     ChosenKeys next = new ChosenKeys(accessKey(), password);
     return next.equals(keys) ? this : renewed(random).with(next);
   }
@@ -274,7 +274,7 @@ public record AccessToken(
   /**
    * A copy of this token with a new text that nobody knows, so that its signed URLs stop working.
    */
-  public AccessToken renewed(RandomGenerator random) {
+  public Credential renewed(RandomGenerator random) {
     return with().sha256(hashOf(newText(random)).toString()).grants(null).build();
   }
 
@@ -317,8 +317,8 @@ public record AccessToken(
   }
 
   /** The token of a node's root user. Its id tells nothing of the password. */
-  public static AccessToken ofRoot(ChosenKeys root) {
-    return new AccessToken(
+  public static Credential ofRoot(ChosenKeys root) {
+    return new Credential(
         ROOT,
         root.accessKey(),
         root.hash().toString(),

@@ -11,10 +11,10 @@ import java.util.Map;
  * Encodes the fields other than the type, on the disk and between nodes: for each its position in
  * {@link RepresentationFields#NAMES} (1), the length of its value (2) and the value.
  */
-final class FurtherFields {
+final class FieldsFormat {
   private static final int OVERHEAD_BYTES = 1 + Short.BYTES;
 
-  private FurtherFields() {}
+  private FieldsFormat() {}
 
   /** Encodes the fields; empty if there is only a type. */
   static byte[] encode(RepresentationFields fields) {

@@ -9,9 +9,9 @@ import io.kittenfs.model.Metadata;
  * @param created whether the key did not exist before
  * @param isRepeated whether an earlier request has stored it, which this one repeats
  */
-public record Stored(Metadata metadata, boolean created, boolean isRepeated) {
+public record PutOutcome(Metadata metadata, boolean created, boolean isRepeated) {
   /** The result of a request that is not repeated. */
-  public Stored(Metadata metadata, boolean created) {
+  public PutOutcome(Metadata metadata, boolean created) {
     this(metadata, created, false);
   }
 }
