@@ -148,13 +148,20 @@ final class EventsRun {
 
   private void dropBacklog() {
     String bucket = client.anyBucket();
-    command("bucket", "drop-events", bucket);
+    SimulatedCommands.Ended ended = commands().attempt("bucket", "drop-events", bucket);
+    if (ended.exitCode() != 0) {
+      assertThat(ended.messages()).contains("no bucket");
+    }
     owed.dropped(bucket);
   }
 
   private void command(String... arguments) {
-    new SimulatedCommands(test.client(), anyMaster().url(), GuardedRoutes.SECRET, cluster.clock())
-        .run(arguments);
+    commands().run(arguments);
+  }
+
+  private SimulatedCommands commands() {
+    return new SimulatedCommands(
+        test.client(), anyMaster().url(), GuardedRoutes.SECRET, cluster.clock());
   }
 
   private void catchUp() {

@@ -96,19 +96,19 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
         hasVersions(key)
             ? commands.reader().recordWithinRead(key.hash()).map(StoredRecord::metadata)
             : Optional.empty();
-    Optional<HistoryEntry> entryToRestore = entryToRestore(key, id);
+    Optional<HistoryEntry> wanted = entryToRestore(key, id);
     List<?> content =
         id.isPresent()
             ? List.of("undo", options.condition(), id.get())
             : List.of("undo", options.condition());
-    if (entryToRestore.filter(HistoryEntry::isMarker).isPresent()) {
+    if (wanted.filter(HistoryEntry::isMarker).isPresent()) {
       throw new KittenException(
           ErrorCode.CONFLICT,
           "This version is a deletion. Choose an earlier one, or delete the key.");
     }
-    if (entryToRestore.filter(entry -> needsCopy(entry, options.author())).isPresent()) {
+    if (wanted.filter(entry -> needsCopy(entry, options.author())).isPresent()) {
       return copy(
-          entryToRestore.get(),
+          wanted.get(),
           options,
           content,
           id.isPresent() ? options.condition() : orUnchanged(options.condition(), present),
@@ -125,8 +125,7 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
     // The id 0 means the newest former value, so a version that is not found gets at least the id
     // 1, which no entry has.
     long number =
-        id.map(any -> entryToRestore.map(HistoryEntry::id).orElse(Math.max(1, any.value())))
-            .orElse(0L);
+        id.map(any -> wanted.map(HistoryEntry::id).orElse(Math.max(1, any.value()))).orElse(0L);
     return commands.prepared(
         change,
         commands.timed(

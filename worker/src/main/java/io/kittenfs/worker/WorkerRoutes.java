@@ -173,11 +173,11 @@ final class WorkerRoutes {
 
   /** Answers a worker whose {@code --master} is the URL of this worker. */
   private void refuseHeartbeat(Exchange exchange) {
-    String nodeLocal =
+    String own =
         facts.master().map(url -> " The master of this worker is at " + url + ".").orElse("");
     throw new KittenException(
         ErrorCode.NOT_FOUND,
-        "This is a worker, not a master. Set --master to the URL of the master." + nodeLocal);
+        "This is a worker, not a master. Set --master to the URL of the master." + own);
   }
 
   /** Describes this worker. */

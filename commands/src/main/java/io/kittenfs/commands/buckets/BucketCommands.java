@@ -319,6 +319,10 @@ public final class BucketCommands {
         notices += step.notices();
         hasMore = step.more();
       }
+      if (events == 0 && notices == 0) {
+        // Fails for a misspelt name.
+        keys.ask(Call.of("GET", KvProtocol.BUCKETS + "/" + name()));
+      }
       if (!isOnlyNotice) {
         messages().printf("Dropped %,d events of the bucket %s.%n", events, name());
       }

@@ -212,7 +212,7 @@ public final class ClusterCommands {
       messages()
           .println(
               acceptsLoss
-                  ? "The group continues with this copy."
+                  ? "The group continues with this copy. Receivers of events may know changes that are lost now; let them compare their data with their buckets."
                   : "Nothing was changed. To continue with this copy, add --accept-loss.");
       return ExitCode.OK;
     }

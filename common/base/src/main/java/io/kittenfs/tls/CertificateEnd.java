@@ -10,7 +10,8 @@ import java.util.Optional;
 /**
  * A certificate that ends soon, and on which the connections to a node depend. Immutable.
  *
- * @param name the subject of an authority; empty text for the node's own certificate
+ * @param name the subject of an authority, or what is wrong with files; empty text for the node's
+ *     own certificate
  */
 public record CertificateEnd(Place place, String name, Instant endsAt) {
   private static final Duration SOON = Duration.ofDays(14);
@@ -22,7 +23,9 @@ public record CertificateEnd(Place place, String name, Instant endsAt) {
     /** Further down in {@code --tls-cert}. */
     CHAIN,
     /** In {@code --tls-ca}. */
-    AUTHORITIES
+    AUTHORITIES,
+    /** In files that have changed and cannot be used, so that the next start fails. */
+    UNUSABLE_FILES
   }
 
   /** Checks what arrives from other nodes. */
@@ -41,7 +44,8 @@ public record CertificateEnd(Place place, String name, Instant endsAt) {
    * The end of a certificate, if that is soon: in less than 14 days, and in less than a quarter of
    * the time for which it was issued.
    */
-  static Optional<CertificateEnd> ifSoon(Place place, X509Certificate certificate, Instant now) {
+  public static Optional<CertificateEnd> ifSoon(
+      Place place, X509Certificate certificate, Instant now) {
     Instant end = certificate.getNotAfter().toInstant();
     Duration quarter = Duration.between(certificate.getNotBefore().toInstant(), end).dividedBy(4);
     if (!now.plus(SOON).isAfter(end) || !now.plus(quarter).isAfter(end)) {

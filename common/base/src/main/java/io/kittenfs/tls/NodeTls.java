@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedKeyManager;
@@ -95,11 +96,19 @@ public final class NodeTls implements Closeable {
 
   /**
    * The certificates that end soon, among this node's chain and the authorities in its own list on
-   * which that chain depends. Empty without a certificate.
+   * which that chain depends. A certificate whose files were damaged ends with the next start.
    */
   public List<CertificateEnd> endingSoon(Instant now) {
-    return trust.endingSoon(now).stream()
-        .filter(end -> hasOwnAuthorities || end.place() != CertificateEnd.Place.AUTHORITIES)
+    return Stream.concat(
+            trust.endingSoon(now).stream()
+                .filter(
+                    end -> hasOwnAuthorities || end.place() != CertificateEnd.Place.AUTHORITIES),
+            watched.stream()
+                .flatMap(files -> files.lastProblem().stream())
+                .map(
+                    why ->
+                        new CertificateEnd(
+                            CertificateEnd.Place.UNUSABLE_FILES, why, Instant.EPOCH)))
         .toList();
   }
 

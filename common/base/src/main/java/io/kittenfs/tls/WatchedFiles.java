@@ -10,6 +10,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,7 +36,7 @@ final class WatchedFiles {
   private final List<Path> files;
   private final Reader reader;
   private List<String> lastSeen = List.of();
-  private String lastProblem = "";
+  private volatile String lastProblem = "";
 
   /**
    * Reads the files for the first time.
@@ -56,9 +57,9 @@ final class WatchedFiles {
   void poll() {
     try {
       if (takeIfChanged()) {
-        lastProblem = "";
         LOGGER.info("{} changed; new connections use the new content", names());
       }
+      lastProblem = "";
     } catch (Exception e) {
       String problem = problem(e);
       if (!problem.equals(lastProblem)) {
@@ -66,6 +67,11 @@ final class WatchedFiles {
         lastProblem = problem;
       }
     }
+  }
+
+  /** Why the files could not be used at the last poll. Any thread may call this. */
+  Optional<String> lastProblem() {
+    return Optional.of(lastProblem).filter(it -> !it.isEmpty());
   }
 
   private boolean takeIfChanged() throws Exception {

@@ -1,6 +1,7 @@
 package io.kittenfs.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.kittenfs.tls.CertificateEnd.Place;
 import java.io.IOException;
@@ -102,6 +103,27 @@ class EndOfACertificateTest {
   void thereIsNoneWithoutTls() {
     try (NodeTls tls = new NodeTls(TlsFiles.NONE)) {
       assertThat(tls.endingSoon(BEGIN)).isEmpty();
+    }
+  }
+
+  @Test
+  void aCertificateWhoseFileIsDamagedUntilThatIsMended() throws IOException {
+    HeldCertificate own = lasting("node", LONG).build();
+    Path key = Files.writeString(directory.resolve("key.pem"), own.privateKeyPkcs8Pem());
+    Path file = write("cert.pem", List.of(own));
+    try (NodeTls tls =
+        new NodeTls(
+            new TlsFiles(
+                Optional.of(new TlsFiles.Identity(file, key)),
+                Optional.empty(),
+                Duration.ofMillis(10)))) {
+      Files.writeString(file, "junk");
+      await().until(() -> !tls.endingSoon(BEGIN).isEmpty());
+      assertThat(tls.endingSoon(BEGIN))
+          .map(CertificateEnd::place)
+          .containsExactly(Place.UNUSABLE_FILES);
+      write("cert.pem", List.of(own));
+      await().until(() -> tls.endingSoon(BEGIN).isEmpty());
     }
   }
 }

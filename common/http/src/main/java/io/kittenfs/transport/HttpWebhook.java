@@ -1,15 +1,22 @@
 package io.kittenfs.transport;
 
+import com.google.common.base.Throwables;
 import com.google.common.collect.Comparators;
+import com.google.common.collect.Lists;
 import com.google.common.primitives.Longs;
 import io.kittenfs.model.event.WebhookTarget;
+import io.kittenfs.tls.CertificateDates;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.CertPathBuilderException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import okhttp3.Handshake;
 import okhttp3.HttpUrl;
 import okhttp3.MediaType;
 import okhttp3.OkHttpClient;
@@ -46,6 +53,7 @@ public final class HttpWebhook implements Webhook {
 
   private final WebhookTarget target;
   private final InstantSource clock;
+  private volatile List<X509Certificate> certificates = List.of();
 
   public HttpWebhook(WebhookTarget target, InstantSource clock) {
     this.target = target;
@@ -57,6 +65,11 @@ public final class HttpWebhook implements Webhook {
     HttpUrl url = target.url();
     for (int redirects = 0; ; redirects++) {
       try (Response answer = http.newCall(request(url, json)).execute()) {
+        Handshake tls = answer.handshake();
+        certificates =
+            tls == null
+                ? List.of()
+                : Lists.transform(tls.peerCertificates(), X509Certificate.class::cast);
         if (answer.isSuccessful()) {
           return Optional.empty();
         }
@@ -76,9 +89,25 @@ public final class HttpWebhook implements Webhook {
         }
         url = next.get();
       } catch (IOException e) {
-        return Optional.of(new Rejection(e.getMessage() + ".", false, Duration.ZERO));
+        return Optional.of(new Rejection(describe(e), false, Duration.ZERO));
       }
     }
+  }
+
+  @Override
+  public List<X509Certificate> certificates() {
+    return certificates;
+  }
+
+  private static String describe(IOException failure) {
+    if (Throwables.getCausalChain(failure).stream()
+        .anyMatch(CertPathBuilderException.class::isInstance)) {
+      return "Java does not trust its certificate. Add its authority to Java's trust store, with keytool -importcert -cacerts, and start again.";
+    }
+    return CertificateDates.problem(failure)
+            .map(it -> "its certificate " + it)
+            .orElse(failure.getMessage())
+        + ".";
   }
 
   private Request request(HttpUrl url, String json) {

@@ -1,6 +1,8 @@
 package io.kittenfs.transport;
 
+import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** A receiver of JSON documents, which are posted one at a time. */
@@ -16,6 +18,11 @@ public interface Webhook extends AutoCloseable {
 
   /** Makes one attempt. Empty if it succeeded. */
   Optional<Rejection> post(String json);
+
+  /** The chain that the receiver had at its last answer; empty without TLS. */
+  default List<X509Certificate> certificates() {
+    return List.of();
+  }
 
   /** Aborts an attempt. Any thread may call this. */
   @Override

@@ -36,7 +36,7 @@ public final class CertificateProblems {
         .forEach(
             (index, worker) ->
                 worker.endingCertificates().forEach(end -> nodes.put(end, "worker " + index)));
-    nodes.asMap().forEach((end, names) -> list.add(describe(end, Joiner.on(", ").join(names))));
+    nodes.asMap().forEach((end, names) -> list.add(describe(end, Joiner.on(" and ").join(names))));
   }
 
   private static FoundProblem describe(CertificateEnd end, String nodes) {
@@ -52,6 +52,7 @@ public final class CertificateProblems {
           case AUTHORITIES ->
               "The authority %s in --tls-ca ends at %s. Then clients refuse the certificate of %s."
                   .formatted(end.name(), time, nodes);
+          case UNUSABLE_FILES -> "The next start of %s will fail: %s".formatted(nodes, end.name());
         };
     String remedy =
         switch (end.place()) {
@@ -59,6 +60,8 @@ public final class CertificateProblems {
           case CHAIN -> "Replace those files by ones with a newer chain; a restart is not needed.";
           case AUTHORITIES ->
               "Give all nodes and clients a renewed or a new authority. With a new one, then replace the nodes' certificates.";
+          case UNUSABLE_FILES ->
+              "Mend those files. Until then, their earlier content stays in use.";
         };
     return new FoundProblem(ProblemType.CERTIFICATE_ENDS, end.toString(), text, remedy);
   }

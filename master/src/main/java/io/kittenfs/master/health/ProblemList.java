@@ -85,24 +85,31 @@ public record ProblemList(
 
   /** The problems that are not warnings, as the routes return them. */
   public List<ClusterProblem> faults() {
-    return sentencesOf(type -> !type.isWarning());
+    return toApi(type -> !type.isWarning());
   }
 
   /** The warnings, as the routes return them. */
   public List<ClusterProblem> warnings() {
-    return sentencesOf(ProblemType::isWarning);
+    return toApi(ProblemType::isWarning);
   }
 
-  private List<ClusterProblem> sentencesOf(Predicate<ProblemType> isWanted) {
-    List<ClusterProblem> sentencesOf = new ArrayList<>();
+  private List<ClusterProblem> toApi(Predicate<ProblemType> isWanted) {
     Multiset<ProblemType> ofBuckets = HashMultiset.create();
+    found.stream().filter(it -> it.prefix().isPresent()).forEach(it -> ofBuckets.add(it.type()));
+    Multiset<ProblemType> listed = HashMultiset.create();
+    List<ClusterProblem> all = new ArrayList<>();
     for (FoundProblem problem : found) {
-      if (isWanted.test(problem.type())
-          && (problem.prefix().isEmpty() || ofBuckets.add(problem.type(), 1) < MAX_BUCKETS)) {
-        sentencesOf.add(problem.toApi());
+      int number = problem.prefix().isEmpty() ? 0 : listed.add(problem.type(), 1) + 1;
+      int omitted = ofBuckets.count(problem.type()) - MAX_BUCKETS;
+      if (isWanted.test(problem.type()) && number <= MAX_BUCKETS) {
+        String rest =
+            number == MAX_BUCKETS && omitted > 0
+                ? " Problems of this type that are not listed: %d.".formatted(omitted)
+                : "";
+        all.add(problem.withText(problem.text() + rest).toApi());
       }
     }
-    return sentencesOf;
+    return all;
   }
 
   /**

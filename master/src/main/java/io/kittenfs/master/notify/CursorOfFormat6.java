@@ -15,14 +15,21 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The events that wait in the feed. Version 1.2.0 kept a cursor there for each bucket and webhook.
  * It serves until all stores queue events themselves, and is deleted once it has caught up.
+ *
+ * <p>From then on, a change is both in the feed and in a queue. So this class reads ahead to the
+ * end of the feed, and does not look at the feed again.
  */
 final class CursorOfFormat6 implements EventSource {
   /** How often a cursor is saved that has passed only changes which are no events. */
   private static final Duration IDLE_SAVES = Duration.ofMinutes(1);
+
+  /** The most events that are read ahead. */
+  private static final int MAX_AHEAD = 10_000;
 
   private final EventQueue queue;
   private final EventNotes notes;
@@ -31,7 +38,7 @@ final class CursorOfFormat6 implements EventSource {
   private final BooleanSupplier isReplaced;
   private final Scheduler scheduler;
 
-  /** What is left of the page that ends at {@link #cursor}. */
+  /** The events up to {@link #cursor} that are not done yet. */
   private List<S3Event> left = List.of();
 
   /** Null until it is read. */
@@ -40,6 +47,9 @@ final class CursorOfFormat6 implements EventSource {
   private boolean isUnsaved;
   private long saveAt;
   private volatile boolean hasEnded;
+
+  /** Whether all changes after {@link #cursor} are in the queues of the stores. */
+  private boolean isComplete;
 
   /**
    * @param rules the present ones for this queue
@@ -67,10 +77,18 @@ final class CursorOfFormat6 implements EventSource {
 
   @Override
   public List<S3Event> read() {
-    for (boolean hasMore = true; left.isEmpty() && hasMore && !hasEnded; ) {
+    boolean hasMore = true;
+    while (hasMore && !hasEnded && !isComplete && needsPage()) {
       hasMore = readPage();
     }
+    if (isComplete && left.isEmpty() && !hasEnded) {
+      end();
+    }
     return hasEnded ? List.of() : left;
+  }
+
+  private boolean needsPage() {
+    return left.isEmpty() || (isReplaced.getAsBoolean() && left.size() < MAX_AHEAD);
   }
 
   @Override
@@ -83,7 +101,7 @@ final class CursorOfFormat6 implements EventSource {
   private boolean readPage() {
     if (cursor == null) {
       cursor = notes.cursor(queue).orElse("");
-    } else if (isUnsaved || scheduler.nanoTime() - saveAt >= 0) {
+    } else if (left.isEmpty() && (isUnsaved || scheduler.nanoTime() - saveAt >= 0)) {
       notes.saveCursor(queue, cursor);
       isUnsaved = false;
       saveAt = scheduler.nanoTime() + IDLE_SAVES.toNanos();
@@ -103,25 +121,33 @@ final class CursorOfFormat6 implements EventSource {
       return giveUp();
     }
     cursor = page.cursor();
-    left = S3Event.of(page).filter(it -> filters.stream().anyMatch(it::mayBeWantedBy)).toList();
-    if (left.isEmpty() && !page.more()) {
-      if (page.delayed() != null) {
-        throw new KittenException(ErrorCode.UNAVAILABLE, page.delayed());
-      }
-      if (isLast) {
-        end();
-      }
+    Stream<S3Event> wanted =
+        S3Event.of(page).filter(it -> filters.stream().anyMatch(it::mayBeWantedBy));
+    left = Stream.concat(left.stream(), wanted).toList();
+    if (left.isEmpty() && !page.more() && page.delayed() != null) {
+      throw new KittenException(ErrorCode.UNAVAILABLE, page.delayed());
     }
+    isComplete = isLast && !page.more() && page.delayed() == null;
     return page.more();
   }
 
   private boolean giveUp() {
     notes.addLoss(queue, LostEvents.UNKNOWN);
-    end();
+    isComplete = true;
     return false;
   }
 
-  /** Drops what it has not sent yet. */
+  /** Drops all its events, and returns their number. */
+  long drop() {
+    long count = 0;
+    for (List<S3Event> page = read(); !page.isEmpty(); page = read()) {
+      count += page.size();
+      done(page.size());
+    }
+    return count;
+  }
+
+  /** Sends nothing more, and deletes the cursor. */
   void end() {
     notes.removeCursor(queue);
     hasEnded = true;

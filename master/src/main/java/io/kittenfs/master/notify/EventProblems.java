@@ -5,6 +5,7 @@ import io.kittenfs.http.LogText;
 import io.kittenfs.model.cluster.FoundProblem;
 import io.kittenfs.model.cluster.ProblemType;
 import io.kittenfs.model.event.EventQueue;
+import io.kittenfs.tls.CertificateEnd;
 import io.kittenfs.wire.feed.ObjectChange;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -40,7 +41,7 @@ final class EventProblems {
                 LogText.visible(change.key()),
                 change.happenedAt().truncatedTo(ChronoUnit.SECONDS),
                 CharMatcher.javaIsoControl().replaceFrom(why, '?')),
-        "Start or mend that receiver; it then gets what it has missed. If nobody wants these events, run "
+        "Once that is mended, the receiver gets what it has missed. If nobody wants these events, run "
             + dropCommand(queue, "")
             + ".");
   }
@@ -58,8 +59,9 @@ final class EventProblems {
     return problem(
         ProblemType.EVENTS_STUCK,
         queue,
-        waiting(queue) + ", which the acting master does not know.",
-        "Start all machines with `--webhook %s=URL`. Or remove the rule, and run %s."
+        "The events of the bucket %s cannot be sent, because the store was started without the webhook %s."
+            .formatted(queue.bucket(), queue.target()),
+        "Start all machines with `--webhook %s=URL`. If nobody wants these events, remove any rule for that webhook, and run %s."
             .formatted(queue.target(), dropCommand(queue, "")));
   }
 
@@ -89,5 +91,20 @@ final class EventProblems {
         "Let the receiver compare its data with the bucket. Then end this notice with "
             + dropCommand(queue, " --only-notice")
             + ".");
+  }
+
+  /** The refusal to remove a rule, because events of version 1.2.0 are found by it. */
+  static String ruleIsNeeded(EventQueue queue) {
+    return "%s. Some are from before the upgrade, and need their rule. Let the receiver take them, or run %s. The rule was not changed."
+        .formatted(waiting(queue), dropCommand(queue, ""));
+  }
+
+  static FoundProblem certificateEnds(String webhook, CertificateEnd end) {
+    return new FoundProblem(
+        ProblemType.CERTIFICATE_ENDS,
+        "webhook " + webhook + " " + end,
+        "The certificate %s of the webhook %s ends at %s. Then it gets no more events."
+            .formatted(end.name(), webhook, end.endsAt().truncatedTo(ChronoUnit.SECONDS)),
+        "Renew it at that receiver. This problem ends when an event meets the new certificate.");
   }
 }

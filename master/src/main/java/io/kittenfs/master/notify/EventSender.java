@@ -9,9 +9,11 @@ import io.kittenfs.tasks.Backoff;
 import io.kittenfs.tasks.Job;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;
+import io.kittenfs.tls.CertificateEnd;
 import io.kittenfs.transport.Webhook;
 import java.io.Closeable;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -30,7 +32,7 @@ import java.util.function.Supplier;
 final class EventSender implements Closeable {
   private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
 
-  /** So many failures in a row are a problem. */
+  /** So many failures in a row are a problem. So is a single one after a long wait. */
   private static final int STUCK_AFTER = 3;
 
   private final String target;
@@ -114,6 +116,15 @@ final class EventSender implements Closeable {
     return all.values();
   }
 
+  /** The receiver's certificates that end soon, as of its last answer. */
+  List<FoundProblem> endingCertificates(Instant now) {
+    return receiver.stream()
+        .flatMap(it -> it.certificates().stream())
+        .flatMap(it -> CertificateEnd.ifSoon(CertificateEnd.Place.CHAIN, it, now).stream())
+        .map(end -> EventProblems.certificateEnds(target, end))
+        .toList();
+  }
+
   private List<Lane> lanes() {
     synchronized (lanes) {
       return List.copyOf(lanes.values());
@@ -162,8 +173,12 @@ final class EventSender implements Closeable {
   /** Returns whether the event is done. */
   private boolean send(Lane lane, S3Event event) {
     receiver = receiver.or(() -> Optional.of(connect.get()));
+    long start = scheduler.nanoTime();
     Optional<Webhook.Rejection> rejection = receiver.orElseThrow().post(event.forWebhook());
     if (rejection.filter(it -> !it.isFinal()).isPresent()) {
+      if (scheduler.nanoTime() - start > BACKOFF.longest().toNanos()) {
+        lane.failures = STUCK_AFTER;
+      }
       failed(
           lane,
           EventProblems.stuck(queueOf(lane), event.change(), rejection.get().why()),

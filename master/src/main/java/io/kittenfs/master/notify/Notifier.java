@@ -1,5 +1,6 @@
 package io.kittenfs.master.notify;
 
+import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
@@ -15,6 +16,7 @@ import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.model.cluster.FoundProblem;
 import io.kittenfs.model.event.EventQueue;
+import io.kittenfs.model.event.EventRule;
 import io.kittenfs.tasks.Mutex;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;
@@ -164,10 +166,10 @@ public final class Notifier implements Closeable, HintPolls.Listener {
   private void step() {
     if (isSurveyDue || !last.isComplete()) {
       isSurveyDue = false;
+      cursors.values().removeIf(CursorOfFormat6::hasEnded);
       if (storesQueueEvents()) {
         survey();
       }
-      cursors.values().removeIf(CursorOfFormat6::hasEnded);
       cursors.forEach((pair, cursor) -> wake(pair, CURSOR, cursor));
     }
     // Last, because it needs all groups, and those that answer must not wait for the others.
@@ -177,26 +179,29 @@ public final class Notifier implements Closeable, HintPolls.Listener {
   private void load() {
     if (!hasLoaded) {
       for (EventQueue pair : notes.load()) {
-        cursors.put(
-            pair,
-            new CursorOfFormat6(
-                pair,
-                notes,
-                feeds,
-                () ->
-                    rules().ofBucket(pair.bucket()).events().stream()
-                        .filter(rule -> rule.target().equals(pair.target()))
-                        .toList(),
-                () -> last.isComplete(),
-                scheduler));
+        cursors.put(pair, newCursor(pair));
         isSurveyDue = true;
       }
       hasLoaded = true;
     }
   }
 
+  private CursorOfFormat6 newCursor(EventQueue pair) {
+    return new CursorOfFormat6(
+        pair, notes, feeds, () -> rulesOf(rules(), pair), () -> last.isComplete(), scheduler);
+  }
+
+  private static List<EventRule> rulesOf(ClusterSettings settings, EventQueue pair) {
+    return settings.ofBucket(pair.bucket()).events().stream()
+        .filter(rule -> rule.target().equals(pair.target()))
+        .toList();
+  }
+
   private void survey() {
     last = backlog.survey(rules().storeVersion(true));
+    if (last.isComplete()) {
+      load();
+    }
     last.heads().forEach(head -> wake(head.queue(), head.group()));
     backlog.overflow(last).filter(any -> !isTrimming.getAndSet(true)).ifPresent(this::trim);
   }
@@ -218,8 +223,13 @@ public final class Notifier implements Closeable, HintPolls.Listener {
         .ifPresentOrElse(sender -> sender.betweenPages(task), task);
   }
 
+  /** Does nothing while older events may wait behind a cursor, so that all arrive in order. */
   private void wake(EventQueue pair, int group) {
-    wake(pair, group, new QueueInGroup(feeds, group, pair));
+    if (cursors.containsKey(pair)) {
+      isSurveyDue = true;
+    } else {
+      wake(pair, group, new QueueInGroup(feeds, group, pair));
+    }
   }
 
   private void wake(EventQueue pair, int id, EventSource source) {
@@ -233,7 +243,7 @@ public final class Notifier implements Closeable, HintPolls.Listener {
     if (!Objects.equals(indexes.put(group, hints.index()), hints.index()) || hints.gap()) {
       isSurveyDue = true;
     }
-    if (node.isActing() && storesQueueEvents()) {
+    if (node.isActing() && storesQueueEvents() && hasLoaded) {
       ClusterSettings now = rules();
       hints.keys().stream()
           .map(key -> key.substring(0, Math.max(0, key.indexOf('/'))))
@@ -253,15 +263,22 @@ public final class Notifier implements Closeable, HintPolls.Listener {
 
   /**
    * Changes settings that may include rules for events. Refuses a new rule whose events this master
-   * could not send.
+   * could not send, and the removal of a rule that events of version 1.2.0 still need.
    *
    * @param change submits that command
    */
   @CanIgnoreReturnValue
   public <T> T change(RegistryCommand<T> command, Supplier<T> change) {
     RegistrySnapshot now = node.use(store -> store.registry().snapshot());
-    Set<EventQueue> after = queuesOf(command.applyTo(now).state().view().settings());
-    for (EventQueue added : Sets.difference(after, queuesOf(now.view().settings()))) {
+    ClusterSettings before = now.view().settings();
+    ClusterSettings after = command.applyTo(now).state().view().settings();
+    for (EventQueue pair : queuesOf(before)) {
+      if (!Lists.transform(rulesOf(after, pair), EventRule::filter)
+          .containsAll(Lists.transform(rulesOf(before, pair), EventRule::filter))) {
+        requireNoOldEvents(pair);
+      }
+    }
+    for (EventQueue added : Sets.difference(queuesOf(after), queuesOf(before))) {
       if (!senders.containsKey(added.target())) {
         throw KittenException.invalid(
             "There is no webhook %1$s. Start the store with --webhook %1$s=URL. Nothing was changed."
@@ -274,6 +291,15 @@ public final class Notifier implements Closeable, HintPolls.Listener {
     } finally {
       // A rule may be removed again before the next step sees it.
       surveying.run(() -> last = last.outdated());
+    }
+  }
+
+  private void requireNoOldEvents(EventQueue pair) {
+    surveying.run(this::load);
+    if (cursors.containsKey(pair)
+        && notes.cursor(pair).isPresent()
+        && !newCursor(pair).read().isEmpty()) {
+      throw new KittenException(ErrorCode.CONFLICT, EventProblems.ruleIsNeeded(pair));
     }
   }
 
@@ -299,6 +325,12 @@ public final class Notifier implements Closeable, HintPolls.Listener {
           long events = isOnlyNotice ? 0 : dropWaiting(isMeant, hasTime);
           List<EventQueue> noticed = notes.losses().keySet().stream().filter(isMeant).toList();
           noticed.forEach(notes::removeLoss);
+          if (events == 0 && noticed.isEmpty() && !target.map(senders::containsKey).orElse(true)) {
+            throw new KittenException(
+                ErrorCode.NOT_FOUND,
+                "There is no webhook %s, and no events wait for it."
+                    .formatted(target.orElseThrow()));
+          }
           return new DroppedEvents(events, noticed.size(), !hasTime.getAsBoolean() && events > 0);
         });
   }
@@ -311,11 +343,17 @@ public final class Notifier implements Closeable, HintPolls.Listener {
           "Not all events can be reached now; kittenfs status shows why. Nothing was changed; try again.");
     }
     try {
-      Maps.filterKeys(cursors, isMeant::test).values().forEach(CursorOfFormat6::end);
-      return survey.heads().stream()
-          .filter(head -> isMeant.test(head.queue()))
-          .mapToLong(head -> backlog.drop(head, hasTime))
-          .sum();
+      long old = 0;
+      for (EventQueue pair : Maps.filterKeys(cursors, isMeant::test).keySet()) {
+        // The sender may be using the other instance.
+        old += notes.cursor(pair).isPresent() ? newCursor(pair).drop() : 0;
+        cursors.remove(pair).end();
+      }
+      return old
+          + survey.heads().stream()
+              .filter(head -> isMeant.test(head.queue()))
+              .mapToLong(head -> backlog.drop(head, hasTime))
+              .sum();
     } finally {
       senders.forEach(
           (name, sender) -> sender.cancel(other -> isMeant.test(new EventQueue(name, other))));
@@ -331,6 +369,7 @@ public final class Notifier implements Closeable, HintPolls.Listener {
     List<FoundProblem> all = new ArrayList<>();
     notes.losses().forEach((pair, lost) -> all.add(EventProblems.lost(pair, lost)));
     senders.values().forEach(sender -> all.addAll(sender.problems()));
+    senders.values().forEach(sender -> all.addAll(sender.endingCertificates(node.now())));
     Set<EventQueue> known = queuesOf(rules());
     last.heads().forEach(head -> known.add(head.queue()));
     known.stream()

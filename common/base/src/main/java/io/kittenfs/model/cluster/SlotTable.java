@@ -58,11 +58,10 @@ public final class SlotTable {
 
   /** How many slots each group owns, by its id; without {@link #NOBODY}. */
   public Map<Integer, Integer> slotsPerGroup() {
-    Map<Integer, Integer> slotsPerGroup = new HashMap<>();
-    ranges()
-        .forEach(it -> slotsPerGroup.merge((int) it[2], (int) (it[1] - it[0] + 1), Integer::sum));
-    slotsPerGroup.remove(NOBODY);
-    return slotsPerGroup;
+    Map<Integer, Integer> counts = new HashMap<>();
+    ranges().forEach(it -> counts.merge((int) it[2], (int) (it[1] - it[0] + 1), Integer::sum));
+    counts.remove(NOBODY);
+    return counts;
   }
 
   /** Whether no group ever owned a slot. */
