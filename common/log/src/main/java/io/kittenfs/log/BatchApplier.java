@@ -148,11 +148,19 @@ public final class BatchApplier {
    * not idempotent.
    *
    * @return an empty batch for a skipped entry
-   * @throws KittenException as {@link #apply(List)}
+   * @throws KittenException as {@link #apply(List)}, and if the entry is of an earlier term than
+   *     the last one
    */
   public Batch apply(LogPosition entry, List<? extends Command<?>> commands) {
-    if (entry.index() <= position().index()) {
+    LogPosition last = position();
+    if (entry.index() <= last.index()) {
       return new Batch(List.of(), List.of(), new Changes());
+    }
+    if (entry.term() < last.term()) {
+      throw new KittenException(
+          ErrorCode.INTERNAL,
+          "The entry %s cannot follow %s, so this database does not belong to its log."
+              .formatted(entry, last));
     }
     Batch batch = apply(commands);
     if (!batch.writes().isEmpty()) {

@@ -1,9 +1,12 @@
 package io.kittenfs.master.plan;
 
+import static com.google.common.base.Verify.verify;
+
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multiset;
 import io.kittenfs.model.cluster.SlotTable;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -44,8 +47,15 @@ public final class Planner {
     if (layout.groups().isEmpty()) {
       return List.of();
     }
-    return alternating(
-        improved(() -> new Balance(table, layout, List.of()), layout, limit).moves());
+    List<Move> moves = improved(() -> new Balance(table, layout, List.of()), layout, limit).moves();
+    BitSet moved = new BitSet();
+    for (Move move : moves) {
+      verify(!moved.get(move.slot()), "%s: a plan must move a slot only once", move);
+      verify(move.isLeft(table) && move.from() != move.to(), "%s must leave the owner", move);
+      verify(layout.groups().containsKey(move.to()), "%s must go to a group of the layout", move);
+      moved.set(move.slot());
+    }
+    return alternating(moves);
   }
 
   /** Plans the moves without a limit on their number. */

@@ -1,5 +1,7 @@
 package io.kittenfs.master.rebalance;
 
+import static com.google.common.base.Verify.verify;
+
 import com.google.common.base.Suppliers;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
@@ -122,14 +124,20 @@ public final class MemberPlan {
 
     List<Step> steps() {
       List<Step> steps = new ArrayList<>();
-      boolean comes = false;
+      boolean hasJoin = false;
       for (Group group : facts.snapshot().view().groups()) {
         Group.Change after = after(group);
         boolean isNew = !Objects.equals(group.change(), after);
         boolean isJoin = isNew && after != null && after.add() != null;
-        if (isNew && !(isJoin && comes)) {
+        if (isNew && !(isJoin && hasJoin)) {
+          verify(
+              after == null || after.remove() == null || group.peers().contains(after.remove()),
+              "%s must remove a member of its group",
+              after);
+          verify(
+              !isJoin || !group.peers().contains(after.add()), "%s must add a new member", after);
           steps.add(new Step(group.id(), group.change(), after));
-          comes |= isJoin;
+          hasJoin |= isJoin;
         }
       }
       return steps;

@@ -1,5 +1,7 @@
 package io.kittenfs.master.registry;
 
+import static com.google.common.base.Verify.verify;
+
 import io.kittenfs.log.Command;
 import io.kittenfs.log.StateMachine;
 import io.kittenfs.log.Transaction;
@@ -13,6 +15,9 @@ public final class RegistryStateMachine implements StateMachine {
     if (command instanceof RegistryCommand<R> change) {
       RegistrySnapshot before = rows.read(txn.residentRows());
       RegistryCommand.Applied<R> applied = change.applyTo(before);
+      verify(
+          applied.state().view().version() >= before.view().version(),
+          "the version of the view must not fall");
       rows.write(txn, before, applied.state());
       return applied.answer();
     }

@@ -1,5 +1,7 @@
 package io.kittenfs.store.command;
 
+import static com.google.common.base.Verify.verify;
+
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
@@ -136,6 +138,7 @@ final class History {
 
   private StoredRecord store(StoredRecord value, boolean isRestored, Timeline timeline) {
     long version = value.metadata().version();
+    verify(value.metadata().key().equals(key), "a history must have only values of its key");
     StoredRecord stored =
         transaction.dated(
             newLocks()
@@ -364,7 +367,9 @@ final class History {
   void add(Layer layer, StoredRecord record) {
     KeyHash address = layer.addressOf(record.metadata());
     Optional<StoredRecord> displaced = view.record(layer, slot, generation, address);
-    assert layer == Layer.KEPT || displaced.isEmpty() : "an entry of a history is overwritten";
+    verify(
+        layer == Layer.KEPT || displaced.isEmpty(),
+        "an entry of a history must not be overwritten");
     transaction.write(
         slot,
         layer.in(generation),

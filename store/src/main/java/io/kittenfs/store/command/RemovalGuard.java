@@ -32,9 +32,6 @@ final class RemovalGuard {
     NO_ROOM
   }
 
-  /** Only an assertion asks this guard, so without assertions it collects nothing. */
-  private static final boolean IS_ON = RemovalGuard.class.desiredAssertionStatus();
-
   /** The commands that may remove values. */
   private static final ImmutableSetMultimap<Class<?>, Cause> CAUSES =
       ImmutableSetMultimap.<Cause, Class<?>>builder()
@@ -66,9 +63,7 @@ final class RemovalGuard {
   /** Follows the change of a record. */
   void changed(
       int slot, int generation, Optional<StoredRecord> before, Optional<StoredRecord> after) {
-    if (IS_ON
-        && KeyHistory.ALL.contains(Layer.of(generation))
-        && view.slot(slot).showsAsOwner(generation)) {
+    if (KeyHistory.ALL.contains(Layer.of(generation)) && view.slot(slot).showsAsOwner(generation)) {
       before.flatMap(RemovalGuard::bytesOf).ifPresent(removed::add);
       after.flatMap(RemovalGuard::bytesOf).ifPresent(written::add);
     }

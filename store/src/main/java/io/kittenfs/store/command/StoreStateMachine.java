@@ -1,5 +1,7 @@
 package io.kittenfs.store.command;
 
+import static com.google.common.base.Verify.verify;
+
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.log.Command;
@@ -61,7 +63,7 @@ public final class StoreStateMachine implements StateMachine {
       R result = change.apply(transaction);
       transaction.events().write(transaction);
       transaction.locks().check();
-      assert transaction.removals().allows(change) : "a removal without a cause: " + change;
+      verify(transaction.removals().allows(change), "a removal must have a cause");
       transaction.usage().write();
       transaction.gaps().write();
       return result;

@@ -1,5 +1,7 @@
 package io.kittenfs.store.command;
 
+import static com.google.common.base.Verify.verify;
+
 import com.google.common.collect.MapDifference;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
@@ -208,10 +210,14 @@ final class StoreTransaction {
   }
 
   void putSlot(int slot, SlotState state) {
+    verify(
+        state.nextGeneration() >= view.slot(slot).nextGeneration(),
+        "the number of a generation must not be used again");
     txn.put(RowKeys.slot(slot), state.encode());
   }
 
   void putGeneration(int slot, int generation, GenerationState state) {
+    // Only an assertion, because a store with damaged counters must still allow deletions.
     assert state.counters().isPossible() : state;
     txn.put(RowKeys.generation(slot, generation), state.encode());
   }
@@ -223,7 +229,7 @@ final class StoreTransaction {
   /** The next version, which is higher than all earlier ones, even if the clock was set back. */
   long nextVersion(long nowMillis) {
     LastVersion next = view.lastVersion().next(nowMillis);
-    assert next.version() > view.lastVersion().version();
+    verify(next.version() > view.lastVersion().version(), "versions must rise");
     put(next);
     return next.version();
   }
@@ -321,8 +327,12 @@ final class StoreTransaction {
     } else {
       addName(after.metadata().key(), slot, generation);
     }
-    assert after.blob().map(id -> txn.get(RowKeys.liveBlob(id))).isEmpty()
-        : "a blob has two owners";
+    verify(
+        after.blob().map(id -> txn.get(RowKeys.liveBlob(id))).isEmpty(),
+        "a blob must have only one record");
+    verify(
+        Layer.of(generation) != Layer.VALUES || hash.equals(after.metadata().key().hash()),
+        "a value must be stored under the hash of its key");
     claimFile(after);
     locks.changed(slot, generation, before, Optional.of(after));
     gaps.changed(slot, generation, before, Optional.of(after));
@@ -337,6 +347,7 @@ final class StoreTransaction {
   /** Replaces a record of the generation with one that has the same value. */
   void writeKeepingValue(
       int slot, int generation, KeyHash hash, StoredRecord before, StoredRecord after) {
+    verify(before.blob().equals(after.blob()), "a rewritten record must keep its blob");
     GenerationState state = view.generation(slot, generation);
     if (ObjectLock.of(before.metadata()).isNone() != ObjectLock.of(after.metadata()).isNone()) {
       claimFile(after);
