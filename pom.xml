@@ -233,6 +233,13 @@
         <scope>test</scope>
       </dependency>
       <dependency>
+        <groupId>io.kittenfs</groupId>
+        <artifactId>kittenfs-app</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
         <groupId>com.fasterxml.jackson.core</groupId>
         <artifactId>jackson-databind</artifactId>
         <version>${jackson.version}</version>

@@ -97,6 +97,11 @@
     </dependency>
     <dependency>
       <groupId>io.kittenfs</groupId>
+      <artifactId>kittenfs-app</artifactId>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
+      <groupId>io.kittenfs</groupId>
       <artifactId>kittenfs-base</artifactId>
       <type>test-jar</type>
     </dependency>

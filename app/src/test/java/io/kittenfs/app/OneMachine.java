@@ -4,28 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ObjectArrays;
 import io.kittenfs.access.http.GuardedRoutes;
-import io.kittenfs.app.serve.KittenServer;
-import io.kittenfs.app.serve.ServerSettings;
 import io.kittenfs.fixture.LeasedPorts;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
 /** A cluster in this process, on which commands can be run. */
-public final class OneMachine implements Closeable {
-  private final int port = LeasedPorts.next();
-  private final RawClient client = new RawClient(port);
-  private final KittenServer server;
+public final class OneMachine extends TestServer {
   private final String[] credentials;
   private StringWriter out = new StringWriter();
   private StringWriter messages = new StringWriter();
@@ -41,13 +34,11 @@ public final class OneMachine implements Closeable {
 
   /** With further settings of the nodes, as variables. */
   OneMachine(Path data, Optional<String> secret, Map<String, String> settings) throws IOException {
-    Map<String, String> environment = new HashMap<>(settings);
-    if (secret.isPresent()) {
-      Path file = Files.writeString(Files.createTempFile(data, "secret", ""), secret.get());
-      environment.put("KITTEN_CLUSTER_SECRET_FILE", file.toString());
-    }
+    super(
+        data,
+        LeasedPorts.next(),
+        merged(settings, secret.map(it -> Map.of("KITTEN_CLUSTER_SECRET", it)).orElse(Map.of())));
     credentials = secret.map(GuardedRoutes::bearer).stream().toArray(String[]::new);
-    server = KittenServer.start(ServerSettings.of(data, port, environment));
   }
 
   /** Runs a command and returns its exit code. */
@@ -58,7 +49,7 @@ public final class OneMachine implements Closeable {
   /** The same with further variables. */
   public int run(Map<String, String> variables, String... arguments) {
     Map<String, String> environment = new HashMap<>(variables);
-    environment.put("KITTEN_URL", "http://localhost:" + port);
+    environment.put("KITTEN_URL", "http://localhost:" + port());
     out = new StringWriter();
     messages = new StringWriter();
     return Main.commandLine(environment)
@@ -77,12 +68,8 @@ public final class OneMachine implements Closeable {
     return messages.toString();
   }
 
-  int port() {
-    return port;
-  }
-
   public RawClient client() {
-    return client;
+    return master();
   }
 
   public static String encoded(String key) {
@@ -91,7 +78,7 @@ public final class OneMachine implements Closeable {
 
   public void put(String key, String value, String... headers) {
     assertThat(
-            client
+            master()
                 .sendText(
                     "PUT",
                     "/kv?key=" + encoded(key),
@@ -102,22 +89,17 @@ public final class OneMachine implements Closeable {
   }
 
   public String get(String key) {
-    return client.send("GET", "/kv?key=" + encoded(key), credentials).text();
+    return master().send("GET", "/kv?key=" + encoded(key), credentials).text();
   }
 
   /** Sends a request with all rights. */
   Reply send(String method, String target, String body) {
-    return client.sendText(method, target, body, credentials);
+    return master().sendText(method, target, body, credentials);
   }
 
   /** Deletes all keys for good. */
   public void clear() {
-    assertThat(client.send("DELETE", "/kv?prefix=&exact&forever", credentials).status())
+    assertThat(master().send("DELETE", "/kv?prefix=&exact&forever", credentials).status())
         .isEqualTo(200);
-  }
-
-  @Override
-  public void close() throws IOException {
-    server.close();
   }
 }

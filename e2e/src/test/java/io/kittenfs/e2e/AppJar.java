@@ -16,10 +16,7 @@ public final class AppJar {
    * @param variables added to the environment of this process
    */
   public static ProcessBuilder command(Map<String, String> variables, String... arguments) {
-    List<String> command = new ArrayList<>();
-    command.add(ProcessHandle.current().info().command().orElseThrow());
-    command.addAll(NodeSetup.SHORT_LIFE);
-    command.addAll(ClassArchive.options(NodeSetup.SERVER));
+    List<String> command = new ArrayList<>(NodeSetup.java(NodeSetup.SERVER, true));
     command.addAll(List.of("-jar", NodeSetup.jar(NodeSetup.SERVER).toString()));
     command.addAll(Arrays.asList(arguments));
     ProcessBuilder builder = new ProcessBuilder(command);

@@ -1,5 +1,6 @@
 package io.kittenfs.e2e;
 
+import com.google.common.collect.ImmutableList;
 import io.kittenfs.fixture.LeasedPorts;
 import io.kittenfs.tls.TlsFiles;
 import java.io.File;
@@ -209,11 +210,18 @@ public final class NodeSetup {
     return process;
   }
 
+  /** The beginning of every command with which a test starts a jar of KittenFS. */
+  static List<String> java(String role, boolean usesArchive) {
+    return ImmutableList.<String>builder()
+        .add(Path.of(System.getProperty("java.home"), "bin", "java").toString())
+        .addAll(SHORT_LIFE)
+        .addAll(usesArchive ? ClassArchive.options(role) : List.of())
+        .build();
+  }
+
   private List<String> command() {
     List<String> command = new ArrayList<>(prefix);
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(SHORT_LIFE);
-    command.addAll(archived ? ClassArchive.options(role) : List.of());
+    command.addAll(java(role, archived));
     command.addAll(options);
     command.addAll(program());
     if (role.equals(SERVER)) {

@@ -3,13 +3,11 @@ package io.kittenfs.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ObjectArrays;
 import com.google.common.collect.Streams;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.access.http.GuardedRoutes;
-import io.kittenfs.app.serve.KittenServer;
-import io.kittenfs.app.serve.ServerSettings;
+import io.kittenfs.app.TestServer;
 import io.kittenfs.fixture.Effort;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.simulation.checks.Reply;
@@ -19,7 +17,6 @@ import io.kittenfs.simulation.checks.TestedCluster;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.wire.WireJson;
-import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -32,37 +29,27 @@ import java.util.Random;
 import java.util.stream.Stream;
 
 /** A real server with a secret and an access log, for the promises that need Jetty or a disk. */
-final class ServedStore implements TestedCluster, Closeable {
+final class ServedStore extends TestServer implements TestedCluster {
   private final Random random = new Random(Effort.seed());
   private final SystemScheduler scheduler = new SystemScheduler();
   private final Path directory;
-  private final KittenServer server;
 
   ServedStore(Path directory) throws IOException {
     this(directory, Map.of());
   }
 
   ServedStore(Path directory, Map<String, String> variables) throws IOException {
-    this.directory = Files.createDirectories(directory);
-    // The native engine enlarges its files in advance.
-    this.server =
-        KittenServer.start(
-            ServerSettings.of(
-                directory.resolve("data"),
-                0,
-                ImmutableMap.<String, String>builder()
-                    .putAll(variables)
-                    .putAll(
-                        Map.of(
-                            "KITTEN_CLUSTER_SECRET",
-                            GuardedRoutes.SECRET,
-                            "KITTEN_ACCESS_LOG",
-                            accessLog().toString(),
-                            "KITTEN_ENGINE",
-                            "java",
-                            "KITTEN_FSYNC",
-                            "off"))
-                    .buildOrThrow()));
+    super(
+        Files.createDirectories(directory).resolve("data"),
+        0,
+        merged(
+            merged(variables, GUARDED),
+            Map.of(
+                "KITTEN_ACCESS_LOG", directory.resolve("access.log").toString(),
+                // The native engine enlarges its files in advance.
+                "KITTEN_ENGINE", "java",
+                "KITTEN_FSYNC", "off")));
+    this.directory = directory;
   }
 
   /** It is complete once the store is closed. */
@@ -80,9 +67,7 @@ final class ServedStore implements TestedCluster, Closeable {
 
   @Override
   public List<String> nodes() {
-    return Stream.of(server.address(), server.workerAddresses().get(0))
-        .map(it -> "http://localhost:" + it.port())
-        .toList();
+    return List.of("http://localhost:" + port(), "http://localhost:" + workerPort());
   }
 
   @Override
@@ -168,8 +153,8 @@ final class ServedStore implements TestedCluster, Closeable {
   }
 
   @Override
-  public void close() throws IOException {
-    server.close();
+  public void close() {
+    stop();
     scheduler.releaseThreads();
   }
 }

@@ -53,7 +53,7 @@ class BrokenInvariantTest {
   }
 
   private static PutCommand put(Key key) {
-    BlobValue blob = new BlobValue(BlobId.of(new byte[BlobId.BYTES]), 1 << 20, new byte[32], 1);
+    BlobValue blob = new BlobValue(new BlobId("a".repeat(BlobId.BYTES)), 1 << 20, new byte[32], 1);
     return new PutCommand(
         0,
         key,

@@ -3,6 +3,7 @@ package io.kittenfs.app.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.access.http.GuardedRoutes;
+import io.kittenfs.app.TestServer;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
@@ -18,15 +19,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The console's uploads in parts allow a token no more than a PUT does. */
 class RightsOfConsoleUploadsTest {
-  @AutoClose private static KittenServer server;
+  @AutoClose private static TestServer server;
   private static RawClient client;
 
   @BeforeAll
   static void start(@TempDir Path data) throws IOException {
-    server =
-        KittenServer.start(
-            ServerSettings.of(data, 0, Map.of("KITTEN_CLUSTER_SECRET", GuardedRoutes.SECRET)));
-    client = new RawClient(server.address().port());
+    server = new TestServer(data, 0, TestServer.GUARDED);
+    client = server.master();
   }
 
   private static String token(String right, String prefix) {

@@ -3,12 +3,12 @@ package io.kittenfs.app.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.access.http.GuardedRoutes;
+import io.kittenfs.app.TestServer;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -21,15 +21,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SitesTest {
   private static final String HTML = "Accept: text/html,*/*;q=0.8";
   private static final String ADMIN = GuardedRoutes.bearer(GuardedRoutes.SECRET);
-  @AutoClose private static KittenServer server;
+  @AutoClose private static TestServer server;
   private static RawClient client;
 
   @BeforeAll
   static void start(@TempDir Path data) throws IOException {
-    server =
-        KittenServer.start(
-            ServerSettings.of(data, 0, Map.of("KITTEN_CLUSTER_SECRET", GuardedRoutes.SECRET)));
-    client = new RawClient(server.address().port());
+    server = new TestServer(data, 0, TestServer.GUARDED);
+    client = server.master();
     for (String key :
         List.of(
             "site/index.html",

@@ -4,23 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.kittenfs.access.http.GuardedRoutes;
-import io.kittenfs.app.serve.KittenServer;
-import io.kittenfs.app.serve.ServerSettings;
-import io.kittenfs.http.RawClient;
+import io.kittenfs.app.TestServer;
 import io.kittenfs.wire.WireJson;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A master and a worker in this process. */
-final class SmallCluster implements AutoCloseable {
-  private final KittenServer server;
+/** A server that the browser may visit. */
+final class SmallCluster extends TestServer {
 
   /** Starts both nodes, and waits until every key can be reached. */
   SmallCluster(Path directory) {
@@ -28,19 +22,13 @@ final class SmallCluster implements AutoCloseable {
   }
 
   SmallCluster(Path directory, int port, Map<String, String> settings) {
-    Map<String, String> variables = new HashMap<>(settings);
-    variables.put("KITTEN_ALLOWED_HOST", Chromium.HOST_NAME);
-    try {
-      server = KittenServer.start(ServerSettings.of(directory, port, variables));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    super(directory, port, merged(settings, Map.of("KITTEN_ALLOWED_HOST", Chromium.HOST_NAME)));
     await().until(() -> worker().send("GET", "/ready").status() == 200);
   }
 
   /** A cluster that requires a token or {@link GuardedRoutes#SECRET}. */
   static SmallCluster guarded(Path directory) {
-    return new SmallCluster(directory, 0, Map.of("KITTEN_CLUSTER_SECRET", GuardedRoutes.SECRET));
+    return new SmallCluster(directory, 0, GUARDED);
   }
 
   /** Creates a token with all rights, and waits until both nodes know it. */
@@ -69,14 +57,6 @@ final class SmallCluster implements AutoCloseable {
     return token;
   }
 
-  RawClient master() {
-    return new RawClient(server.address().port());
-  }
-
-  RawClient worker() {
-    return new RawClient(server.workerAddresses().get(0).port());
-  }
-
   /** Stores text with a type that a browser shows. */
   void put(String key, String text, String... headers) {
     List<String> all = new ArrayList<>(List.of(headers));
@@ -84,14 +64,5 @@ final class SmallCluster implements AutoCloseable {
     String target = "/kv?key=" + URLEncoder.encode(key, StandardCharsets.UTF_8);
     assertThat(worker().sendText("PUT", target, text, all.toArray(String[]::new)).status())
         .isEqualTo(201);
-  }
-
-  @Override
-  public void close() {
-    try {
-      server.close();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

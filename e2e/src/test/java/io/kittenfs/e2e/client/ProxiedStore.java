@@ -3,22 +3,25 @@ package io.kittenfs.e2e.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.access.http.GuardedRoutes;
-import io.kittenfs.app.serve.KittenServer;
-import io.kittenfs.app.serve.ServerSettings;
+import io.kittenfs.app.TestServer;
 import io.kittenfs.client.ClientBuilder;
 import io.kittenfs.client.KittenClient;
 import io.kittenfs.fixture.LeasedPorts;
 import io.kittenfs.fixture.Nginx;
 import io.kittenfs.http.RawClient;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Map;
 
 /** A server behind a faulty relay, behind an nginx that closes idle connections after a second. */
-final class ProxiedStore implements AutoCloseable {
+final class ProxiedStore extends TestServer {
   static final String PASSWORD = "password-of-root";
   private static final String TOKEN = "root:" + PASSWORD;
+
+  private static final Map<String, String> VARIABLES =
+      merged(GUARDED, Map.of("KITTEN_ROOT_USER", "root", "KITTEN_ROOT_PASSWORD", PASSWORD));
 
   final FaultyRelay relay;
   final Nginx nginx;
@@ -26,12 +29,9 @@ final class ProxiedStore implements AutoCloseable {
   /** Goes straight to the server. */
   final KittenClient direct;
 
-  private final int port = LeasedPorts.next();
-  private final Path directory;
-  private KittenServer server;
-
   ProxiedStore(Path directory) throws IOException {
-    this.directory = directory;
+    super(directory, LeasedPorts.next(), VARIABLES);
+    int port = port();
     relay = new FaultyRelay(port);
     nginx =
         new Nginx(
@@ -40,7 +40,6 @@ final class ProxiedStore implements AutoCloseable {
             relay.port(),
             "keepalive_timeout 1s; proxy_read_timeout 1d;");
     direct = KittenClient.at("127.0.0.1:" + port).token(TOKEN).build();
-    start();
     assertThat(
             new RawClient(port)
                 .send(
@@ -49,23 +48,8 @@ final class ProxiedStore implements AutoCloseable {
         .isEqualTo(201);
   }
 
-  void start() throws IOException {
-    server =
-        KittenServer.start(
-            ServerSettings.of(
-                directory,
-                port,
-                Map.of(
-                    "KITTEN_CLUSTER_SECRET",
-                    GuardedRoutes.SECRET,
-                    "KITTEN_ROOT_USER",
-                    "root",
-                    "KITTEN_ROOT_PASSWORD",
-                    PASSWORD)));
-  }
-
-  void stop() throws IOException {
-    server.close();
+  void start() {
+    start(VARIABLES);
   }
 
   /** A client that knows nginx under this many URLs. */
@@ -77,10 +61,13 @@ final class ProxiedStore implements AutoCloseable {
   }
 
   @Override
-  public void close() throws IOException {
+  public void close() {
     direct.close();
-    nginx.close();
-    relay.close();
-    stop();
+    try (relay;
+        nginx) {
+      stop();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

@@ -3,8 +3,7 @@ package io.kittenfs.e2e.doors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kittenfs.app.serve.KittenServer;
-import io.kittenfs.app.serve.ServerSettings;
+import io.kittenfs.app.TestServer;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.server.AccessLogReader;
 import java.io.IOException;
@@ -19,9 +18,8 @@ class AccessLogOfBatchesTest {
   void eachKeyShowsWhatWasRemoved(@TempDir Path directory) throws IOException {
     Path log = directory.resolve("access.log");
     Map<String, String> variables = Map.of("KITTEN_ACCESS_LOG", log.toString());
-    try (KittenServer server =
-        KittenServer.start(ServerSettings.of(directory.resolve("data"), 0, variables))) {
-      RawClient client = new RawClient(server.address().port());
+    try (TestServer server = new TestServer(directory.resolve("data"), 0, variables)) {
+      RawClient client = server.master();
       client.sendText(
           "POST",
           "/kv:batch",

@@ -1,59 +1,37 @@
 package io.kittenfs.e2e.minio;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.access.http.GuardedRoutes;
-import io.kittenfs.app.serve.KittenServer;
-import io.kittenfs.app.serve.ServerSettings;
-import io.kittenfs.http.RawClient;
+import io.kittenfs.app.TestServer;
 import io.kittenfs.http.Reply;
-import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
  * A master and a worker with a root user in this process, which can restart with other settings.
  */
-final class SmallStore implements AutoCloseable {
+final class SmallStore extends TestServer {
   static final String SECRET = GuardedRoutes.bearer(GuardedRoutes.SECRET);
 
-  private final Path directory;
-  private KittenServer server;
+  private static final Map<String, String> ROOT =
+      merged(
+          GUARDED,
+          Map.of(
+              "KITTEN_ROOT_USER",
+              ServerProcess.USER,
+              "KITTEN_ROOT_PASSWORD",
+              ServerProcess.PASSWORD));
 
-  SmallStore(Path directory, Map<String, String> variables) throws IOException {
-    this.directory = directory;
-    start(variables);
+  SmallStore(Path directory, Map<String, String> variables) {
+    super(directory, 0, merged(variables, ROOT));
   }
 
-  private void start(Map<String, String> variables) throws IOException {
-    Map<String, String> all = new HashMap<>(variables);
-    all.putAll(
-        Map.of(
-            "KITTEN_CLUSTER_SECRET",
-            GuardedRoutes.SECRET,
-            "KITTEN_ROOT_USER",
-            ServerProcess.USER,
-            "KITTEN_ROOT_PASSWORD",
-            ServerProcess.PASSWORD));
-    server = KittenServer.start(ServerSettings.of(directory, 0, all));
-    await().until(() -> worker().send("GET", "/ready/here").status() == 200);
-  }
-
-  void restart(Map<String, String> variables) throws IOException {
-    server.close();
-    start(variables);
-  }
-
-  RawClient master() {
-    return new RawClient(server.address().port());
-  }
-
-  RawClient worker() {
-    return new RawClient(server.workerAddresses().get(0).port());
+  void restart(Map<String, String> variables) {
+    stop();
+    start(merged(variables, ROOT));
   }
 
   AdminClient admin() {
@@ -100,10 +78,5 @@ final class SmallStore implements AutoCloseable {
 
   String id(String credentials) {
     return master().send("GET", "/whoami", credentials).json().path("id").asText();
-  }
-
-  @Override
-  public void close() throws IOException {
-    server.close();
   }
 }
