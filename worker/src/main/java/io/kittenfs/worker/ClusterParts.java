@@ -130,7 +130,7 @@ final class ClusterParts implements Closeable {
   private volatile Map<Integer, Instant> downWorkers = Map.of();
 
   /**
-   * @param tellMaster called to send a heartbeat soon
+   * @param requestHeartbeat called to send a heartbeat soon
    */
   ClusterParts(WorkerParts parts, Runnable requestHeartbeat) {
     WorkerSettings settings = parts.settings;

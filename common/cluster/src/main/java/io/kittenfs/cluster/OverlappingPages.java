@@ -66,7 +66,7 @@ final class OverlappingPages {
     return !Ints.contains(pageOf, NONE);
   }
 
-  /** Merges the pages. Call this only when {@link #areOfEverySlot}. */
+  /** Merges the pages. Call this only when {@link #coverEverySlot}. */
   Section section() {
     Optional<Key> end =
         pages.values().stream()

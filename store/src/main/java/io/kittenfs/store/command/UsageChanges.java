@@ -51,7 +51,8 @@ final class UsageChanges {
   }
 
   /**
-   * As {@link #obeyQuotas}, with the limits of {@link io.kittenfs.model.bucket.Quota#allowsUndo}.
+   * As {@link #enforceQuotas}, with the limits of {@link
+   * io.kittenfs.model.bucket.Quota#allowsUndo}.
    */
   void enforceQuotasOfUndo() {
     isUndo = true;

@@ -208,7 +208,7 @@ public final class StoreDatabases {
     }
   }
 
-  /** As {@link #goOnWith(Next, Database)}, while the store is not open. */
+  /** As {@link #switchTo(Next, Database)}, while the store is not open. */
   public void switchTo(Next next) throws IOException {
     next.database().close();
     Directories.sync(next.directory());

@@ -36,7 +36,7 @@ public record BucketShare(String bucket, Usage usage, Optional<String> upload) {
         : new BucketShare(BucketName.of(key).orElse(OUTSIDE), Usage.of(1, size), Optional.empty());
   }
 
-  /** The share of a record in a layer that {@link #counts}. */
+  /** The share of a record in a layer that {@link #countsAgainstQuota}. */
   public static BucketShare of(Layer layer, Metadata value) {
     if (value.origin().is(Origin.Trait.LINK) || value.origin().is(Origin.Trait.UNDONE)) {
       // Going back takes no room in the bucket.

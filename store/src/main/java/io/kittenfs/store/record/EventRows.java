@@ -2,6 +2,7 @@ package io.kittenfs.store.record;
 
 import com.google.common.base.Strings;
 import com.google.common.base.Utf8;
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Sets;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
@@ -34,6 +35,16 @@ public final class EventRows {
 
   /** In place of the bytes of an object, which an event does not contain. */
   private static final BlobId NO_VALUE = new BlobId("0".repeat(BlobId.BYTES));
+
+  /** A type is stored as its index in this list, so add new ones at the end. */
+  private static final ImmutableList<EventType> TYPES =
+      ImmutableList.of(
+          EventType.PUT,
+          EventType.COPY,
+          EventType.POST,
+          EventType.COMPLETE_MULTIPART_UPLOAD,
+          EventType.DELETE,
+          EventType.DELETE_MARKER_CREATED);
 
   private EventRows() {}
 
@@ -110,7 +121,7 @@ public final class EventRows {
     InlineValue value = (InlineValue) record.value();
     ByteBuffer in = ByteBuffer.wrap(value.array(), value.offset(), value.length());
     Formats.check(in.get(), FORMAT);
-    EventType type = EventType.values()[in.get()];
+    EventType type = TYPES.get(in.get());
     ObjectChange change;
     if (type.creates()) {
       byte[] object = new byte[in.remaining()];
@@ -132,9 +143,8 @@ public final class EventRows {
     return new EventPage.Entry(event.key().text(), type, change);
   }
 
-  @SuppressWarnings("EnumOrdinal") // The order of EventType is part of the stored format.
   private static byte codeOf(EventType type) {
-    return (byte) type.ordinal();
+    return (byte) TYPES.indexOf(type);
   }
 
   private static void put(ByteBuffer out, String text) {

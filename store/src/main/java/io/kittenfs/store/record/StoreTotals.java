@@ -12,7 +12,7 @@ import java.util.NavigableMap;
  * @param kept the deleted and replaced values that are kept for undo
  * @param held the held values, which stay even on a full disk
  * @param dropped the records that are being swept away
- * @param the records of all layers, including the remembered results of writes
+ * @param all the records of all layers, including the remembered results of writes
  */
 public record StoreTotals(
     Counters values, Counters kept, Counters held, Counters dropped, Counters all) {

@@ -113,7 +113,10 @@ public final class IncomingMoves {
     return takeOwnership(arrivals, lastVersion, 0);
   }
 
-  /** As {@link #own(Collection, long)}, for slots with this {@link Slots#horizon} at the source. */
+  /**
+   * As {@link #takeOwnership(Collection, long)}, for slots with this {@link Slots#horizon} at the
+   * source.
+   */
   public List<SlotArrival> takeOwnership(
       Collection<SlotArrival> arrivals, long lastVersion, long horizon) {
     submitter.watch().expect(lastVersion);

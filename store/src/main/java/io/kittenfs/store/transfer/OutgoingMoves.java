@@ -92,7 +92,7 @@ public final class OutgoingMoves {
   /**
    * Ends the ownership of frozen slots. Their records stay until {@link #confirm}.
    *
-   * @return the store's last version, for {@link IncomingMoves#own}; 0 without any slots
+   * @return the store's last version, for {@link IncomingMoves#takeOwnership}; 0 without any slots
    * @throws KittenException CONFLICT unless these moves have frozen or released all the slots;
    *     those that they have frozen are released then
    */
@@ -120,8 +120,8 @@ public final class OutgoingMoves {
 
   /**
    * Takes released slots back, with epochs two above those at their release. Slots that these moves
-   * have not released stay as they are. Call this only when {@link IncomingMoves#own} has refused
-   * the slots.
+   * have not released stay as they are. Call this only when {@link IncomingMoves#takeOwnership} has
+   * refused the slots.
    */
   public void reclaim(Collection<SlotArrival> arrivals) {
     submitter.submitAll(arrivals, it -> new MoveOutCommand.Reclaim(it.slot(), it.move()));

@@ -17,7 +17,9 @@ public final class SenderLimit {
   private int taken;
 
   /**
-   * @param isUrgent whether a kept place may be taken
+   * Takes a place for one more sender, if one is free.
+   *
+   * @param isUrgent whether a reserved place may be taken
    */
   public synchronized boolean tryTake(boolean isUrgent) {
     boolean isFree = taken < (isUrgent ? ALL : ALL - KEPT);

@@ -45,7 +45,7 @@ public interface Destination {
   SlotDigest receiveLast(SlotArrival arrival, Records records, Duration deadline);
 
   /**
-   * Offers empty slots. They need no copying, so only {@link #own} must follow.
+   * Offers empty slots. They need no copying, so only {@link #takeOwnership} must follow.
    *
    * @param from id of the source group
    * @return the slots that it accepts

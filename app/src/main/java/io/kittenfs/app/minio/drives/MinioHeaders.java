@@ -79,7 +79,9 @@ public final class MinioHeaders {
   }
 
   /**
-   * @param object what findings call the version
+   * The header fields that a version keeps in KittenFS.
+   *
+   * @param object the name of the version in findings
    */
   public static RepresentationFields of(String object, XlMeta.Version version, Findings findings) {
     return version.layout().isEmpty()

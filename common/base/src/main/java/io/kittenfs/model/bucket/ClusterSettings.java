@@ -130,7 +130,7 @@ public record ClusterSettings(
         json.policies());
   }
 
-  /** All lifecycle rules, from what {@link #expiries} and {@link #further} return. */
+  /** All lifecycle rules, from what {@link #expiries} and {@link #newerSettings} return. */
   public static List<LifecycleRule> allRules(
       List<LifecycleRule> expiries, Map<String, BucketSettings> newerSettings) {
     return Stream.concat(
@@ -217,8 +217,8 @@ public record ClusterSettings(
   }
 
   /**
-   * The settings that {@link #open} and {@link #expiries} leave out, by bucket; earlier releases do
-   * not know them. The result has all lifecycle rules of a bucket, or none.
+   * The settings that {@link #publicPrefixes} and {@link #expiries} leave out, by bucket; earlier
+   * releases do not know them. The result has all lifecycle rules of a bucket, or none.
    */
   public Map<String, BucketSettings> newerSettings() {
     Map<String, BucketSettings> rest =

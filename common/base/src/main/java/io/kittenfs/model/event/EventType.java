@@ -2,7 +2,7 @@ package io.kittenfs.model.event;
 
 import com.google.common.base.CaseFormat;
 
-/** What was done to an object. Stores write these by their position, so add new ones at the end. */
+/** What was done to an object. */
 public enum EventType {
   PUT,
   COPY,

@@ -19,7 +19,7 @@ import java.util.Objects;
  * The settings of a cluster. Backups contain this record, so every later release must read it.
  *
  * @param sealedTokens the tokens as JSON, sealed by the secret; omitted without tokens
- * @param buckets as {@link ClusterSettings#further}; omitted without any
+ * @param buckets as {@link ClusterSettings#newerSettings}; omitted without any
  */
 public record SavedSettings(
     @JsonInclude(JsonInclude.Include.NON_NULL) byte[] sealedTokens,

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * Adds the tokens and rules of a backup. What the cluster has stays, and a token that either the
  * cluster or the backup knows as deleted is deleted.
  *
- * @param buckets as {@link ClusterSettings#further}
+ * @param buckets as {@link ClusterSettings#newerSettings}
  * @param mayChange whether changes are allowed: the cluster has no keys, or the restore is forced
  * @param isForced whether rules are also restored in a cluster that has had rules
  */

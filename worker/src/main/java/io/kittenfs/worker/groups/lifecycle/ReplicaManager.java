@@ -192,7 +192,7 @@ public final class ReplicaManager implements Closeable {
     Optional<Boolean> changed =
         solo.ask(store -> store.slots().change(reply.revoked(), reply.assignments()));
     if (changed.orElse(false)) {
-      nodes.tellMaster().run();
+      nodes.requestHeartbeat().run();
     }
     if (changed.isPresent() && !reply.revoked().isEmpty()) {
       LOGGER.warn(
@@ -312,7 +312,7 @@ public final class ReplicaManager implements Closeable {
       Runnable removeFormer = () -> upkeep.removeFormer(ReplicaSupervisor.FORMER_KEPT);
       queue.execute(removeFormer);
       queue.every(Duration.ofHours(1), removeFormer);
-      nodes.tellMaster().run();
+      nodes.requestHeartbeat().run();
     } catch (IOException e) {
       // The start is tried again with each reply of the master.
       if (!e.toString().equals(problem)) {
@@ -327,12 +327,19 @@ public final class ReplicaManager implements Closeable {
     files =
         new ReplicaStorage(
             new ReplicaDirectories(stores.data(), stores::place, stores::time), node, nodes, begun);
-    Runnable tellMaster = nodes.tellMaster();
+    Runnable requestHeartbeat = nodes.requestHeartbeat();
     LongSupplier nanoTime = stores.scheduler()::nanoTime;
-    orders = new ReplicaOrders(identity, files, replicas.byGroup(), this::open, space, tellMaster);
+    orders =
+        new ReplicaOrders(identity, files, replicas.byGroup(), this::open, space, requestHeartbeat);
     upkeep =
         new ReplicaSupervisor(
-            replicas.replicated(), files, space, nanoTime, () -> wanted, resignAll, tellMaster);
+            replicas.replicated(),
+            files,
+            space,
+            nanoTime,
+            () -> wanted,
+            resignAll,
+            requestHeartbeat);
   }
 
   private Replica open(Group group) {

@@ -40,7 +40,7 @@ public final class ReplicaOrders {
    * @param replicas the copies that are here, by group id; changed by this class
    * @param opener opens a new copy, if it can be opened now
    * @param space new copies are begun only while there is enough
-   * @param tellMaster called to send a heartbeat soon
+   * @param requestHeartbeat called to send a heartbeat soon
    */
   ReplicaOrders(
       WorkerIdentity identity,

@@ -42,7 +42,7 @@ public final class ReplicaSupervisor {
    * @param replicas the copies that are here, which may change
    * @param wanted whether copies should be open
    * @param handOver called before copies close, to hand over the groups that this worker leads
-   * @param tellMaster called to send a heartbeat soon
+   * @param requestHeartbeat called to send a heartbeat soon
    */
   ReplicaSupervisor(
       Collection<Replica> replicas,

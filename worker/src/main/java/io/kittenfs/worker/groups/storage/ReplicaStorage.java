@@ -172,7 +172,7 @@ public final class ReplicaStorage {
       recordGap(file.group(), database, machine);
     }
     configuration(group).ifPresent(known -> lastWords.put(group, known));
-    Consensus consensus = node.group(file.group(), !file.begun(), nodes.tellMaster());
+    Consensus consensus = node.group(file.group(), !file.begun(), nodes.requestHeartbeat());
     logs.put(group, consensus);
     StoreOpener stores = nodes.stores();
     LogRuntime runtime =

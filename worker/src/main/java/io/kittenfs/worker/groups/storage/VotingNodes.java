@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * @param tls for connections between the members, if it is turned on
  * @param stores opens the stores of copies
  * @param blobPeers returns the other copies of a group
- * @param tellMaster called when this worker begins to lead a group
+ * @param requestHeartbeat called when this worker begins to lead a group
  */
 public record VotingNodes(
     String host,
@@ -45,7 +45,7 @@ public record VotingNodes(
     NodeTls tls,
     StoreOpener stores,
     Function<Group, BlobPeers> blobPeers,
-    Runnable tellMaster) {
+    Runnable requestHeartbeat) {
   // How long a copy hears no leader before it stands for election. These times suit busy machines
   // and slow networks.
   private static final Duration MIN_ELECTION_TIMEOUT = Duration.ofMillis(1500);
