@@ -22,6 +22,7 @@ import io.kittenfs.store.command.ClockCommand;
 import io.kittenfs.store.command.CountCommand;
 import io.kittenfs.store.command.DatedPutCommand;
 import io.kittenfs.store.command.DissolveCommand;
+import io.kittenfs.store.command.EventRulesCommand;
 import io.kittenfs.store.command.ExpireCommand;
 import io.kittenfs.store.command.ForgetCommand;
 import io.kittenfs.store.command.Format4Commands.DeleteCommand;
@@ -40,6 +41,7 @@ import io.kittenfs.store.command.JoinCommand;
 import io.kittenfs.store.command.LockCommand;
 import io.kittenfs.store.command.MoveInCommand;
 import io.kittenfs.store.command.MoveOutCommand;
+import io.kittenfs.store.command.NamedPutCommand;
 import io.kittenfs.store.command.PurgeCommand;
 import io.kittenfs.store.command.PutCommand;
 import io.kittenfs.store.command.RemoveCommand;
@@ -186,6 +188,14 @@ public final class RandomCommands {
     add(
         WriteRulesCommand.class,
         () -> new WriteRulesCommand(anyLong(), many(this::key), many(() -> choices.bytes(17))));
+    add(
+        EventRulesCommand.class,
+        () ->
+            new EventRulesCommand(
+                many(this::key),
+                many(() -> choices.bytes(17)),
+                new WriteRulesCommand(anyLong(), List.of(), List.of())));
+    add(NamedPutCommand.class, () -> new NamedPutCommand(choices.ascii(0, 30), put()));
     add(
         RetiringCommand.class,
         () ->

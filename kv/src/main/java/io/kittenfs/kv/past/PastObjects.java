@@ -32,8 +32,8 @@ import java.util.function.Supplier;
 record PastObjects(ClusterKeys keys, PastBucket past, Supplier<ClusterSettings> rules) {
   private static final int MAX_UNCHECKED = 1_001;
 
-  Optional<Value> get(Key inPastBucket, ReadOptions options) {
-    Key key = Key.of(past.source(inPastBucket.text()));
+  Optional<Value> get(Key shown, ReadOptions options) {
+    Key key = Key.of(past.source(shown.text()));
     if (options.source() instanceof ReadSource.Held
         || (options.source() instanceof ReadSource.Version version
             && version.id().filter(id -> !id.isNull()).isPresent())) {

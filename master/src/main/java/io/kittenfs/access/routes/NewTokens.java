@@ -118,17 +118,17 @@ public final class NewTokens {
         JsonBodies.body(exchange, BODY_LIMIT, EXPLANATION), Wanted.class, fields, EXPLANATION);
   }
 
-  private ChosenKeys keysOf(Wanted parseRequest) {
-    if (parseRequest.password() == null) {
-      return parseRequest.accessKey() == null && parseRequest.secretKey() == null
+  private ChosenKeys keysOf(Wanted wanted) {
+    if (wanted.password() == null) {
+      return wanted.accessKey() == null && wanted.secretKey() == null
           ? null
-          : new ChosenKeys(parseRequest.accessKey(), parseRequest.secretKey());
+          : new ChosenKeys(wanted.accessKey(), wanted.secretKey());
     }
-    if (parseRequest.secretKey() != null || parseRequest.parent() != null) {
+    if (wanted.secretKey() != null || wanted.parent() != null) {
       throw invalid(
           "A password is for a user who logs in to the console. Omit secret_key and parent.");
     }
-    return forLogin(parseRequest.accessKey(), parseRequest.password());
+    return forLogin(wanted.accessKey(), wanted.password());
   }
 
   private ChosenKeys forLogin(String name, String password) {
@@ -138,22 +138,20 @@ public final class NewTokens {
     }
   }
 
-  private Made make(Wanted parseRequest, Instant now) {
-    check(parseRequest);
+  private Made make(Wanted wanted, Instant now) {
+    check(wanted);
     String token = Credential.newText(random);
     return new Made(
         token,
         Credential.of(
                 Credential.hashOf(token),
-                parseRequest.name(),
-                parseRequest.hasGrants() || parseRequest.rights() == null
-                    ? List.of()
-                    : parseRequest.rights(),
-                Optional.ofNullable(parseRequest.prefixes()).orElse(List.of()),
+                wanted.name(),
+                wanted.hasGrants() || wanted.rights() == null ? List.of() : wanted.rights(),
+                Optional.ofNullable(wanted.prefixes()).orElse(List.of()),
                 now,
-                Optional.ofNullable(parseRequest.ttl()).map(ttl -> now.plus(time(ttl))))
-            .with(keysOf(parseRequest))
-            .with(parseRequest.account()));
+                Optional.ofNullable(wanted.ttl()).map(ttl -> now.plus(time(ttl))))
+            .with(keysOf(wanted))
+            .with(wanted.account()));
   }
 
   /** A token with new keys that copies everything else from the old token. */
@@ -186,51 +184,46 @@ public final class NewTokens {
         : user.withPassword(body.password(), random);
   }
 
-  private static void check(Wanted parseRequest) {
+  private static void check(Wanted wanted) {
     // The name appears in the log.
-    if (parseRequest.name() == null || !parseRequest.name().matches("[A-Za-z0-9._@-]{1,64}")) {
+    if (wanted.name() == null || !wanted.name().matches("[A-Za-z0-9._@-]{1,64}")) {
       throw invalid("A name has 1 to 64 letters, digits, dots, @, - and _. " + EXPLANATION);
     }
-    if (parseRequest.hasGrants()
-        || (parseRequest.parent() != null && parseRequest.rights() == null)) {
-      checkGrants(parseRequest);
+    if (wanted.hasGrants() || (wanted.parent() != null && wanted.rights() == null)) {
+      checkGrants(wanted);
       return;
     }
-    if (parseRequest.rights() == null
-        || parseRequest.rights().isEmpty()
-        || parseRequest.rights().contains(null)) {
+    if (wanted.rights() == null || wanted.rights().isEmpty() || wanted.rights().contains(null)) {
       throw invalid("A token needs at least one right. " + EXPLANATION);
     }
-    if (parseRequest.rights().contains(Right.SAFE_WRITE)
-        && (parseRequest.rights().contains(Right.WRITE)
-            || parseRequest.rights().contains(Right.ADMIN))) {
+    if (wanted.rights().contains(Right.SAFE_WRITE)
+        && (wanted.rights().contains(Right.WRITE) || wanted.rights().contains(Right.ADMIN))) {
       throw invalid(
           "With write or admin, a token can destroy. Give safe_write alone, or with read.");
     }
-    if (parseRequest.prefixes() == null) {
+    if (wanted.prefixes() == null) {
       return;
     }
-    if (parseRequest.rights().contains(Right.ADMIN)) {
+    if (wanted.rights().contains(Right.ADMIN)) {
       throw invalid("A token with the admin right is for all keys. Omit prefixes.");
     }
-    if (parseRequest.prefixes().isEmpty() || parseRequest.prefixes().contains(null)) {
+    if (wanted.prefixes().isEmpty() || wanted.prefixes().contains(null)) {
       throw invalid("Prefixes are empty or null. For a token for all keys, omit them.");
     }
-    if (parseRequest.prefixes().contains("")) {
+    if (wanted.prefixes().contains("")) {
       throw invalid("The empty prefix matches all keys. For a token for all keys, omit prefixes.");
     }
   }
 
-  private static void checkGrants(Wanted parseRequest) {
-    if (parseRequest.prefixes() != null
-        || (parseRequest.rights() != null
-            && !parseRequest.rights().equals(List.of(Right.SAFE_WRITE)))) {
+  private static void checkGrants(Wanted wanted) {
+    if (wanted.prefixes() != null
+        || (wanted.rights() != null && !wanted.rights().equals(List.of(Right.SAFE_WRITE)))) {
       throw invalid(
           "Give either rights and prefixes, or grants and policies. Only safe_write goes with both.");
     }
-    if ((parseRequest.grants() != null
-            && parseRequest.grants().stream().anyMatch(it -> it == null || it.actions().isEmpty()))
-        || (parseRequest.policies() != null && parseRequest.policies().contains(null))) {
+    if ((wanted.grants() != null
+            && wanted.grants().stream().anyMatch(it -> it == null || it.actions().isEmpty()))
+        || (wanted.policies() != null && wanted.policies().contains(null))) {
       throw invalid(
           "A grant needs some of the actions list, get, put and delete, and a policy its name.");
     }

@@ -43,15 +43,15 @@ public record GroupRow(Group group, SortedSet<Integer> reportedBy) {
    * wins. With equal numbers the newer view wins, except that the members come from the later log
    * entry and the leader from the highest term.
    */
-  GroupRow corrected(Group fromView, boolean newer) {
-    if (!fromView.uuid().equals(group.uuid())) {
-      int more = fromView.recoveries() - group.recoveries();
-      return more > 0 || (more == 0 && newer) ? fromView(fromView) : this;
+  GroupRow corrected(Group other, boolean newer) {
+    if (!other.uuid().equals(group.uuid())) {
+      int more = other.recoveries() - group.recoveries();
+      return more > 0 || (more == 0 && newer) ? fromView(other) : this;
     }
     Group right =
         newer
-            ? withLeaderOf(group, fromView).agreed(group.configured())
-            : withLeaderOf(fromView, group).agreed(fromView.configured());
+            ? withLeaderOf(group, other).agreed(group.configured())
+            : withLeaderOf(other, group).agreed(other.configured());
     return right.equals(group) ? this : withMembers(right);
   }
 

@@ -15,8 +15,9 @@ public final class RegistryStateMachine implements StateMachine {
     if (command instanceof RegistryCommand<R> change) {
       RegistrySnapshot before = rows.read(txn.residentRows());
       RegistryCommand.Applied<R> applied = change.applyTo(before);
+      // A standby takes the registry of the acting master, whatever it had before.
       verify(
-          applied.state().view().version() >= before.view().version(),
+          change instanceof Replace || applied.state().view().version() >= before.view().version(),
           "the version of the view must not fall");
       rows.write(txn, before, applied.state());
       return applied.answer();

@@ -68,8 +68,8 @@ public record TokenRow(
             all.merge(
                 id,
                 day.isAfter(today) ? today : day,
-                (known, mergedWith) ->
-                    known.isAfter(mergedWith) && !known.isAfter(today) ? known : mergedWith));
+                (known, reported) ->
+                    known.isAfter(reported) && !known.isAfter(today) ? known : reported));
     return new TokenRow(tokens, all);
   }
 

@@ -77,23 +77,23 @@ public final class Versions {
   }
 
   /** Returns the value that a read has found, and refuses a delete marker. */
-  static ValueInfo requireValue(ValueInfo value, Optional<VersionId> requestedVersion) {
+  static ValueInfo requireValue(ValueInfo value, Optional<VersionId> named) {
     if (value.isMarker()) {
-      throw ofMarker(value.version().orElseThrow(), requestedVersion)
+      throw ofMarker(value.version().orElseThrow(), named)
           .with(Map.of("Last-Modified", Conditions.httpDate(value.modified())));
     }
     return value;
   }
 
-  static S3Error missing(Optional<VersionId> requestedVersion) {
-    return requestedVersion.isPresent()
+  static S3Error missing(Optional<VersionId> named) {
+    return named.isPresent()
         ? new S3Error(404, "NoSuchVersion", "This key has no such version.")
         : S3Error.noSuchKey();
   }
 
-  static S3Error ofMarker(VersionTag marker, Optional<VersionId> requestedVersion) {
+  static S3Error ofMarker(VersionTag marker, Optional<VersionId> named) {
     S3Error refusal =
-        requestedVersion.isEmpty()
+        named.isEmpty()
             ? S3Error.noSuchKey()
             : new S3Error(405, "MethodNotAllowed", "This version is a delete marker.")
                 .with(Map.of("Allow", "DELETE"));

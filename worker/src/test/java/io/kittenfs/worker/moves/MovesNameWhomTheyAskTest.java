@@ -57,8 +57,8 @@ class MovesNameWhomTheyAskTest {
     calls.put("receive", to -> to.receive(ARRIVAL, out -> out.write(1)));
     calls.put("receiveLast", to -> to.receiveLast(ARRIVAL, out -> out.write(1), DEADLINE));
     calls.put("importEmpty", to -> to.importEmpty(List.of(ARRIVAL), 0));
-    calls.put("own", to -> to.takeOwnership(List.of(ARRIVAL), 1, 0));
-    calls.put("obey", to -> to.applyRules(new WriteRules(1, new TreeMap<>())));
+    calls.put("takeOwnership", to -> to.takeOwnership(List.of(ARRIVAL), 1, 0));
+    calls.put("applyRules", to -> to.applyRules(new WriteRules(1, new TreeMap<>())));
     calls.put("merge", to -> to.merge(StoreGaps.UNKNOWN));
     calls.put("abandon", to -> to.abandon(ARRIVAL));
     return calls;

@@ -132,16 +132,16 @@ public record ClusterSettings(
 
   /** All lifecycle rules, from what {@link #expiries} and {@link #newerSettings} return. */
   public static List<LifecycleRule> allRules(
-      List<LifecycleRule> expiries, Map<String, BucketSettings> newerSettings) {
+      List<LifecycleRule> expiries, Map<String, BucketSettings> newer) {
     return Stream.concat(
             expiries.stream()
                 .filter(
                     rule ->
-                        newerSettings
+                        newer
                             .getOrDefault(top(rule.prefix()), BucketSettings.NONE)
                             .expiries()
                             .isEmpty()),
-            newerSettings.values().stream().flatMap(it -> it.expiries().stream()))
+            newer.values().stream().flatMap(it -> it.expiries().stream()))
         .toList();
   }
 
@@ -155,10 +155,8 @@ public record ClusterSettings(
    * all further settings from {@code others}.
    */
   public static NavigableMap<String, BucketSettings> byBucket(
-      PublicPrefixes publicPrefixes,
-      List<LifecycleRule> expiries,
-      Map<String, BucketSettings> others) {
-    Set<String> opened = publicPrefixes.all().map(ClusterSettings::top).collect(Collectors.toSet());
+      PublicPrefixes open, List<LifecycleRule> expiries, Map<String, BucketSettings> others) {
+    Set<String> opened = open.all().map(ClusterSettings::top).collect(Collectors.toSet());
     IdentityHashMap<List<String>, ListMultimap<String, String>> indexed = new IdentityHashMap<>();
     ListMultimap<String, LifecycleRule> rules =
         Multimaps.index(expiries, rule -> top(rule.prefix()));
@@ -177,7 +175,7 @@ public record ClusterSettings(
                                 kind ->
                                     indexed
                                         .computeIfAbsent(
-                                            kind.apply(publicPrefixes),
+                                            kind.apply(open),
                                             prefixes ->
                                                 Multimaps.index(prefixes, ClusterSettings::top))
                                         .get(name)),
