@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -194,13 +195,16 @@ class HalfCutMachinesIT {
 
           test.cluster().crash(test.cluster().machineOf(leader).get(0), true);
           test.await("a new master", () -> test.cluster().acting().isPresent());
-          test.pause(Duration.ofSeconds(2));
-
-          assertThat(
+          Supplier<String> problems =
+              () ->
                   test.client()
                       .ask(test.cluster().acting().orElseThrow(), "GET", "/problems")
-                      .text())
-              .contains("link-down");
+                      .text();
+          // A heartbeat that was on its way to the lost master must time out first.
+          test.await("the first heartbeats", () -> !problems.get().contains("has not reported"));
+          test.pause(Duration.ofSeconds(1));
+
+          assertThat(problems.get()).contains("link-down");
         });
   }
 
