@@ -37,4 +37,9 @@ public final class LogText {
   public static String visible(String text) {
     return NOT_VISIBLE.replaceFrom(text, '?');
   }
+
+  /** As {@link #visible}, but spaces stay. */
+  public static String inOneLine(String text) {
+    return NOT_VISIBLE.and(CharMatcher.isNot(' ')).replaceFrom(text, '?');
+  }
 }

@@ -112,7 +112,7 @@ class LimitsOfPoliciesIT {
         directory,
         "bash",
         """
-        export KITTEN_TOKEN=backup:a-password
+        export KITTEN_TO_URL=$URL KITTEN_TO_TOKEN=$KITTEN_TOKEN KITTEN_TOKEN=backup:a-password
         fails kittenfs backup saved.tar 2>refusal
         grep s3:GetObjectTagging refusal
         fails kittenfs mirror kv:box/ kv:copy/ 2>refusal

@@ -36,7 +36,7 @@ final class AccountLog {
             "The token {} is {}: {}",
             nameOf(token),
             old == null ? "new" : "changed",
-            LogText.visible(describe(token, old)));
+            LogText.inOneLine(describe(token, old)));
       }
     }
   }
