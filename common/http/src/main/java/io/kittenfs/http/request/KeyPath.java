@@ -73,6 +73,12 @@ public final class KeyPath {
     return Key.of(parameter.orElseGet(() -> PercentDecoding.decode(rawKey, "key")));
   }
 
+  /** As {@link #of}, but a key in the path wins over {@code ?key=}. */
+  public static Key inPath(Exchange exchange, String route) {
+    String rawKey = rawKey(exchange.rawPath(), route);
+    return rawKey.isEmpty() ? of(exchange, route) : Key.of(PercentDecoding.decode(rawKey, "key"));
+  }
+
   /**
    * The part of a path after the route, without segments that are a single dot: they mean the same
    * directory (RFC 3986, section 5.2.4), and apt and Go's clients send them. Segments of two dots

@@ -12,6 +12,7 @@ import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.Problem;
 import io.kittenfs.http.body.BodyAwaitedException;
 import io.kittenfs.http.request.KeyPath;
+import io.kittenfs.model.Key;
 import io.kittenfs.model.cluster.ThreadBudget;
 import io.kittenfs.tasks.RequestThread;
 import io.kittenfs.tasks.ThreadShare;
@@ -174,10 +175,17 @@ final class KeyRouter {
     }
     try {
       guards.check(exchange, prefix);
-      return route.answer(exchange, KeyPath.of(exchange, prefix)) && exchange.isValue();
+      return route.answer(exchange, keyOf(exchange, prefix)) && exchange.isValue();
     } catch (IOException | RuntimeException | Error e) {
       return false;
     }
+  }
+
+  /** In a request of S3, {@code key} is a parameter like any other. */
+  private static Key keyOf(Exchange exchange, String prefix) {
+    return prefix.equals(Routes.AWS)
+        ? KeyPath.inPath(exchange, prefix)
+        : KeyPath.of(exchange, prefix);
   }
 
   /** The start of a path by which its routes are found; empty if it has none here. */
@@ -210,7 +218,7 @@ final class KeyRouter {
       guards.check(exchange, prefix);
       Future<?> unused =
           nonBlocking
-              .answer(exchange, KeyPath.of(exchange, prefix), body)
+              .answer(exchange, keyOf(exchange, prefix), body)
               .whenComplete(
                   (isAnswered, failure) -> {
                     if (failure != null) {
@@ -275,7 +283,7 @@ final class KeyRouter {
       } else if (isList(exchange, prefix)) {
         lists.get(prefix).get(exchange.method()).handle(exchange);
       } else {
-        route.handle(exchange, KeyPath.of(exchange, prefix));
+        route.handle(exchange, keyOf(exchange, prefix));
       }
       finish(exchange);
     } catch (BodyAwaitedException e) {
