@@ -101,6 +101,35 @@ class ExpiryRulesIT {
         });
   }
 
+  @Test
+  void aRuleByTagRemovesOnlyTheOldVersionsThatHaveIt() throws IOException {
+    Scenario.play(
+        directory,
+        1,
+        1,
+        test -> {
+          assertThat(test.ask("POST", "/kv:buckets/box?versioning=enabled").status())
+              .isEqualTo(201);
+          for (String tags : List.of("gone=yes", "gone=no", "gone=yes")) {
+            assertThat(
+                    test.client()
+                        .put(test.cluster().master(), "box/a", tags, "Kitten-Tags: " + tags)
+                        .status())
+                .isLessThan(300);
+          }
+          set(
+              test,
+              """
+              {"scope": "box/", "expiries": [{"id": "a", "prefix": "box/", "days": 0, "noncurrent_days": 1,
+                "enabled": false, "in_filter": true, "refinement": {"enabled": true, "tags": {"gone": "yes"}}}]}""");
+          setClocks(test, Duration.ofDays(4));
+          test.await("expiry", () -> versions(test).size() < 3);
+          test.pause(Duration.ofSeconds(5));
+          assertThat(test.ask("GET", "/kv:versions?prefix=box/").json().findValuesAsText("size"))
+              .containsExactly("8", "7");
+        });
+  }
+
   private static void setClocks(Scenario test, Duration ahead) {
     test.cluster().nodes().forEach(node -> node.setClockError(ahead));
     test.pause(Duration.ofMinutes(2));

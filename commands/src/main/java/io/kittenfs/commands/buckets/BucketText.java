@@ -13,6 +13,8 @@ import io.kittenfs.model.bucket.Setting;
 import io.kittenfs.model.bucket.Usage;
 import io.kittenfs.model.bucket.Versioning;
 import io.kittenfs.wire.BucketInfo;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -178,17 +180,35 @@ final class BucketText {
                 actions.add(what + " after " + days + (days == 1 ? " day" : " days"));
               }
             });
+    rule.date()
+        .ifPresent(date -> actions.add("objects on " + LocalDate.ofInstant(date, ZoneOffset.UTC)));
     if (rule.expiredMarkers()) {
       actions.add("leftover delete markers");
     }
     return "in kv:"
         + rule.prefix()
+        + selection(rule)
         + ", delete "
         + String.join(", ", actions)
         + (rule.newerVersions() > 0
             ? ", but keep the newest " + rule.newerVersions() + " old versions"
             : "")
-        + (rule.enabled() ? "" : " (disabled)");
+        + (rule.isActive() ? "" : " (disabled)");
+  }
+
+  private static String selection(LifecycleRule rule) {
+    List<String> needs = new ArrayList<>();
+    rule.tags()
+        .forEach(
+            (key, value) -> needs.add("the tag " + ClientCommand.printable(key + "=" + value)));
+    Optional<LifecycleRule.Refinement> refinement = Optional.ofNullable(rule.refinement());
+    refinement
+        .map(it -> it.largerThan())
+        .ifPresent(size -> needs.add("more than " + Display.size(size)));
+    refinement
+        .map(it -> it.smallerThan())
+        .ifPresent(size -> needs.add("less than " + Display.size(size)));
+    return needs.isEmpty() ? "" : " with " + String.join(" and ", needs);
   }
 
   private static String number(long value) {

@@ -31,7 +31,7 @@ record LockReport(RemoteKeys keys, BucketInfo bucket, Instant now) {
     }
     lines.add(coverage());
     if (settings.expiries().stream()
-        .noneMatch(rule -> rule.enabled() && rule.coversBucket() && rule.noncurrentDays() > 0)) {
+        .noneMatch(rule -> rule.isActive() && rule.coversBucket() && rule.noncurrentDays() > 0)) {
       lines.add(
           "Old versions stay for ever. `kittenfs bucket set %s --keep-versions %dd` destroys each after that time, if its lock has ended."
               .formatted(bucket.name(), settings.lock().length().toDays()));

@@ -1,12 +1,16 @@
 package io.kittenfs.keys;
 
 import com.google.common.collect.Iterators;
+import com.google.common.collect.Lists;
 import com.google.common.collect.PeekingIterator;
 import io.kittenfs.api.ListingEntry;
 import io.kittenfs.api.VersionEntry;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Query;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.Precondition;
+import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.bucket.LifecycleRule;
 import io.kittenfs.model.history.Removal;
@@ -16,9 +20,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -48,12 +54,13 @@ public record DueRemovals(ClusterKeys keys, LifecycleRule rule, Instant now, Dur
 
   /** Whether a rule removes anything but uploads, which expire by themselves. */
   public static boolean hasAny(LifecycleRule rule) {
-    return rule.days() > 0 || rule.noncurrentDays() > 0 || rule.expiredMarkers();
+    return rule.deletesKeys() || rule.noncurrentDays() > 0 || rule.expiredMarkers();
   }
 
   /** Counts what is due, and removes nothing. */
   public DueTotals count() throws IOException {
-    LongSummaryStatistics objects = rule.days() > 0 ? sizes(ofKeys()) : new LongSummaryStatistics();
+    LongSummaryStatistics objects =
+        rule.deletesKeys() ? sizes(ofKeys()) : new LongSummaryStatistics();
     LongSummaryStatistics old =
         rule.noncurrentDays() > 0 ? sizes(ofVersions()) : new LongSummaryStatistics();
     return new DueTotals(objects.getCount(), objects.getSum(), old.getCount(), old.getSum());
@@ -76,35 +83,76 @@ public record DueRemovals(ClusterKeys keys, LifecycleRule rule, Instant now, Dur
   public Steps ofKeys() {
     KeyListing listing =
         keys.list(ListScope.of(rule.prefix()), Optional.empty(), Integer.MAX_VALUE);
+    List<Due> oldEnough = new ArrayList<>();
     return due -> {
       Optional<ListedKey> key = listing.next();
       if (key.isPresent()) {
         ListingEntry value = key.get().entry();
-        if (!now.isBefore(rule.dueFor(value.modifiedAt()))) {
+        if (!now.isBefore(rule.dueFor(value.modifiedAt())) && rule.fits(value.size())) {
           // The condition spares a key that is stored again meanwhile.
-          due.add(
-              new Due(
-                  new KeyCall.Delete(
-                      key.get().key(),
-                      ChangeOptions.BY_RULE.when(Precondition.matching(value.etag())),
-                      false),
-                  value));
+          ChangeOptions unchanged = ChangeOptions.BY_RULE.when(Precondition.matching(value.etag()));
+          oldEnough.add(new Due(new KeyCall.Delete(key.get().key(), unchanged, false), value));
         }
+      }
+      if (rule.tags().isEmpty() || key.isEmpty() || oldEnough.size() == ClusterKeys.KEYS_PER_STEP) {
+        due.addAll(withTags(oldEnough));
+        oldEnough.clear();
       }
       return key.isPresent();
     };
   }
 
+  /** A list has no tags, so they are read for many keys at once. */
+  private List<Due> withTags(List<Due> candidates) {
+    if (rule.tags().isEmpty() || candidates.isEmpty()) {
+      return candidates;
+    }
+    Map<Key, KeyOutcome> values = keys.headAll(Lists.transform(candidates, it -> it.call().key()));
+    return candidates.stream()
+        .filter(
+            it ->
+                hasTags(
+                    rule,
+                    values
+                        .get(it.call().key())
+                        .foundInfo()
+                        .flatMap(value -> value.fields().tags())))
+        .toList();
+  }
+
+  /**
+   * Whether a value has the tags that a rule asks for.
+   *
+   * @param stored the value's tags, as a query string
+   */
+  public static boolean hasTags(LifecycleRule rule, Optional<String> stored) {
+    if (rule.tags().isEmpty()) {
+      return true;
+    }
+    Map<String, String> tags = new HashMap<>();
+    try {
+      new Query(stored.orElse("")).forEach(tags::put);
+    } catch (KittenException e) {
+      // A client of /kv has stored something else in that field.
+      return false;
+    }
+    return tags.entrySet().containsAll(rule.tags().entrySet());
+  }
+
   /** The permanent removals of old versions and delete markers that are due. */
   public Steps ofVersions() {
     return new OldVersions(
-        new VersionListing(keys, ListScope.of(rule.prefix()).as(ListScope.Kind.VERSIONS))
-            .entries()
-            .iterator());
+        new VersionListing(
+                keys,
+                ListScope.of(rule.prefix())
+                    .as(rule.tags().isEmpty() ? ListScope.Kind.VERSIONS : ListScope.Kind.HISTORY))
+            .stream()
+                .filter(item -> item.entry().orElseThrow().kind() != VersionEntry.Kind.UNDO)
+                .iterator());
   }
 
   private final class OldVersions implements Steps {
-    private final PeekingIterator<VersionEntry> entries;
+    private final PeekingIterator<VersionListing.Item> entries;
 
     /** The previous entry, if it belongs to the same key as the next entry. */
     private Optional<VersionEntry> newer = Optional.empty();
@@ -117,7 +165,7 @@ public record DueRemovals(ClusterKeys keys, LifecycleRule rule, Instant now, Dur
 
     private int oldOnes;
 
-    OldVersions(Iterator<VersionEntry> all) {
+    OldVersions(Iterator<VersionListing.Item> all) {
       this.entries = Iterators.peekingIterator(all);
     }
 
@@ -126,22 +174,34 @@ public record DueRemovals(ClusterKeys keys, LifecycleRule rule, Instant now, Dur
       if (!entries.hasNext()) {
         return false;
       }
-      VersionEntry entry = entries.next();
+      VersionListing.Item item = entries.next();
+      VersionEntry entry = item.entry().orElseThrow();
       if (newer.isEmpty()) {
         marker = Optional.of(entry).filter(top -> top.kind() == VersionEntry.Kind.MARKER);
         oldOnes = 0;
-      } else if (++oldOnes > rule.newerVersions() && isDue(entry, newer.get())) {
+      } else if (++oldOnes > rule.newerVersions()
+          && isDue(entry, newer.get())
+          && isSelected(item)) {
         due.add(removal(entry));
       } else {
         marker = Optional.empty();
       }
       newer =
           Optional.of(entry)
-              .filter(any -> entries.hasNext() && entries.peek().key().equals(entry.key()));
+              .filter(any -> entries.hasNext() && entries.peek().name().equals(entry.key()));
       if (newer.isEmpty()) {
         marker.filter(this::isExpired).ifPresent(alone -> due.add(removal(alone)));
       }
       return true;
+    }
+
+    private boolean isSelected(VersionListing.Item item) {
+      ListingEntry value = item.entry().orElseThrow().value();
+      return !rule.selectsValues()
+          || (value != null
+              && rule.fits(value.size())
+              && hasTags(
+                  rule, item.details().map(it -> it.fields().get(RepresentationFields.TAGS))));
     }
 
     private boolean isDue(VersionEntry old, VersionEntry successor) {
@@ -159,7 +219,9 @@ public record DueRemovals(ClusterKeys keys, LifecycleRule rule, Instant now, Dur
     /** As at AWS, a rule that deletes keys also removes their markers. */
     private boolean isExpired(VersionEntry alone) {
       return rule.expiredMarkers()
-          || (rule.days() > 0 && !now.isBefore(rule.dueFor(alone.storedAt())));
+          || (rule.deletesKeys()
+              && !rule.selectsValues()
+              && !now.isBefore(rule.dueFor(alone.storedAt())));
     }
 
     private Due removal(VersionEntry entry) {

@@ -2,7 +2,7 @@
 
 import {h} from './dom.js';
 import {button, confirm, dialog, field, notice, select} from './controls.js';
-import {counted, number, visible} from './format.js';
+import {counted, number, size, visible} from './format.js';
 import {Refusal, transmit} from './api.js';
 import {changed} from './live.js';
 import {typed} from './typed.js';
@@ -12,13 +12,21 @@ import {askIfDue} from './versions.js';
 /** @typedef {[name: string, content: string | Tree][]} Tree elements of XML */
 
 /** @param {LifecycleRule} rule */
-export const describeLifecycle = rule => `In ${rule.prefix}, delete ${[
+const selection = ({refinement}) => [
+  ...Object.entries(refinement?.tags ?? {}).map(tag => `the tag ${tag.join('=')}`),
+  refinement?.larger_than !== undefined && `more than ${size(refinement.larger_than)}`,
+  refinement?.smaller_than !== undefined && `less than ${size(refinement.smaller_than)}`,
+].filter(Boolean).join(' and ').replace(/^(?=.)/, ' with ');
+
+/** @param {LifecycleRule} rule */
+export const describeLifecycle = rule => `In ${rule.prefix}${selection(rule)}, delete ${[
+  rule.refinement?.date && `objects on ${rule.refinement.date.slice(0, 10)}`,
   rule.days && `objects after ${counted(rule.days, 'day')}`,
   rule.noncurrent_days && `old versions after ${counted(rule.noncurrent_days, 'day')}`,
   rule.newer_versions && `but not the newest ${number(rule.newer_versions)}`,
   rule.expired_markers && 'leftover delete markers',
   rule.abort_uploads_after_days && `unfinished uploads after ${counted(rule.abort_uploads_after_days, 'day')}`,
-].filter(Boolean).join(', ')}${rule.enabled ? '' : ' (turned off)'}`;
+].filter(Boolean).join(', ')}${(rule.refinement ?? rule).enabled ? '' : ' (turned off)'}`;
 
 /** @type {Record<string, string>} */
 const EVENTS = {'s3:ObjectCreated:*': 'uploads', 's3:ObjectRemoved:*': 'deletions', 's3:ObjectAccessed:*': ''};

@@ -29,9 +29,11 @@ record BucketWrites(ImportHistory history, Choices choices) {
           "<Filter><Prefix>folder/</Prefix></Filter><NoncurrentVersionExpiration><NoncurrentDays>30</NoncurrentDays></NoncurrentVersionExpiration>",
           "markers",
           "<Filter><Prefix>unused/</Prefix></Filter><Expiration><ExpiredObjectDeleteMarker>true</ExpiredObjectDeleteMarker></Expiration>",
-          UNSUPPORTED + "tag",
+          "tag",
           "<Filter><Tag><Key>a</Key><Value>1</Value></Tag></Filter><Expiration><Days>9</Days></Expiration>",
-          UNSUPPORTED + "date",
+          UNSUPPORTED + "all-versions",
+          "<Filter><Prefix>none/</Prefix></Filter><Expiration><Days>9</Days><ExpiredObjectAllVersions>true</ExpiredObjectAllVersions></Expiration>",
+          "date",
           "<Filter><Prefix>xl</Prefix></Filter><Expiration><Date>2099-01-01T00:00:00Z</Date></Expiration>");
 
   private static final List<String> STATEMENTS =

@@ -87,7 +87,7 @@ public final class ExpirySweep implements Closeable {
     List<LifecycleRule> rules = rules();
     lastSweepDays.keySet().retainAll(rules);
     for (LifecycleRule rule : rules) {
-      if (rule.enabled() && DueRemovals.hasAny(rule)) {
+      if (rule.isActive() && DueRemovals.hasAny(rule)) {
         try {
           OptionalLong now = node.use(MasterStore::time).forDeleting();
           if (now.isEmpty()) {
@@ -125,7 +125,7 @@ public final class ExpirySweep implements Closeable {
   private boolean sweep(LifecycleRule rule, Instant now) throws IOException {
     DueRemovals due = new DueRemovals(keys, rule, now, keepDeleted);
     boolean hasVersions = node.view().settings().of(rule.prefix()).versioning() != Versioning.OFF;
-    return (rule.days() == 0 || apply(rule, due.ofKeys(), "key"))
+    return (!rule.deletesKeys() || apply(rule, due.ofKeys(), "key"))
         && (!hasVersions || apply(rule, due.ofVersions(), "old version"));
   }
 

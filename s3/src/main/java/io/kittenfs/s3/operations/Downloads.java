@@ -164,7 +164,7 @@ public final class Downloads {
     boolean hasVersions = buckets.hasVersions(target);
     Versions.setVersionHeaders(request, value, hasVersions);
     if (!hasVersions || Versions.requestedVersion(request).isEmpty()) {
-      expirations.setHeader(request, target.key(), value.modified());
+      expirations.setHeader(request, target.key(), value.modified(), Optional.of(value));
     }
   }
 }

@@ -114,7 +114,7 @@ public final class ObjectRoutes {
 
   /** Sets {@code x-amz-expiration} for an object that is stored now. */
   public void setExpirationHeader(S3Request request, Key key) {
-    new Expirations(control).setHeader(request, key, clock.instant());
+    new Expirations(control).setHeader(request, key, clock.instant(), Optional.empty());
   }
 
   public static boolean isCopy(Exchange request) {

@@ -3,19 +3,35 @@ package io.kittenfs.s3.rules;
 import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.request.Conditions;
+import io.kittenfs.keys.DueRemovals;
+import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.bucket.LifecycleRule;
 import io.kittenfs.text.PercentEncoding;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.Optional;
 
 /** Tells clients when a lifecycle rule deletes an object. */
 public record Expirations(AccessControl control) {
-  /** Sets {@code x-amz-expiration} by the rule that comes first, if any applies. */
-  public void setHeader(Exchange exchange, Key key, Instant modified) {
+  /**
+   * Sets {@code x-amz-expiration} by the rule that comes first, if any applies.
+   *
+   * @param value empty if it is unknown, so that rules by tags or size are left out
+   */
+  public void setHeader(Exchange exchange, Key key, Instant modified, Optional<ValueInfo> value) {
     control.rules().of(key.text()).expiries().stream()
-        .filter(rule -> rule.enabled() && rule.days() > 0 && key.text().startsWith(rule.prefix()))
-        .min(Comparator.comparingInt(LifecycleRule::days))
+        .filter(
+            rule -> rule.isActive() && rule.deletesKeys() && key.text().startsWith(rule.prefix()))
+        .filter(
+            rule ->
+                !rule.selectsValues()
+                    || value
+                        .filter(
+                            it ->
+                                rule.fits(it.size())
+                                    && DueRemovals.hasTags(rule, it.fields().tags()))
+                        .isPresent())
+        .min(Comparator.comparing(rule -> rule.dueFor(modified)))
         .ifPresent(
             rule ->
                 exchange.header(

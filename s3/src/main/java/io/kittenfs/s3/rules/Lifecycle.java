@@ -7,6 +7,10 @@ import io.kittenfs.s3.protocol.Target;
 import io.kittenfs.s3.protocol.Xml;
 import io.kittenfs.s3.protocol.XmlBody;
 import io.kittenfs.s3.protocol.XmlBody.Element;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +26,7 @@ public record Lifecycle(List<LifecycleRule> rules) {
   private static final String ROOT = "LifecycleConfiguration";
   private static final String MARKERS = "ExpiredObjectDeleteMarker";
   private static final String NEWER = "NewerNoncurrentVersions";
+  private static final String DATE = "Date";
   private static final int MAX_ID_LENGTH = 255;
 
   /** Further actions, which clients also send when they are switched off. */
@@ -59,13 +64,21 @@ public record Lifecycle(List<LifecycleRule> rules) {
     }
 
     private int parse(Element action) {
-      requireOnly(
-          action, days, this == EXPIRE ? MARKERS : this == EXPIRE_NONCURRENT ? NEWER : days);
-      if (!removesMarkers(action)) {
+      switch (this) {
+        case EXPIRE -> requireOnly(action, days, MARKERS, DATE);
+        case EXPIRE_NONCURRENT -> requireOnly(action, days, NEWER);
+        case ABORT -> requireOnly(action, days);
+      }
+      long others =
+          Stream.of(removesMarkers(action), action.child(DATE).isPresent())
+              .filter(it -> it)
+              .count();
+      if (others == 0) {
         return number(action, days);
       }
-      if (action.child(days).isPresent()) {
-        throw new S3Error(400, "MalformedXML", "An Expiration has either Days or " + MARKERS + ".");
+      if (others > 1 || action.child(days).isPresent()) {
+        throw new S3Error(
+            400, "MalformedXML", "An Expiration has one of Days, Date and " + MARKERS + ".");
       }
       return 0;
     }
@@ -105,14 +118,15 @@ public record Lifecycle(List<LifecycleRule> rules) {
       answer
           .begin("Rule")
           .add("ID", rule.id())
-          .add("Status", rule.enabled() ? "Enabled" : "Disabled");
+          .add("Status", rule.isActive() ? "Enabled" : "Disabled");
       if (rule.inFilter()) {
-        answer.begin("Filter").add("Prefix", prefix).end("Filter");
+        LifecycleFilter.of(rule, prefix).addTo(answer);
       } else {
         answer.add("Prefix", prefix);
       }
       Action.EXPIRE.addTo(
           answer, rule.days(), MARKERS, Optional.of(true).filter(any -> rule.expiredMarkers()));
+      Action.EXPIRE.addTo(answer, 0, DATE, rule.date().map(Instant::toString));
       Action.EXPIRE_NONCURRENT.addTo(
           answer,
           rule.noncurrentDays(),
@@ -140,7 +154,7 @@ public record Lifecycle(List<LifecycleRule> rules) {
       throw XmlBody.malformed();
     }
     if (rules.values().stream()
-        .anyMatch(rule -> rule.enabled() && rule.abortUploadsAfterDays() > MAX_UPLOAD_DAYS)) {
+        .anyMatch(rule -> rule.isActive() && rule.abortUploadsAfterDays() > MAX_UPLOAD_DAYS)) {
       throw unsupported(Action.ABORT.element + " after more than " + MAX_UPLOAD_DAYS + " days");
     }
     return new Lifecycle(List.copyOf(rules.values()));
@@ -157,9 +171,9 @@ public record Lifecycle(List<LifecycleRule> rules) {
         Action.EXPIRE_NONCURRENT.element,
         Action.ABORT.element);
     Optional<Element> filter = rule.child("Filter");
-    filter.ifPresent(it -> requireOnly(it, "Prefix"));
+    LifecycleFilter selection = filter.map(LifecycleFilter::parse).orElse(LifecycleFilter.NONE);
     String outer = rule.text("Prefix").orElse("");
-    String inner = filter.flatMap(it -> it.text("Prefix")).orElse("");
+    String inner = selection.prefix();
     String status = rule.text("Status").orElse("").strip();
     if (!Set.of("Enabled", "Disabled").contains(status) || (!outer.isEmpty() && !inner.isEmpty())) {
       throw new S3Error(
@@ -167,7 +181,18 @@ public record Lifecycle(List<LifecycleRule> rules) {
     }
     boolean removesMarkers =
         rule.child(Action.EXPIRE.element).filter(Lifecycle::removesMarkers).isPresent();
-    if (Stream.of(Action.values()).allMatch(action -> action.in(rule) == 0) && !removesMarkers) {
+    Instant date =
+        rule.child(Action.EXPIRE.element)
+            .flatMap(it -> it.text(DATE))
+            .map(Lifecycle::midnight)
+            .orElse(null);
+    if (selection.conditions() > 0 && (removesMarkers || Action.ABORT.in(rule) > 0)) {
+      throw S3Error.invalid(
+          "A rule for delete markers or unfinished uploads cannot select by tags or size, since those have none.");
+    }
+    if (Stream.of(Action.values()).allMatch(action -> action.in(rule) == 0)
+        && !removesMarkers
+        && date == null) {
       throw new S3Error(400, "MalformedXML", "A rule needs an action, such as an Expiration.");
     }
     return new LifecycleRule(
@@ -182,7 +207,27 @@ public record Lifecycle(List<LifecycleRule> rules) {
             .filter(action -> action.child(NEWER).isPresent())
             .map(action -> Action.EXPIRE_NONCURRENT.number(action, NEWER))
             .orElse(0),
-        removesMarkers);
+        removesMarkers,
+        selection.conditions() == 0 && date == null
+            ? null
+            : new LifecycleRule.Refinement(
+                status.equals("Enabled"),
+                selection.tags(),
+                selection.largerThan(),
+                selection.smallerThan(),
+                date));
+  }
+
+  private static Instant midnight(String text) {
+    try {
+      Instant date = OffsetDateTime.parse(text.strip()).toInstant();
+      if (date.equals(date.truncatedTo(ChronoUnit.DAYS)) && date.isAfter(Instant.EPOCH)) {
+        return date;
+      }
+    } catch (DateTimeParseException e) {
+      // A malformed date is refused below.
+    }
+    throw S3Error.invalid("The Date must be a midnight in UTC, such as 2030-01-01T00:00:00Z.");
   }
 
   private static S3Error unsupported(String what) {
@@ -193,14 +238,14 @@ public record Lifecycle(List<LifecycleRule> rules) {
    * Refuses unknown children, because ignoring an unknown filter would apply the rule to all
    * objects.
    */
-  private static void requireOnly(Element element, String... names) {
+  static void requireOnly(Element element, String... names) {
     if (!element.text().isBlank()) {
       throw XmlBody.malformed();
     }
     for (Element child : element.children()) {
       if (!List.of(names).contains(child.name())
           && !(EXTENSIONS.contains(child.name()) && child.isOff())) {
-        throw unsupported(child.name() + ". A rule selects by Prefix, and acts after some days");
+        throw unsupported(child.name() + ". A rule selects by prefix, tags and size, and deletes");
       }
       if (child.name().equals("Prefix") && !child.children().isEmpty()) {
         throw XmlBody.malformed();

@@ -117,7 +117,7 @@ public final class BucketSettings {
    */
   public int uploadDays(String key) {
     return expiries().stream()
-        .filter(rule -> rule.enabled() && key.startsWith(rule.prefix()))
+        .filter(rule -> rule.isActive() && key.startsWith(rule.prefix()))
         .mapToInt(LifecycleRule::abortUploadsAfterDays)
         .filter(days -> days > 0)
         .min()

@@ -1,24 +1,30 @@
 package io.kittenfs.model.bucket;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import com.google.common.collect.ImmutableSortedMap;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.*;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * A lifecycle rule: deletes the keys with a prefix some days after they were stored. A number of
  * days is 0 for an action that it does not have.
  *
+ * @param enabled only for JSON; ask {@link #isActive}
  * @param inFilter whether an S3 client has put the prefix into a Filter, where it expects it again
  * @param noncurrentDays the days after which old versions are removed, counted from when they were
  *     deleted or replaced
  * @param abortUploadsAfterDays see {@link BucketSettings#uploadDays}
  * @param newerVersions how many of the newest old versions of a key stay regardless of their age
  * @param expiredMarkers whether it removes a delete marker that is the only version of its key
+ * @param refinement null for none
  */
 @RecordBuilder
 public record LifecycleRule(
@@ -34,21 +40,106 @@ public record LifecycleRule(
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
         int newerVersions,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        boolean expiredMarkers)
+        boolean expiredMarkers,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Refinement refinement)
     implements LifecycleRuleBuilder.With {
+  /**
+   * The parts of a rule that format 7 added. A rule that has them looks disabled to earlier
+   * releases, which would otherwise apply it to all keys with its prefix.
+   *
+   * @param tags a value must have all of these
+   * @param largerThan a value must have more bytes than this; null for any
+   * @param smallerThan likewise, fewer
+   * @param date when the keys are deleted, whatever their age; null for a rule with days
+   */
+  @JsonInclude(JsonInclude.Include.NON_EMPTY)
+  public record Refinement(
+      boolean enabled, Map<String, String> tags, Long largerThan, Long smallerThan, Instant date) {
+    /** Copies the map. */
+    public Refinement {
+      tags = tags == null ? Map.of() : ImmutableSortedMap.copyOf(tags);
+    }
+  }
+
+  /** Disables a rule with a refinement for earlier releases. */
+  public LifecycleRule {
+    enabled &= refinement == null;
+  }
+
+  /** A rule without a refinement. */
+  public LifecycleRule(
+      String id,
+      String prefix,
+      int days,
+      boolean enabled,
+      boolean inFilter,
+      int noncurrentDays,
+      int abortUploadsAfterDays,
+      int newerVersions,
+      boolean expiredMarkers) {
+    this(
+        id,
+        prefix,
+        days,
+        enabled,
+        inFilter,
+        noncurrentDays,
+        abortUploadsAfterDays,
+        newerVersions,
+        expiredMarkers,
+        null);
+  }
+
   /** A rule that only deletes keys. */
   public LifecycleRule(String id, String prefix, int days, boolean enabled, boolean inFilter) {
     this(id, prefix, days, enabled, inFilter, 0, 0, 0, false);
   }
 
+  /** Whether its status is Enabled. */
+  @JsonIgnore
+  public boolean isActive() {
+    return refinement == null ? enabled : refinement.enabled;
+  }
+
+  /** The date on which it deletes keys, if it has one in place of days. */
+  public Optional<Instant> date() {
+    return Optional.ofNullable(refinement).map(Refinement::date);
+  }
+
+  /** Whether it deletes present values. */
+  public boolean deletesKeys() {
+    return days > 0 || date().isPresent();
+  }
+
+  /** The tags that a value needs. */
+  public Map<String, String> tags() {
+    return refinement == null ? Map.of() : refinement.tags;
+  }
+
+  /** Whether it selects values by tags or size, which neither markers nor uploads have. */
+  public boolean selectsValues() {
+    return refinement != null
+        && (!tags().isEmpty() || refinement.largerThan != null || refinement.smallerThan != null);
+  }
+
+  /** Whether it applies to values of this size. */
+  public boolean fits(long size) {
+    return refinement == null
+        || ((refinement.largerThan == null || size > refinement.largerThan)
+            && (refinement.smallerThan == null || size < refinement.smallerThan));
+  }
+
   /** Whether it is for all keys of its bucket. */
   public boolean coversBucket() {
-    return prefix.indexOf('/') == prefix.length() - 1;
+    return prefix.indexOf('/') == prefix.length() - 1 && !selectsValues();
   }
 
   /** Whether this rule only deletes keys, which is all that earlier releases understand. */
   boolean onlyDeletes() {
-    return noncurrentDays == 0 && abortUploadsAfterDays == 0 && !expiredMarkers;
+    return noncurrentDays == 0
+        && abortUploadsAfterDays == 0
+        && !expiredMarkers
+        && refinement == null;
   }
 
   /**
@@ -56,7 +147,7 @@ public record LifecycleRule(
    * the rule's days have passed.
    */
   public Instant dueFor(Instant modified) {
-    return midnightAfter(modified, days);
+    return date().orElseGet(() -> midnightAfter(modified, days));
   }
 
   /** As {@link #dueFor}, for an old version that was deleted or replaced at this time. */
