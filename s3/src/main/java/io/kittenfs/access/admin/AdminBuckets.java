@@ -19,7 +19,7 @@ record AdminBuckets(BucketDirectory buckets, InstantSource clock, Instant starte
   private String requestedBucket(AdminCall call) {
     String name = BucketName.require(call.parameter("bucket"));
     if (!buckets.exists(name)) {
-      throw new S3Error(404, "NoSuchBucket", "There is no bucket " + name + ".");
+      throw S3Error.noSuchBucket("");
     }
     return name;
   }

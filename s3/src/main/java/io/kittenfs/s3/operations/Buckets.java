@@ -66,20 +66,13 @@ public final class Buckets {
   /** Refuses a request whose bucket must exist, and does not. */
   public void require(S3Request request, Target target) {
     if (mustExist(request) && !directory.exists(target.bucket())) {
-      throw noSuchBucket(request, target);
+      throw noSuchBucket(request);
     }
   }
 
-  private S3Error noSuchBucket(S3Request request, Target target) {
-    return new S3Error(
-        404,
-        "NoSuchBucket",
-        "There is no bucket "
-            + target.bucket()
-            + ". Create it first."
-            + (mayBeInHost(request)
-                ? " Is the bucket in the host name? " + Target.USE_PATH_STYLE
-                : ""));
+  private S3Error noSuchBucket(S3Request request) {
+    return S3Error.noSuchBucket(
+        mayBeInHost(request) ? ". Is the bucket in the host name? " + Target.USE_PATH_STYLE : "");
   }
 
   /** Creates a bucket, or leaves it as it is. */
@@ -166,7 +159,7 @@ public final class Buckets {
   public void head(S3Request request, Target bucket) {
     if (request.header("User-Agent").filter(agent -> PROVISIONER.matcher(agent).find()).isPresent()
         && !directory.exists(bucket.bucket())) {
-      throw noSuchBucket(request, bucket);
+      throw noSuchBucket(request);
     }
     request.status(200);
   }

@@ -112,9 +112,8 @@ public final class Deletions {
             change(request, version, ObjectFields.conditions(request)),
             request.header("x-amz-if-match-size"),
             request.header("x-amz-if-match-last-modified-time"));
-    Optional<KeyCall> call = call(wanted, () -> wanted.read(cluster));
-    // As at AWS, an If-Match for a key without a value fails with 404 here.
-    Optional<VersionTag> removed = call.flatMap(it -> requireGone(it.runOn(cluster)));
+    Optional<VersionTag> removed =
+        removedBy(call(wanted, () -> wanted.read(cluster)).runOn(cluster));
     Versions.setVersionHeaders(
         request, removed.or(() -> named.map(id -> new VersionTag(id, false))));
     request.status(204);
@@ -143,16 +142,11 @@ public final class Deletions {
         Conditions.ofChange(conditions), once, request.signer().holds(), request.signer().author());
   }
 
-  /**
-   * The call that deletes an object; empty if it is known not to exist.
-   *
-   * @param present asked only if the object {@linkplain Wanted#needsRead needs a read}
-   */
-  private static Optional<KeyCall> call(Wanted wanted, Supplier<Optional<ValueInfo>> present) {
-    if (!wanted.needsRead()) {
-      return Optional.of(wanted.call(wanted.change()));
-    }
-    return present.get().map(value -> callFor(wanted, value));
+  /** The call for a deletion. A condition never holds for a key without a value. */
+  private static KeyCall call(Wanted wanted, Supplier<Optional<ValueInfo>> present) {
+    return wanted.needsRead()
+        ? callFor(wanted, present.get().orElseThrow(S3Error::noSuchKey))
+        : wanted.call(wanted.change());
   }
 
   private static KeyCall callFor(Wanted wanted, ValueInfo value) {
@@ -174,18 +168,10 @@ public final class Deletions {
     return wanted.call(asRead);
   }
 
-  /** Returns the marker that was added, or the version that was removed. */
-  private static Optional<VersionTag> requireGone(KeyOutcome outcome) {
-    try {
-      return outcome.orThrow() instanceof KeyOutcome.Removed removed
-          ? removed.version()
-          : Optional.empty();
-    } catch (PreconditionFailedException e) {
-      if (e.currentEtag().isPresent()) {
-        throw e;
-      }
-      return Optional.empty();
-    }
+  private static Optional<VersionTag> removedBy(KeyOutcome outcome) {
+    return outcome.orThrow() instanceof KeyOutcome.Removed removed
+        ? removed.version()
+        : Optional.empty();
   }
 
   /** Deletes the objects that the body lists. */
@@ -265,12 +251,13 @@ public final class Deletions {
       object.attempt(
           () ->
               object.call =
-                  call(
-                      object.wanted,
-                      () ->
-                          object.wanted.version().isPresent()
-                              ? object.wanted.read(cluster)
-                              : present.get(object.wanted.key()).foundInfo()));
+                  Optional.of(
+                      call(
+                          object.wanted,
+                          () ->
+                              object.wanted.version().isPresent()
+                                  ? object.wanted.read(cluster)
+                                  : present.get(object.wanted.key()).foundInfo())));
     }
     List<Listed> deleted = objects.stream().filter(object -> object.call.isPresent()).toList();
     List<KeyOutcome> outcomes =
@@ -278,7 +265,7 @@ public final class Deletions {
     Streams.forEachPair(
         deleted.stream(),
         outcomes.stream(),
-        (object, outcome) -> object.attempt(() -> object.removed = requireGone(outcome)));
+        (object, outcome) -> object.attempt(() -> object.removed = removedBy(outcome)));
     objects.forEach(
         object -> object.logged.accept(object.refusal.map(S3Error::status).orElse(204)));
   }

@@ -56,6 +56,7 @@ public final class Descriptions {
         .begin("Grantee", "CanonicalUser")
         .add("ID", Listings.OWNER)
         .add("DisplayName", Listings.OWNER)
+        .add("Type", "CanonicalUser")
         .end("Grantee")
         .add("Permission", ALL_RIGHTS)
         .end("Grant")

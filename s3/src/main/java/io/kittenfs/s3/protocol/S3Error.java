@@ -19,6 +19,9 @@ public final class S3Error extends RuntimeException {
   /** The header field of every response with the id of its request. */
   public static final String REQUEST_ID = "x-amz-request-id";
 
+  /** Programs compare this sentence. */
+  private static final String NO_SUCH_KEY = "The specified key does not exist.";
+
   private static final Logger LOG = LoggerFactory.getLogger(S3Error.class);
 
   private final int status;
@@ -68,7 +71,7 @@ public final class S3Error extends RuntimeException {
     }
     return switch (refusal.code()) {
       case UNAUTHENTICATED, FORBIDDEN -> new S3Error(403, "AccessDenied", refusal);
-      case NOT_FOUND -> new S3Error(404, "NoSuchKey", refusal);
+      case NOT_FOUND -> noSuchKey();
       case PRECONDITION_FAILED -> new S3Error(412, "PreconditionFailed", refusal);
       case RANGE_NOT_SATISFIABLE -> new S3Error(416, "InvalidRange", refusal);
       case VALUE_TOO_LARGE -> new S3Error(400, "EntityTooLarge", refusal);
@@ -101,7 +104,12 @@ public final class S3Error extends RuntimeException {
 
   /** For an object that does not exist. */
   public static S3Error noSuchKey() {
-    return new S3Error(404, "NoSuchKey", "There is no value under this key.");
+    return new S3Error(404, "NoSuchKey", NO_SUCH_KEY);
+  }
+
+  /** For a bucket that does not exist. Programs compare the sentence, which has no full stop. */
+  public static S3Error noSuchBucket(String hint) {
+    return new S3Error(404, "NoSuchBucket", "The specified bucket does not exist" + hint);
   }
 
   /** Answers with this refusal, or breaks off a response that has begun. Does not wait. */
@@ -118,6 +126,10 @@ public final class S3Error extends RuntimeException {
     exchange.reset();
     headers.forEach(exchange::header);
     exchange.header(REQUEST_ID, exchange.requestId());
+    if (exchange.method().equals("HEAD")) {
+      // The answer has no body, so MinIO's clients look here.
+      exchange.header("x-minio-error-code", code);
+    }
     Xml.ofError(this, exchange.requestId())
         .addPrintable("Key", key)
         .addPrintable("BucketName", bucket)
