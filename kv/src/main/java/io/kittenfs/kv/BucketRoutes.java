@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -95,6 +96,7 @@ record BucketRoutes(
     NavigableMap<String, Instant> dates =
         buckets.list(
             token.map(it -> it.prefixesFor(action -> action.verb().reads())).orElse(List.of()),
+            name -> token.map(it -> shows(it, name + "/")).orElse(true),
             "",
             exchange.query().get("after").orElse(""),
             limit + 1);
@@ -106,6 +108,16 @@ record BucketRoutes(
         exchange,
         200,
         new BucketInfo.Page(describe(dates, token), hasMore ? dates.lastKey() : null));
+  }
+
+  /** A pattern such as {@code *.jpg} matches keys in any bucket, but shows none by itself. */
+  private static boolean shows(Credential token, String bucket) {
+    Predicate<Action> reading = action -> action.verb().reads();
+    return token.grants().allowAny(reading, bucket)
+        && (token.grants().allowAny(Action::isList, bucket)
+            || token.mayForAll(Action.GET_OBJECT, bucket)
+            || token.grants().prefixes(reading).stream()
+                .anyMatch(prefix -> prefix.startsWith(bucket)));
   }
 
   private void describe(Exchange exchange) throws IOException {

@@ -53,7 +53,6 @@ final class Permissions {
     // read them.
     if (isPublic(operation, target, start)
         && !isDenied(request, operation, start)
-        && !objects.mayBeOld(target, parameters.text(Versions.PARAMETER))
         && (!Listings.wantsMetadata(parameters) || open(target).mayReadAll(start))) {
       CrossOrigin.share(request, control.rules().ofBucket(target.bucket()).get(Setting.CORS));
       if (operation.isDownload() && request.signer().equals(Signer.NOBODY)) {
@@ -134,10 +133,11 @@ final class Permissions {
    * policy condition on the prefix, not even {@code *}.
    */
   private static Credential forRequest(Credential token, S3Request request, Operation operation) {
-    boolean lacksPrefix =
-        operation == Operation.HEAD_BUCKET
-            || (operation.listsKeys() && !request.parameters().has("prefix"));
-    return lacksPrefix ? token.resolved(token.grants().withoutPrefix(), token.expiresAt()) : token;
+    Parameters parameters = request.parameters();
+    return operation.listsKeys() || operation == Operation.HEAD_BUCKET
+        ? token.forList(
+            operation.listsKeys() && parameters.has("prefix"), parameters.get("delimiter"))
+        : token;
   }
 
   private PublicPrefixes open(Target target) {

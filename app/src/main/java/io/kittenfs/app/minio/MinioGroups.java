@@ -39,9 +39,11 @@ public final class MinioGroups {
    * A disabled group of a user. MinIO refuses all requests of such a user, whatever its policies.
    */
   public Optional<String> disabledOf(String member) {
-    return of(member).stream()
-        .filter(group -> documents.get(group).path("status").asText().equals("disabled"))
-        .findFirst();
+    return of(member).stream().filter(this::isDisabled).findFirst();
+  }
+
+  boolean isDisabled(String group) {
+    return documents.get(group).path("status").asText().equals("disabled");
   }
 
   /**

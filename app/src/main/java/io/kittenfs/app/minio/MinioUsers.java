@@ -7,6 +7,7 @@ import com.google.common.collect.Maps;
 import io.kittenfs.access.Account;
 import io.kittenfs.access.ChosenKeys;
 import io.kittenfs.access.Credential;
+import io.kittenfs.access.UserGroup;
 import io.kittenfs.app.minio.drives.Findings;
 import io.kittenfs.app.minio.drives.Loss;
 import io.kittenfs.app.minio.drives.MinioDrives;
@@ -19,7 +20,6 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,8 +30,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * Translates users and service accounts. A group's policies go to its members. Nobody gets more
- * than in MinIO, so a user whose limits are unknown gets no rights.
+ * Translates users, groups and service accounts. Nobody gets more than in MinIO, so a user whose
+ * limits are unknown gets no rights.
  */
 final class MinioUsers {
   /** The claims of a service account that belongs to no other identity provider. */
@@ -54,7 +54,7 @@ final class MinioUsers {
     this.now = now;
     this.random = random;
     this.files = new IamFiles(drives, findings);
-    this.policies = new MinioPolicies(files, findings, now);
+    this.policies = new MinioPolicies(files, findings);
     this.groups = new MinioGroups(files);
   }
 
@@ -64,14 +64,12 @@ final class MinioUsers {
    */
   SavedSettings.Users read(Optional<String> root) {
     files.reportForeignMappings();
-    for (String group : groups.names()) {
-      findings.count("group " + group, "KittenFS has no groups; members get the group's policies.");
-    }
+    Map<String, UserGroup> imported = Maps.toMap(groups.names(), this::group);
     forEach("users", (name, stored) -> users.put(name, withPolicies(token(stored))));
     List<Credential> all = new ArrayList<>(users.values());
     forEach("service-accounts", (name, stored) -> all.add(serviceAccount(stored, root)));
     all.removeIf(token -> token.isExpired(now));
-    return new SavedSettings.Users(all, policies.supported());
+    return new SavedSettings.Users(all, policies.supported(), imported);
   }
 
   private void forEach(String folder, BiConsumer<String, JsonNode> action) {
@@ -116,29 +114,29 @@ final class MinioUsers {
                 credentials.path("status").asText().matches("off|disabled")));
   }
 
+  /** A group whose policies are unknown is disabled, since they may deny anything. */
+  private UserGroup group(String name) {
+    Optional<List<String>> attached = policies.attachedTo("groups/" + name);
+    if (attached.isEmpty()) {
+      findings.lose(
+          "all rights of the members of " + name,
+          Loss.USERS.because("a file that cannot be read may limit this group."));
+    } else if (groups.isDisabled(name)) {
+      findings.note("group " + name, "is disabled, so its members have no rights.");
+    }
+    return new UserGroup(attached.orElse(List.of()), attached.isEmpty() || groups.isDisabled(name));
+  }
+
   private Credential withPolicies(Credential user) {
     String name = user.accessKey();
-    List<String> owners = new ArrayList<>(List.of("users/" + name));
-    groups.of(name).forEach(group -> owners.add("groups/" + group));
-    Set<String> attached = new LinkedHashSet<>();
-    owners.forEach(owner -> attached.addAll(files.attachedTo(owner)));
-    Optional<String> disabled = groups.disabledOf(name);
-    if (disabled.isPresent()) {
-      findings.note(
-          name,
-          "gets no rights, because its group %s is disabled. Its policies were: %s."
-              .formatted(
-                  disabled.get(), attached.isEmpty() ? "none" : String.join(", ", attached)));
-      return user;
-    }
-    if (groups.isAnyUnknown()
-        || owners.stream().map(IamFiles::mappingOf).anyMatch(files::isUnknown)) {
+    Optional<List<String>> attached = policies.attachedTo("users/" + name);
+    if (groups.isAnyUnknown() || attached.isEmpty()) {
       findings.lose(
           "all rights of " + name,
           Loss.USERS.because("a file that cannot be read may limit this user."));
       return user;
     }
-    return policies.attach(user, attached);
+    return user.with(user.account().withPolicies(attached.get()).withGroups(groups.of(name)));
   }
 
   private Credential serviceAccount(JsonNode credentials, Optional<String> root) {

@@ -1,6 +1,7 @@
 package io.kittenfs.access;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Sets;
 import io.kittenfs.text.WireName;
@@ -13,7 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The parts of an {@link Credential} that format 6 added: its parent, grants, policies, flags and
+ * The parts of a {@link Credential} that format 6 added: its parent, grants, policies, flags and
  * notes. Immutable.
  *
  * @param revision rises with each change; also the time of that change in milliseconds. 0 if there
@@ -24,6 +25,7 @@ import java.util.TreeMap;
  * @param policy the document of an inline policy; null for none
  * @param notes what {@code mc} calls the name and the description of the token, and the fields of a
  *     {@link Person}
+ * @param groups the names of the token's groups; since format 7
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @RecordBuilder
@@ -34,13 +36,14 @@ public record Account(
     List<String> policies,
     String policy,
     Set<Flag> flags,
-    Map<String, String> notes)
+    Map<String, String> notes,
+    List<String> groups)
     implements AccountBuilder.With {
   /** The note on a key that its owner has disabled, and so may enable again. */
   private static final String OWNER_DISABLED = "disabledByOwner";
 
   /** The account of a token that has only rights and prefixes. */
-  public static final Account NONE = new Account(0, null, null, null, null, null, null);
+  public static final Account NONE = new Account(0, null, null, null, null, null, null, null);
 
   /** A property of a token. */
   public enum Flag implements WireName {
@@ -58,6 +61,7 @@ public record Account(
   public Account {
     grants = grants == null ? List.of() : List.copyOf(grants);
     policies = policies == null ? List.of() : policies.stream().distinct().sorted().toList();
+    groups = groups == null ? List.of() : groups.stream().distinct().sorted().toList();
     flags = flags == null ? Set.of() : Sets.immutableEnumSet(flags);
     notes = notes == null ? Map.of() : ImmutableSortedMap.copyOf(notes);
   }
@@ -102,6 +106,10 @@ public record Account(
 
   /** Makes the token stand for a person. */
   public Account withPerson(Person person) {
-    return withNotes(person.notes());
+    return withNotes(
+        ImmutableMap.<String, String>builder()
+            .putAll(notes)
+            .putAll(person.notes())
+            .buildKeepingLast());
   }
 }

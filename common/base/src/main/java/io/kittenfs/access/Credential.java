@@ -351,8 +351,12 @@ public record Credential(
 
   /** Whether its owner may use any key with this prefix. */
   public boolean isForAnyOf(String start) {
-    return grants.all().stream()
-        .anyMatch(it -> it.covers(start, false) || it.prefix().startsWith(start));
+    return grants.allowAny(any -> true, start);
+  }
+
+  /** As {@link Grants#forList}. */
+  public Credential forList(boolean hasPrefix, Optional<String> delimiter) {
+    return withGrants(grants.forList(hasPrefix, delimiter));
   }
 
   /**

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Sets;
+import com.google.common.collect.Streams;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import java.nio.charset.StandardCharsets;
@@ -59,21 +60,35 @@ public record FormerOwners(@JsonValue Set<String> digests) {
   /** A hash of a token's id and its rights in a bucket; empty if it has no rights there. */
   private static Optional<String> digest(Credential token, String bucket) {
     Grant whole = new Grant(bucket + "/", false, ON_KEYS);
-    List<String> rights =
-        token.grants().all().stream()
-            .flatMap(grant -> grant.within(whole).stream())
-            .flatMap(
-                grant ->
-                    grant.actions().stream()
-                        .map(action -> action + " " + grant.isExact() + " " + grant.prefix()))
-            .distinct()
-            .sorted()
-            .toList();
+    List<String> rights = describe(token.grants().all(), whole);
+    List<String> denied = describe(token.grants().denied(), whole);
     Hasher hasher = Hashing.sha256().newHasher().putBoolean(token.mayDestroy());
-    Stream.concat(Stream.of(token.id()), rights.stream())
+    Streams.concat(Stream.of(token.id()), rights.stream(), denied.stream().map(it -> "not " + it))
         .forEach(text -> hasher.putInt(text.length()).putString(text, StandardCharsets.UTF_8));
     return rights.isEmpty()
         ? Optional.empty()
         : Optional.of(hasher.hash().toString().substring(0, 16));
+  }
+
+  private static List<String> describe(List<Grant> grants, Grant bucket) {
+    return grants.stream()
+        .filter(grant -> grant.touches(bucket.prefix()))
+        .flatMap(grant -> grant.within(bucket).stream())
+        .flatMap(
+            grant ->
+                grant.actions().stream()
+                    .map(
+                        action ->
+                            action
+                                + " "
+                                + grant.isExact()
+                                + " "
+                                + grant.prefix()
+                                + (grant.isPlain()
+                                    ? ""
+                                    : " " + grant.patterns() + " " + grant.delimiters())))
+        .distinct()
+        .sorted()
+        .toList();
   }
 }

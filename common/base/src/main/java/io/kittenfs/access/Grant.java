@@ -1,10 +1,13 @@
 package io.kittenfs.access;
 
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Some actions on the keys with a prefix. Immutable.
@@ -13,11 +16,30 @@ import java.util.Set;
  *     exactly this prefix
  * @param needsPrefix whether the grant is only for lists that state a prefix, as a condition on
  *     {@code s3:prefix} is
+ * @param patterns a key must also match each of these
+ * @param delimiters if there are any, the grant is only for lists with one of them
  */
-public record Grant(String prefix, boolean isExact, Set<Action> actions, boolean needsPrefix) {
-  /** A grant without a condition on {@code s3:prefix}. */
+@RecordBuilder
+public record Grant(
+    String prefix,
+    boolean isExact,
+    Set<Action> actions,
+    boolean needsPrefix,
+    List<KeyPattern> patterns,
+    Set<String> delimiters)
+    implements GrantBuilder.With {
+  /** A grant without patterns and conditions. */
   public Grant(String prefix, boolean isExact, Set<Action> actions) {
-    this(prefix, isExact, actions, false);
+    this(prefix, isExact, actions, false, List.of(), Set.of());
+  }
+
+  /** The grant for the keys that match a pattern. */
+  public static Grant of(KeyPattern pattern, Set<Action> actions) {
+    if (pattern.part() == KeyPattern.Part.OBJECT) {
+      return new Grant("", false, actions).withPatterns(List.of(pattern));
+    }
+    Grant plain = new Grant(pattern.start(), pattern.isExact(), actions);
+    return pattern.isExact() || pattern.isPrefix() ? plain : plain.withPatterns(List.of(pattern));
   }
 
   /** A grant as people write it: a prefix and some verbs. */
@@ -35,21 +57,48 @@ public record Grant(String prefix, boolean isExact, Set<Action> actions, boolean
   }
 
   boolean covers(String start, boolean isOne) {
+    return contains(start, isOne)
+        && (patterns.isEmpty() || patterns.stream().allMatch(it -> it.covers(start, isOne)));
+  }
+
+  private boolean contains(String start, boolean isOne) {
     return isExact ? isOne && start.equals(prefix) : start.startsWith(prefix);
   }
 
-  /** The intersection of two grants; empty if they have nothing in common. */
+  /** Whether it may cover any key with this prefix. */
+  boolean touches(String start) {
+    return (contains(start, false) || prefix.startsWith(start))
+        && patterns.stream().allMatch(it -> it.touches(start));
+  }
+
+  /** Whether it covers the same keys in all requests, and these are all keys with its prefix. */
+  public boolean isPlain() {
+    return patterns.isEmpty() && delimiters.isEmpty();
+  }
+
+  /** The intersection of two grants; empty if they clearly have nothing in common. */
   public Optional<Grant> within(Grant other) {
     Grant inner =
-        covers(other.prefix, other.isExact) ? other : other.covers(prefix, isExact) ? this : null;
-    return Optional.ofNullable(inner)
-        .map(
-            it ->
-                new Grant(
-                    it.prefix,
-                    it.isExact,
-                    Sets.immutableEnumSet(Sets.intersection(actions, other.actions)),
-                    needsPrefix || other.needsPrefix))
+        contains(other.prefix, other.isExact)
+            ? other
+            : other.contains(prefix, isExact) ? this : null;
+    boolean haveDelimiters = !delimiters.isEmpty() && !other.delimiters.isEmpty();
+    Set<String> common =
+        ImmutableSet.copyOf(
+            haveDelimiters
+                ? Sets.intersection(delimiters, other.delimiters)
+                : Sets.union(delimiters, other.delimiters));
+    if (inner == null || (haveDelimiters && common.isEmpty())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+            new Grant(
+                inner.prefix,
+                inner.isExact,
+                Sets.immutableEnumSet(Sets.intersection(actions, other.actions)),
+                needsPrefix || other.needsPrefix,
+                Stream.concat(patterns.stream(), other.patterns.stream()).distinct().toList(),
+                common))
         .filter(it -> !it.actions.isEmpty());
   }
 }

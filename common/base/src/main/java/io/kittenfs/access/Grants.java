@@ -2,6 +2,7 @@ package io.kittenfs.access;
 
 import io.kittenfs.access.Credential.Right;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -10,7 +11,7 @@ import java.util.stream.Stream;
  * All that a token may do. Immutable.
  *
  * @param holds whether the token's writes must hold the values that they delete or replace
- * @param denied what a Deny forbids. No grant allows any of it, but a public folder could
+ * @param denied what a Deny forbids, whatever a grant or a public folder allows
  */
 public record Grants(List<Grant> all, boolean isAdmin, boolean holds, List<Grant> denied) {
   /** Nothing. */
@@ -19,6 +20,11 @@ public record Grants(List<Grant> all, boolean isAdmin, boolean holds, List<Grant
   /** Everything. */
   public static final Grants ADMIN =
       new Grants(List.of(new Grant("", false, Action.all(any -> true))), true, false);
+
+  /** Whoever has a Deny is no admin, because an admin could remove it. */
+  public Grants {
+    isAdmin &= denied.isEmpty();
+  }
 
   /** Grants without a Deny. */
   public Grants(List<Grant> all, boolean isAdmin, boolean holds) {
@@ -56,8 +62,10 @@ public record Grants(List<Grant> all, boolean isAdmin, boolean holds, List<Grant
   public boolean allow(Action action, String start, boolean isKey) {
     boolean isOne = isKey || action.isList();
     for (Grant grant : all) {
-      if (grant.covers(start, isOne) && grant.actions().contains(action)) {
-        return true;
+      if (grant.covers(start, isOne)
+          && grant.actions().contains(action)
+          && grant.delimiters().isEmpty()) {
+        return !deny(action, start, isKey);
       }
     }
     return false;
@@ -67,24 +75,62 @@ public record Grants(List<Grant> all, boolean isAdmin, boolean holds, List<Grant
    * Whether a Deny forbids a request, or a part of it. The parameters are those of {@link #allow}.
    */
   public boolean deny(Action action, String start, boolean isKey) {
-    boolean isOne = isKey || action.isList();
+    // A list of the keys of several buckets shows a part of each.
+    boolean isOne =
+        isKey || (action.isList() && start.contains("/")) || action == Action.LIST_ALL_MY_BUCKETS;
     for (Grant grant : denied) {
       if (grant.actions().contains(action)
-          && (grant.covers(start, isOne) || (!isOne && grant.prefix().startsWith(start)))) {
+          && (isOne ? grant.covers(start, true) : grant.touches(start))) {
         return true;
       }
     }
     return false;
   }
 
-  /** The grants that apply to a request which states no prefix. */
-  public Grants withoutPrefix() {
+  /**
+   * The grants that apply to one list. Without this, no condition on the delimiter allows anything,
+   * and each such Deny holds.
+   *
+   * @param hasPrefix whether the request states a prefix
+   */
+  public Grants forList(boolean hasPrefix, Optional<String> delimiter) {
     return new Grants(
-        all.stream().filter(it -> !it.needsPrefix()).toList(), isAdmin, holds, denied);
+        forDelimiter(all, delimiter).filter(it -> hasPrefix || !it.needsPrefix()).toList(),
+        isAdmin,
+        holds,
+        forDelimiter(denied, delimiter).toList());
+  }
+
+  private static Stream<Grant> forDelimiter(List<Grant> grants, Optional<String> delimiter) {
+    return grants.stream()
+        .filter(
+            it ->
+                it.delimiters().isEmpty()
+                    || delimiter.filter(it.delimiters()::contains).isPresent())
+        .map(it -> it.delimiters().isEmpty() ? it : it.withDelimiters(Set.of()));
+  }
+
+  /** Whether a matching action may be allowed for some keys with this prefix. */
+  public boolean allowAny(Predicate<Action> wanted, String start) {
+    return all.stream()
+        .filter(grant -> grant.touches(start))
+        .flatMap(grant -> grant.actions().stream())
+        .anyMatch(action -> wanted.test(action) && !denyAll(action, start));
+  }
+
+  private boolean denyAll(Action action, String start) {
+    return denied.stream()
+        .anyMatch(
+            it ->
+                it.actions().contains(action)
+                    && !it.needsPrefix()
+                    && it.delimiters().isEmpty()
+                    && it.covers(start, false));
   }
 
   /**
    * The prefixes of the grants that have a matching action; the empty prefix stands for all keys.
+   * Patterns and a Deny may allow less.
    */
   public List<String> prefixes(Predicate<Action> wanted) {
     return all.stream()

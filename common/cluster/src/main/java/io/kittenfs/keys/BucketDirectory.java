@@ -27,7 +27,9 @@ import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -178,6 +180,26 @@ public record BucketDirectory(
     NavigableSet<String> declared = new TreeSet<>(rules.get().buckets().navigableKeySet());
     declared.addAll(flagged);
     return new BucketNames(keys, declared).list(allowed, prefix, after, count);
+  }
+
+  /** The same, but only the buckets that a token's patterns and Deny leave to it. */
+  public NavigableMap<String, Instant> list(
+      List<String> allowed, Predicate<String> isShown, String prefix, String after, int count)
+      throws IOException {
+    NavigableMap<String, Instant> shown = new TreeMap<>();
+    for (String from = after; ; ) {
+      int wanted = from.equals(after) ? count : Math.max(count, ClusterKeys.KEYS_PER_STEP);
+      NavigableMap<String, Instant> page = list(allowed, prefix, from, wanted);
+      page.entrySet().stream()
+          .filter(it -> isShown.test(it.getKey()))
+          .limit(count - shown.size())
+          .toList()
+          .forEach(it -> shown.put(it.getKey(), it.getValue()));
+      if (page.size() < wanted || shown.size() == count) {
+        return shown;
+      }
+      from = page.lastKey();
+    }
   }
 
   /** Creates a bucket, or leaves it as it is. */

@@ -189,6 +189,8 @@ class AdminChangesAreLoggedIT {
             "POST idp/builtin/policy/attach with {\"policies\": [\"none\"], \"user\": \"ann\"}",
             "POST idp/builtin/policy/detach with {\"policies\": [\"none\"], \"user\": \"ann\"}",
             "PUT set-user-or-group-policy?policyName=readonly&userOrGroup=ann&isGroup=false",
+            "PUT update-group-members plain {\"group\": \"cats\", \"members\": [\"ann\"]}",
+            "PUT set-group-status?group=cats&status=enabled",
             "DELETE remove-canned-policy?name=none",
             "PUT add-service-account with {\"targetUser\": \"ann\", \"accessKey\": \"key\", \"secretKey\": \"a-password\"}",
             "POST update-service-account?accessKey=key with {\"newStatus\": \"off\"}",

@@ -26,8 +26,11 @@ final class AdminWrites {
   /** The name of a service account is that of its parent, or {@code root}, with this suffix. */
   static final String ACCOUNT = "-key";
 
-  /** The only unsupported policy that allows a request of {@link RightProbes}. */
-  static final String PATTERN = "odd-pattern";
+  /** The unsupported policy that allows a request of {@link RightProbes}. */
+  static final String BY_ADDRESS = "odd-allow";
+
+  /** The unsupported policy that denies that request here, but not in MinIO. */
+  static final String DENY_BY_ADDRESS = "odd-deny";
 
   /** Objects in this folder are compressed. */
   static final String COMPRESSED = "compressed/";
@@ -46,14 +49,18 @@ final class AdminWrites {
           "'Allow', 'Action': 's3:*', 'Resource': ['ARNplain/in/*', 'ARNkept/in/*']",
           "deny-deletion",
           "'Deny', 'Action': 's3:DeleteObject', 'Resource': 'ARNkept/*'",
-          PATTERN,
+          "pattern",
           "'Allow', 'Action': 's3:GetObject', 'Resource': 'ARNkept/*/secret'",
-          "odd-metrics",
+          "metrics",
           "'Allow', 'Action': 'admin:Prometheus'",
-          "odd-variable",
+          "variable",
           "'Allow', 'Action': 's3:GetObject', 'Resource': 'ARNplain/${aws:username}/*'",
-          "odd-deny",
-          "'Deny', 'Action': 's3:GetObject', 'Resource': 'ARN*/secret'");
+          "deny-secrets",
+          "'Deny', 'Action': 's3:GetObject', 'Resource': 'ARN*/secret'",
+          BY_ADDRESS,
+          "'Allow', 'Action': 's3:GetObject', 'Resource': 'ARNkept/*/secret', 'Condition': {'IpAddress': {'aws:SourceIp': '127.0.0.0/8'}}",
+          DENY_BY_ADDRESS,
+          "'Deny', 'Action': 's3:GetObject', 'Resource': 'ARN*/secret', 'Condition': {'IpAddress': {'aws:SourceIp': '10.0.0.0/8'}}");
 
   private final ImportHistory history;
   private final Choices choices;

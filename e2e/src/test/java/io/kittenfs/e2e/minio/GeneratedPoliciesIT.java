@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -34,8 +35,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Generated policies of users, service accounts and sessions allow no request that MinIO denies,
- * and the manual explains those that only MinIO allows.
+ * Generated policies of users, groups, service accounts and sessions allow no request that MinIO
+ * denies, and the manual explains those that only MinIO allows.
  */
 @EnabledOnOs(OS.LINUX)
 class GeneratedPoliciesIT {
@@ -73,11 +74,20 @@ class GeneratedPoliciesIT {
           "box/",
           "box-2",
           "box-2/*",
-          "box/*/a");
+          "box/*/a",
+          "b*x",
+          "b*x/*",
+          "box-*/*",
+          "*/*",
+          "*/in/*",
+          "box/i?/*",
+          "box/*b",
+          "box/${aws:username}/*",
+          "*/${aws:userid}*");
   private static final Pattern BUCKET = Pattern.compile("<Name>(.*?)</Name>");
   private static final String PASSWORD = "a-long-password";
   private static final List<String> KEYS =
-      List.of("box/a", "box/in/a", "box/in/ab", "box/inner", "box-2/in/a");
+      List.of("box/a", "box/in/a", "box/in/ab", "box/inner", "box-2/in/a", "box/tester/a");
 
   /** Words of docs/users.md, with the requests that they explain. */
   private static final ImmutableMap<String, String> REASONS =
@@ -86,12 +96,22 @@ class GeneratedPoliciesIT {
           "DELETE_BUCKET_WEBSITE .*",
           "does not include `s3:GetObject`",
           "(GET_OBJECT|HEAD_OBJECT|\\w*COPY\\w*) .*s3:GetObjectVersion\".*",
+          "A `Deny` of an action for versions",
+          ".*Deny.*(GetObjectVersion|Version(Tagging|Attributes)|Acl).*|.*(GetObjectVersion|Version(Tagging|Attributes)|Acl).*Deny.*",
+          "counts as the empty prefix",
+          "(HEAD_BUCKET|LIST_\\w+) (?!\\S*prefix=).*Deny.*",
           "need an admin",
           "(PUT|DELETE)_(BUCKET_(POLICY|LIFECYCLE|VERSIONING)|OBJECT_LOCK_CONFIGURATION|PUBLIC_ACCESS_BLOCK) .*",
           "needs the action for versions",
           "LIST_OBJECT_VERSIONS .*|.*[vV]ersionId.*");
 
   private final Random random = new Random(Effort.seed());
+
+  /** Why KittenFS has refused policies that MinIO accepts. */
+  private final List<String> refused = new ArrayList<>();
+
+  private int accepted;
+
   @TempDir private Path directory;
 
   private <T> T any(List<T> all) {
@@ -103,22 +123,34 @@ class GeneratedPoliciesIT {
   }
 
   private Map<String, Object> statement() {
-    if (random.nextInt(6) == 0) {
+    if (random.nextInt(5) == 0) {
+      Map<String, Object> compared = new TreeMap<>();
+      int keys = random.nextInt(4);
+      if (keys > 0) {
+        compared.put(
+            "s3:prefix",
+            some(2, () -> any(List.of("", "*", "in/", "in/*", "in*", "i*/", "${aws:username}/*"))));
+      }
+      if (keys < 2) {
+        compared.put("s3:delimiter", "/");
+      }
       return Map.of(
           "Effect",
-          "Allow",
+          random.nextInt(5) == 0 ? "Deny" : "Allow",
           "Action",
           "s3:ListBucket",
           "Resource",
-          PolicyStatement.ARN + "box",
+          PolicyStatement.ARN + any(List.of("box", "box", "bo*", "*")),
           "Condition",
-          Map.of(
-              any(List.of("StringLike", "StringEquals")),
-              Map.of("s3:prefix", some(2, () -> any(List.of("", "*", "in/", "in/*", "in*"))))));
+          Map.of(any(List.of("StringLike", "StringEquals")), compared));
+    }
+    if (random.nextInt(20) == 0) {
+      return Map.of(
+          "Effect", "Allow", "Action", any(List.of("admin:Prometheus", "admin:ServerInfo")));
     }
     return Map.of(
         "Effect",
-        random.nextInt(6) == 0 ? "Deny" : "Allow",
+        random.nextInt(4) == 0 ? "Deny" : "Allow",
         "Action",
         some(4, () -> any(random.nextInt(3) == 0 ? COMMON : ACTIONS)),
         "Resource",
@@ -127,12 +159,13 @@ class GeneratedPoliciesIT {
 
   private String policy() {
     return WireJson.text(
-        Map.of("Version", PolicyStatement.VERSION, "Statement", some(3, this::statement)));
+        Map.of("Version", PolicyStatement.VERSION, "Statement", some(4, this::statement)));
   }
 
   /** Whose requests are sent. */
   private enum Holder {
     USER,
+    MEMBER_OF_GROUP,
     KEY_OF_USER,
     SESSION_OF_USER,
     KEY_OF_ROOT,
@@ -147,9 +180,14 @@ class GeneratedPoliciesIT {
     while (true) {
       String policy = policy();
       Reply stored = store(ours, name, policy);
+      boolean isValid = store(minio, name, policy).status() == 200;
       if (stored.status() != 200) {
         assertThat(stored.text()).as(policy).contains("(statement ");
-      } else if (store(minio, name, policy).status() == 200) {
+        if (isValid) {
+          refused.add(stored.text());
+        }
+      } else if (isValid) {
+        accepted++;
         return policy;
       }
     }
@@ -159,6 +197,8 @@ class GeneratedPoliciesIT {
     SigningClient user = new SigningClient(server.client(), "tester", PASSWORD);
     return switch (holder) {
       case USER -> new Caller(user, List.of());
+      case MEMBER_OF_GROUP ->
+          new Caller(new SigningClient(server.client(), "member", PASSWORD), List.of());
       case SESSION_OF_USER, SESSION_OF_ROOT -> {
         SigningClient.Session session =
             (holder == Holder.SESSION_OF_USER ? user : server.root()).assumeRole(policy);
@@ -193,14 +233,22 @@ class GeneratedPoliciesIT {
         ServerProcess minio = ServerProcess.minio(directory.resolve("minio"))) {
       prepare(ours);
       prepare(minio);
-      for (int round = 0; round < Effort.times(100); round++) {
+      for (int round = 0; round < Effort.times(120); round++) {
         Holder holder = Holder.values()[round % Holder.values().length];
-        String inner = acceptedPolicy(ours, minio, holder == Holder.USER ? "tried" : "unused");
+        String inner =
+            acceptedPolicy(
+                ours,
+                minio,
+                holder == Holder.USER
+                    ? "tried"
+                    : holder == Holder.MEMBER_OF_GROUP ? "of-group" : "unused");
         String policy = inner;
-        if (holder == Holder.KEY_OF_USER || holder == Holder.SESSION_OF_USER) {
+        if (holder == Holder.KEY_OF_USER
+            || holder == Holder.SESSION_OF_USER
+            || holder == Holder.MEMBER_OF_GROUP) {
           // Two drawn policies seldom have much in common.
           policy +=
-              " within "
+              " and "
                   + (random.nextBoolean()
                       ? acceptedPolicy(ours, minio, "tried")
                       : allowAll(ours, minio));
@@ -210,7 +258,16 @@ class GeneratedPoliciesIT {
         for (Operation operation : Operation.values()) {
           String key = any(KEYS);
           boolean hasVersion = random.nextInt(3) == 0;
-          String prefix = any(List.of("", "&prefix=", "&prefix=in/", "&prefix=in/a", "&prefix=i"));
+          String prefix =
+              any(
+                      List.of(
+                          "",
+                          "&prefix=",
+                          "&prefix=in/",
+                          "&prefix=in/a",
+                          "&prefix=i",
+                          "&prefix=tester/"))
+                  + any(List.of("", "&delimiter=/"));
           Answer own = send(ours, here, operation, key, hasVersion, prefix);
           Answer theirs = send(minio, there, operation, key, hasVersion, prefix);
           String report = holder + " " + own + " " + theirs.status + " " + policy + "\n";
@@ -232,6 +289,7 @@ class GeneratedPoliciesIT {
     assertThat(Holder.values())
         .as("%s", allowedByBoth)
         .allMatch(holder -> allowedByBoth.count(holder) > 10);
+    assertThat(refused).hasSizeLessThanOrEqualTo(accepted / 20);
     assertThat(Files.readString(Path.of("../docs/users.md"))).contains(REASONS.keySet());
   }
 
@@ -240,9 +298,10 @@ class GeneratedPoliciesIT {
   }
 
   private void prepare(ServerProcess server) throws IOException, InterruptedException {
-    assertThat(
-            store(server, "tried", UserPolicy.all(ClusterSettings.NONE).get("readonly")).status())
-        .isEqualTo(200);
+    for (String name : List.of("tried", "of-group")) {
+      assertThat(store(server, name, UserPolicy.all(ClusterSettings.NONE).get("readonly")).status())
+          .isEqualTo(200);
+    }
     server.run(
         directory,
         "mc",
@@ -253,7 +312,11 @@ class GeneratedPoliciesIT {
     echo stays | mc pipe s/box-2/stays
     echo stays | mc pipe s/box/stays
     mc admin user add s tester a-long-password
+    mc admin user add s member a-long-password
+    mc admin group add s cats member
     mc admin policy attach s tried --user tester
+    mc admin policy attach s tried --user member
+    mc admin policy attach s of-group --group cats
     """);
   }
 

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Compares the facts of MinIO with those of the store that has imported it.
@@ -96,19 +97,16 @@ record ImportDifferences(
                     && it.isLost()
                     && causes.names().containsEntry("policies", bucketOf(it))),
         new Allowed(
-            "The right that an unsupported policy gave is lost, and that policy is named.",
+            "An unsupported Allow gives nothing, and a Deny loses its unsupported condition. Both are named.",
             it ->
                 it.fact.aspect().equals(RightProbes.READ_SECRET)
                     && it.isLost()
-                    && causes.holds(it.name(), AdminWrites.PATTERN)
-                    && (isNamed("policies", AdminWrites.PATTERN)
-                        || isNamed("policies,users", it.name()))),
-        new Allowed(
-            "A user with a Deny that cannot be kept loses all rights, and is named.",
-            it ->
-                it.isLost()
-                    && causes.holdsDeny(it.name())
-                    && isNamed("policies,users", it.name().replace(AdminWrites.ACCOUNT, ""))));
+                    && Stream.of(AdminWrites.BY_ADDRESS, AdminWrites.DENY_BY_ADDRESS)
+                        .anyMatch(
+                            policy ->
+                                causes.holds(it.name(), policy)
+                                    && (isNamed("policies", policy)
+                                        || isNamed("users", it.name())))));
   }
 
   private boolean hasOnlyCopiedLocks(String bucket) {

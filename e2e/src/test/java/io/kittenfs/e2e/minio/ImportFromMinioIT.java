@@ -201,7 +201,7 @@ class ImportFromMinioIT {
     mc cp numbers.txt s/box/good
     mc admin config set s compression enable=on
     mc cp numbers.txt s/box/
-    echo '{"Version": "2012-10-17", "Statement": [{"Effect": "Deny", "Action": "s3:*", "Resource": "arn:aws:s3:::*/secret/*"}]}' >p
+    echo '{"Version": "2012-10-17", "Statement": [{"Effect": "Deny", "Action": "s3:*", "Resource": "arn:aws:s3:::box/*", "Condition": {"IpAddress": {"aws:SourceIp": "10.0.0.0/8"}}}]}' >p
     mc admin policy create s but-secrets p
     mc admin user add s ann a-long-password
     mc admin policy attach s readwrite but-secrets --user ann

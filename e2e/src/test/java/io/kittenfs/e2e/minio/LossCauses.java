@@ -51,8 +51,7 @@ final class LossCauses {
     }
     writes.policiesOfAccounts().forEach(policies::put);
     hasUnsupportedAccount =
-        writes.policiesOfAccounts().values().stream()
-            .anyMatch(it -> isUnsupported(it) || hasDeny(it));
+        writes.policiesOfAccounts().values().stream().anyMatch(LossCauses::isUnsupported);
   }
 
   private void add(Fact fact, String value) {
@@ -89,7 +88,7 @@ final class LossCauses {
   String kinds() {
     Set<String> kinds = new TreeSet<>(names.keySet());
     kinds.remove(NOTE);
-    if (policies.values().stream().anyMatch(it -> isUnsupported(it) || hasDeny(it))) {
+    if (policies.values().stream().anyMatch(LossCauses::isUnsupported)) {
       kinds.add("policies");
     }
     if (hasUnsupportedAccount) {
@@ -100,13 +99,5 @@ final class LossCauses {
 
   boolean holds(String accessKey, String policy) {
     return policies.containsEntry(accessKey, policy);
-  }
-
-  boolean holdsDeny(String accessKey) {
-    return policies.get(accessKey).stream().anyMatch(LossCauses::hasDeny);
-  }
-
-  private static boolean hasDeny(String policy) {
-    return policy.contains("deny");
   }
 }

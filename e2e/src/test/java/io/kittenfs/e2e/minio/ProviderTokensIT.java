@@ -79,8 +79,26 @@ class ProviderTokensIT {
         .isEqualTo("read,write");
     assertThat(rights(provider.token("text", POLICY, "unknown, Domain Users"))).isEqualTo("read");
     assertThat(rights(provider.token("harmless", POLICY, "readonly,keep"))).isEqualTo("read");
-    assertThat(refusal(provider.token("denied", POLICY, List.of("readwrite", "keep"))))
-        .contains("AccessDenied", "keep, readwrite", "Deny");
+    String denied =
+        session(
+            signOn(store.worker(), provider.token("denied", POLICY, List.of("readwrite", "keep"))));
+    assertThat(store.master().send("DELETE", "/kv/box/a", denied).status()).isEqualTo(403);
+    assertThat(store.master().sendText("PUT", "/kv/box/a", "meow", denied).status())
+        .isLessThan(300);
+  }
+
+  @Test
+  void aClaimNamesAHomeFolder() throws JOSEException {
+    String policy =
+        "{\"Statement\": [{\"Effect\": \"Allow\", \"Action\": \"s3:PutObject\", \"Resource\": \"arn:aws:s3:::home/${jwt:sub}/*\"}]}";
+    assertThat(store.admin().send("PUT", "add-canned-policy?name=home", policy).status())
+        .isEqualTo(200);
+    String tom = session(signOn(store.worker(), provider.token("tom", POLICY, "home")));
+
+    assertThat(store.master().sendText("PUT", "/kv/home/tom/a", "meow", tom).status())
+        .isEqualTo(201);
+    assertThat(store.master().sendText("PUT", "/kv/home/ann/a", "meow", tom).status())
+        .isEqualTo(403);
   }
 
   @Test

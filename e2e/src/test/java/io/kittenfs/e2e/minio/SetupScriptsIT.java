@@ -176,8 +176,8 @@ class SetupScriptsIT {
               + """
     as old ls u/box
     mc admin info s
-    fails mc admin group add s cats old 2>refusal
-    grep update-group-members refusal
+    fails mc admin config get s api 2>refusal
+    grep 'does not support' refusal
     """);
     }
   }

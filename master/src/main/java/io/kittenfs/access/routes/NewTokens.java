@@ -85,7 +85,7 @@ public final class NewTokens {
     }
 
     Account account() {
-      return new Account(0, parent, grants, policies, null, null, null)
+      return new Account(0, parent, grants, policies, null, null, null, null)
           .with(Account.Flag.HOLDS, hasGrants() && rights != null)
           .with(Account.Flag.INHERITS, parent != null && !hasGrants() && rights == null);
     }

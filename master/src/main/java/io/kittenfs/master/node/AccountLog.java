@@ -53,6 +53,7 @@ final class AccountLog {
     parts.put("prefixes", token.prefixes());
     parts.put("grants", account.grants().isEmpty() ? null : WireJson.text(account.grants()));
     parts.put("policies", account.policies());
+    parts.put("groups", account.groups());
     parts.put("parent", account.parent());
     parts.put("ends", token.expiresAt());
     parts.values().removeIf(value -> value == null || value.equals(List.of()));

@@ -12,6 +12,7 @@ import io.kittenfs.master.standby.MasterPeers;
 import io.kittenfs.model.cluster.Member;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.transport.NodeClient;
+import io.kittenfs.wire.Releases;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Future;
@@ -45,6 +46,12 @@ public final class ViewPropagation {
   public <R> R change(MasterNode node, RegistryCommand<R> command) {
     record Changed<T>(T answer, ClusterFacts facts) {}
     awaitNewestState(node);
+    if (node.commonFormat() < Releases.FORMAT) {
+      RegistrySnapshot now = node.use(store -> store.registry().snapshot());
+      if (!now.rules().needFormat7() && command.applyTo(now).state().rules().needFormat7()) {
+        node.requireFormat7();
+      }
+    }
     MasterPeers standbys = node.use(MasterStore::election).peers();
     List<Credential> before = node.tokens();
     Changed<R> changed =

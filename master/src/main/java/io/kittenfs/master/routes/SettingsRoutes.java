@@ -69,12 +69,21 @@ public record SettingsRoutes(
     ClusterView view = snapshot().view();
     byte[] tokens =
         WireJson.write(
-            new SavedTokens(view.cluster(), node.now(), view.tokens(), view.settings().policies()));
+            new SavedTokens(
+                view.cluster(),
+                node.now(),
+                view.tokens(),
+                view.settings().policies(),
+                view.settings().groups()));
     Optional<ClusterSecret> secret =
         master
             .http()
             .secret()
-            .filter(any -> !view.tokens().isEmpty() || !view.settings().policies().isEmpty());
+            .filter(
+                any ->
+                    !view.tokens().isEmpty()
+                        || !view.settings().policies().isEmpty()
+                        || !view.settings().groups().isEmpty());
     Json.write(
         exchange,
         200,
@@ -159,7 +168,12 @@ public record SettingsRoutes(
     SavedTokens none = new SavedTokens(null, node.now(), List.of());
     if (saved.users() != null && master.http().secret().isPresent()) {
       return usable(
-          new SavedTokens(null, node.now(), saved.users().tokens(), saved.users().policies()),
+          new SavedTokens(
+              null,
+              node.now(),
+              saved.users().tokens(),
+              saved.users().policies(),
+              saved.users().groups()),
           failures);
     }
     if (saved.sealedTokens() == null || master.http().secret().isEmpty()) {
@@ -191,6 +205,7 @@ public record SettingsRoutes(
         failures.add(new Failure(RestoreSettings.nameOf(token), e.getMessage()));
       }
     }
-    return new SavedTokens(tokens.cluster(), tokens.savedAt(), usable, tokens.policies());
+    return new SavedTokens(
+        tokens.cluster(), tokens.savedAt(), usable, tokens.policies(), tokens.groups());
   }
 }

@@ -35,8 +35,7 @@ class RoomForPeopleTest {
 
   private void signOn(String name, Instant time) {
     registry =
-        new ChangeAccounts(
-                new AccountChange(List.of(person(name, time)), List.of(), null, null, true), time)
+        new ChangeAccounts(AccountChange.of(person(name, time)).withByUser(true), time)
             .applyTo(registry)
             .state();
   }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.access.AccountChange;
 import io.kittenfs.access.Credential;
 import io.kittenfs.access.Person;
+import io.kittenfs.access.UserGroup;
 import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.access.policy.UserPolicy;
 import io.kittenfs.http.Documents;
@@ -110,6 +111,18 @@ final class AdminCall {
     return UserPolicy.all(control.rules());
   }
 
+  Map<String, UserGroup> groups() {
+    return control.rules().groups();
+  }
+
+  UserGroup group(String name) {
+    UserGroup group = groups().get(name);
+    if (group == null) {
+      throw new S3Error(404, "XMinioAdminNoSuchGroup", "The group " + name + " does not exist.");
+    }
+    return group;
+  }
+
   void apply(AccountChange change) {
     sender().requireNoSession();
     send(change);
@@ -164,8 +177,10 @@ final class AdminCall {
   }
 
   void answerSealed(Object document) throws IOException {
+    boolean isForGo = request.header("User-Agent").orElse("").contains("madmin");
+    byte[] sealed = bodies.seal(WireJson.write(document), sender().secretKey(), isForGo);
     request.begin(200, MediaTypes.BYTES);
-    request.output().write(bodies.seal(WireJson.write(document), sender().secretKey()));
+    request.output().write(sealed);
   }
 
   void done(int status) {

@@ -5,8 +5,10 @@ import com.google.common.base.Splitter;
 import com.google.common.base.Utf8;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
+import io.kittenfs.access.Account;
 import io.kittenfs.access.AccountChange;
 import io.kittenfs.access.Credential;
+import io.kittenfs.access.UserGroup;
 import io.kittenfs.access.policy.PolicyStatement;
 import io.kittenfs.access.policy.UserPolicy;
 import io.kittenfs.error.KittenException;
@@ -17,7 +19,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Answers {@code mc admin policy}. */
@@ -30,19 +34,25 @@ final class AdminPolicies {
       if (Utf8.encodedLength(document) > maxBytes) {
         throw KittenException.invalid("This policy has more than " + maxBytes + " bytes.");
       }
-      UserPolicy unused = UserPolicy.of(document);
+      UserPolicy.check(document);
       return document;
     } catch (KittenException e) {
       throw new S3Error(400, "XMinioMalformedIAMPolicy", e.getMessage());
     }
   }
 
-  static void add(AdminCall call) throws IOException {
-    String name = call.parameter("name");
+  static String checkedName(String kind, String name) {
     if (!name.matches("(?! )[ -~&&[^,]]{1,128}(?<! )")) {
       throw AdminCall.invalid(
-          "The name of a policy has 1 to 128 ASCII characters, without commas, and with no space at either end.");
+          "The name of a "
+              + kind
+              + " has 1 to 128 ASCII characters, without commas, and with no space at either end.");
     }
+    return name;
+  }
+
+  static void add(AdminCall call) throws IOException {
+    String name = checkedName("policy", call.parameter("name"));
     call.apply(
         AccountChange.ofPolicy(
             name, checked(call.plainBody().toString(), PolicyStatement.MAX_BYTES)));
@@ -51,7 +61,9 @@ final class AdminPolicies {
 
   static void remove(AdminCall call) {
     String name = call.parameter("name");
-    if (!usersOf(call, name).isEmpty() || UserPolicy.all(ClusterSettings.NONE).containsKey(name)) {
+    if (!usersOf(call, name).isEmpty()
+        || !groupsOf(call, name).isEmpty()
+        || UserPolicy.all(ClusterSettings.NONE).containsKey(name)) {
       throw new S3Error(
           400,
           "XMinioIAMPolicyInUse",
@@ -66,6 +78,10 @@ final class AdminPolicies {
         .filter(it -> it.account().policies().contains(policy))
         .map(Credential::accessKey)
         .toList();
+  }
+
+  private static Set<String> groupsOf(AdminCall call, String policy) {
+    return Maps.filterValues(call.groups(), it -> it.policies().contains(policy)).keySet();
   }
 
   private static JsonNode document(AdminCall call, String name) {
@@ -92,17 +108,21 @@ final class AdminPolicies {
 
   /** Attaches or detaches policies. */
   static void change(AdminCall call, boolean attaches) throws IOException {
-    refuseGroup(call.field("group").isPresent());
-    Credential user = call.user(call.field("user").orElse(""));
+    Optional<String> group = call.field("group");
+    if (group.isPresent() == call.field("user").isPresent()) {
+      throw AdminCall.invalid("Name either a user or a group.");
+    }
+    Holder holder =
+        group.isPresent() ? group(call, group.get()) : user(call, call.field("user").orElseThrow());
     Set<String> named =
         call.sealedBody()
             .path("policies")
             .valueStream()
             .map(JsonNode::asText)
             .collect(Collectors.toSet());
-    Set<String> before = Set.copyOf(user.account().policies());
+    Set<String> before = Set.copyOf(holder.policies());
     Set<String> after = attaches ? Sets.union(before, named) : Sets.difference(before, named);
-    store(call, user, after);
+    store(call, holder, after);
     if (after.equals(before)) {
       // Some scripts look for the words "already in effect".
       throw new S3Error(
@@ -114,12 +134,12 @@ final class AdminPolicies {
             Sets.symmetricDifference(before, after)));
   }
 
-  /** Replaces the policies of a user, as {@code mc} did before 2023. */
+  /** Replaces the policies of a user or a group, as {@code mc} did before 2023. */
   static void set(AdminCall call) {
-    refuseGroup(call.parameter("isGroup").equals("true"));
+    String name = call.parameter("userOrGroup");
     store(
         call,
-        call.user(call.parameter("userOrGroup")),
+        call.parameter("isGroup").equals("true") ? group(call, name) : user(call, name),
         Splitter.on(',')
             .trimResults()
             .omitEmptyStrings()
@@ -127,25 +147,39 @@ final class AdminPolicies {
     call.done(200);
   }
 
-  private static void refuseGroup(boolean isGroup) {
-    if (isGroup) {
-      throw S3Error.notImplemented("groups. Attach the policy to each user");
-    }
+  /** A user or a group, with the way to replace its policies. */
+  private record Holder(List<String> policies, Consumer<List<String>> replace) {}
+
+  private static Holder group(AdminCall call, String name) {
+    UserGroup group = call.group(name);
+    return new Holder(
+        group.policies(),
+        next -> AdminGroups.store(call, name, group, new UserGroup(next, group.disabled())));
   }
 
-  private static void store(AdminCall call, Credential user, Collection<String> policies) {
+  private static Holder user(AdminCall call, String name) {
+    Credential user = call.user(name);
+    Account account = user.account();
+    return new Holder(
+        account.policies(),
+        next -> {
+          if (account.person().isPresent() && !account.policies().containsAll(next)) {
+            throw AdminCall.invalid(
+                "A person who signs on gets policies only from the provider's groups or claim.");
+          }
+          call.apply(AccountChange.of(user.with(account.withPolicies(next))));
+        });
+  }
+
+  private static void store(AdminCall call, Holder holder, Collection<String> policies) {
     for (String name : policies) {
       JsonNode unused = document(call, name);
     }
-    if (user.account().person().isPresent() && !user.account().policies().containsAll(policies)) {
-      throw AdminCall.invalid(
-          "A person who signs on gets policies only from the provider's groups or claim.");
-    }
-    call.apply(AccountChange.of(user.with(user.account().withPolicies(policies))));
+    holder.replace().accept(List.copyOf(policies));
   }
 
   static void entities(AdminCall call) throws IOException {
-    refuseGroup(!call.parameters("group").isEmpty());
+    List<String> groups = call.parameters("group");
     List<String> users = call.parameters("user");
     List<String> named = call.parameters("policy");
     call.answerSealed(
@@ -157,11 +191,28 @@ final class AdminPolicies {
                 .map(
                     user -> Map.of("user", user.accessKey(), "policies", user.account().policies()))
                 .toList(),
+            "groupMappings",
+            groups.stream()
+                .filter(
+                    name -> !call.groups().getOrDefault(name, UserGroup.EMPTY).policies().isEmpty())
+                .map(name -> Map.of("group", name, "policies", call.group(name).policies()))
+                .toList(),
             "policyMappings",
-            (users.isEmpty() && named.isEmpty() ? call.policies().keySet() : named)
+            (users.isEmpty() && groups.isEmpty() && named.isEmpty()
+                    ? call.policies().keySet()
+                    : named)
                 .stream()
-                    .filter(name -> !usersOf(call, name).isEmpty())
-                    .map(name -> Map.of("policy", name, "users", usersOf(call, name)))
+                    .filter(
+                        name -> !usersOf(call, name).isEmpty() || !groupsOf(call, name).isEmpty())
+                    .map(
+                        name ->
+                            Map.of(
+                                "policy",
+                                name,
+                                "users",
+                                usersOf(call, name),
+                                "groups",
+                                groupsOf(call, name)))
                     .toList()));
   }
 }

@@ -88,6 +88,8 @@ record AdminUsers(InstantSource clock, RandomGenerator random) {
         user.account().is(Account.Flag.DISABLED) ? "disabled" : "enabled",
         "policyName",
         String.join(",", user.account().policies()),
+        "memberOf",
+        user.account().groups(),
         "updatedAt",
         Comparators.max(user.createdAt(), Instant.ofEpochMilli(user.account().revision())));
   }

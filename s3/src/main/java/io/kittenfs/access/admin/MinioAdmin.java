@@ -78,6 +78,10 @@ public final class MinioAdmin {
     forAdmins("GET list-users", users::list);
     forAdmins("PUT set-user-status", users::setStatus);
     forAdmins("DELETE remove-user", users::remove);
+    forAdmins("PUT update-group-members", AdminGroups::changeMembers);
+    forAdmins("PUT set-group-status", AdminGroups::setStatus);
+    forAdmins("GET group", AdminGroups::info);
+    forAdmins("GET groups", AdminGroups::list);
     forAdmins("PUT add-canned-policy", AdminPolicies::add);
     forAdmins("GET info-canned-policy", AdminPolicies::info);
     forAdmins("GET list-canned-policies", AdminPolicies::list);
@@ -102,7 +106,8 @@ public final class MinioAdmin {
 
   /**
    * The name of the admin call that a request makes, if any. An unknown name counts only if the
-   * client is mc, so that other clients can still use such objects in a bucket named minio.
+   * client is one of MinIO, so that other clients can still use such objects in a bucket named
+   * minio.
    */
   public Optional<String> callIn(S3Request request, Target target) {
     return Optional.of(target)
@@ -113,7 +118,7 @@ public final class MinioAdmin {
         .filter(
             name ->
                 handlers.containsKey(request.method() + " " + name)
-                    || request.header("User-Agent").orElse("").contains("madmin"));
+                    || request.header("User-Agent").orElse("").matches("(?s)MinIO .*|.*madmin.*"));
   }
 
   /** Answers a call. Errors are sent as JSON, not as the XML of S3. */
@@ -134,7 +139,7 @@ public final class MinioAdmin {
             handler == null
                 ? "the call "
                     + name
-                    + " of mc admin, only those for users, policies, access keys, quotas and info"
+                    + " of mc admin, only those for users, groups, policies, access keys, quotas and info"
                 : control.isOpen()
                     ? "mc admin in a store without tokens. Start it with --minio or --plain-http"
                     : "mc admin at a worker. Use the address of its master");

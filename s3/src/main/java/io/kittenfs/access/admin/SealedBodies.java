@@ -55,11 +55,15 @@ final class SealedBodies {
     this.argon = Bulkhead.forPasswordHashes(scheduler);
   }
 
-  /** Encrypts a body with the PBKDF2 suite, which avoids the 64 MiB of memory that Argon2 needs. */
-  byte[] seal(byte[] plain, String secret) {
+  /**
+   * Encrypts a body. PBKDF2 avoids the 64 MiB of memory that Argon2 needs, but only MinIO's library
+   * for Go can read it.
+   */
+  byte[] seal(byte[] plain, String secret, boolean isForGo) {
     byte[] head = new byte[HEAD_BYTES];
     random.nextBytes(head);
-    head[SALT_BYTES] = (byte) List.of(Suite.values()).indexOf(Suite.PBKDF2_AES);
+    head[SALT_BYTES] =
+        (byte) List.of(Suite.values()).indexOf(isForGo ? Suite.PBKDF2_AES : Suite.ARGON_AES);
     return Bytes.concat(head, convert(Cipher.ENCRYPT_MODE, head, plain, secret));
   }
 

@@ -110,7 +110,10 @@ record ServiceAccounts(AdminUsers users) {
         call.field(field.apply("policy"))
             .map(text -> token.account().withPolicy(AdminPolicies.checked(text, MAX_POLICY_BYTES)))
             .orElse(token.account());
-    if (account.policy() != null && (!token.followsPolicies() || !account.policies().isEmpty())) {
+    if (account.policy() != null
+        && (!token.followsPolicies()
+            || !account.policies().isEmpty()
+            || !account.groups().isEmpty())) {
       throw AdminCall.invalid(
           "This token has rights of its own, so a policy would only add to them.");
     }

@@ -2,13 +2,18 @@ package io.kittenfs.access.signon;
 
 import com.google.common.base.Splitter;
 import io.kittenfs.access.http.OpenIdSettings;
+import io.kittenfs.access.policy.PolicyVariables;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The claims of the identity provider about a person, from a token that has passed all checks. */
 record Claims(Map<String, Object> all, Instant issuedAt) {
+  /** The longest claim that is stored. */
+  private static final int MAX_LENGTH = 256;
+
   String subject() {
     return String.valueOf(all.get("sub"));
   }
@@ -20,6 +25,19 @@ record Claims(Map<String, Object> all, Instant issuedAt) {
         .map(String::valueOf)
         .findFirst()
         .orElseGet(this::subject);
+  }
+
+  /** The values of {@link PolicyVariables#CLAIMS}, as far as the provider has sent them. */
+  Map<String, String> variables() {
+    Map<String, String> found = new TreeMap<>();
+    for (String variable : PolicyVariables.CLAIMS) {
+      if (all.get(variable.substring("jwt:".length())) instanceof String text
+          && !text.isEmpty()
+          && text.length() <= MAX_LENGTH) {
+        found.put(variable, text);
+      }
+    }
+    return found;
   }
 
   /**

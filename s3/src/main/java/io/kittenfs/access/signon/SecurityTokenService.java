@@ -215,7 +215,7 @@ public final class SecurityTokenService {
             "PackedPolicyTooLarge",
             "The policy of a session has at most " + MAX_POLICY_BYTES + " bytes.");
       }
-      UserPolicy unused = UserPolicy.of(compact);
+      UserPolicy.check(compact);
       return compact;
     } catch (KittenException e) {
       throw new S3Error(400, "MalformedPolicyDocument", e.getMessage());

@@ -1,5 +1,6 @@
 package io.kittenfs.access.signon;
 
+import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import io.kittenfs.access.Account;
 import io.kittenfs.access.AccountChange;
@@ -9,6 +10,7 @@ import io.kittenfs.access.Person;
 import io.kittenfs.access.Session;
 import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.access.http.OpenIdSettings;
+import io.kittenfs.access.policy.PolicyVariables;
 import io.kittenfs.access.policy.UserPolicy;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -68,7 +70,7 @@ record SignOns(
             settings.claim(),
             refusal.isEmpty() ? groups : List.of(),
             claims.issuedAt().getEpochSecond());
-    Optional<Credential> stored = store(person, name, settings.policiesOf(person.groups()));
+    Optional<Credential> stored = store(person, claims, settings.policiesOf(person.groups()));
     if (refusal.isPresent()) {
       throw refused(refusal.get());
     }
@@ -109,7 +111,8 @@ record SignOns(
           UserPolicy.grantsOf(
               Credential.blank(name, clock.instant(), random)
                   .with(Account.NONE.withPolicies(policies)),
-              control.rules());
+              control.rules(),
+              PolicyVariables.NONE);
       return Optional.empty();
     } catch (KittenException e) {
       return Optional.of(
@@ -125,7 +128,8 @@ record SignOns(
    * Stores a person, and returns once this node sees the result. Empty for an unknown person
    * without a policy, who is not stored.
    */
-  private Optional<Credential> store(Person person, String name, Set<String> policies) {
+  private Optional<Credential> store(Person person, Claims claims, Set<String> policies) {
+    String name = Person.tokenName(claims.name());
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       Optional<Credential> stored =
           control.storedTokens().stream()
@@ -141,6 +145,8 @@ record SignOns(
       if (hasSameRights
           && (isOutdated
               || (before.name().equals(name)
+                  && Maps.filterKeys(before.account().notes(), PolicyVariables.CLAIMS::contains)
+                      .equals(claims.variables())
                   && earlier.orElseThrow().groups().equals(person.groups())))) {
         return stored;
       }
@@ -155,7 +161,12 @@ record SignOns(
       send(
           (hasSameRights ? before : before.renewed(random))
               .named(name)
-              .with(before.account().withPerson(person).withPolicies(policies)));
+              .with(
+                  before
+                      .account()
+                      .withNotes(claims.variables())
+                      .withPerson(person)
+                      .withPolicies(policies)));
     }
     throw new KittenException(
         ErrorCode.UNAVAILABLE, "This machine has not learned of the login yet. Try again.");
@@ -163,7 +174,7 @@ record SignOns(
 
   private void send(Credential token) {
     try {
-      changes.signOn(new AccountChange(List.of(token), List.of(), null, null, true));
+      changes.signOn(AccountChange.of(token).withByUser(true));
     } catch (KittenException e) {
       switch (e.code()) {
         case PRECONDITION_FAILED -> scheduler.sleepUninterruptibly(PAUSE);

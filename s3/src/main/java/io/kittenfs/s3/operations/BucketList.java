@@ -4,6 +4,7 @@ import io.kittenfs.access.Action;
 import io.kittenfs.access.Credential;
 import io.kittenfs.keys.BucketDirectory;
 import io.kittenfs.s3.protocol.Parameters;
+import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Target;
 import io.kittenfs.s3.protocol.Xml;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 
 /** Lists the buckets that a signer may use. Safe for use by many threads. */
 public record BucketList(BucketDirectory buckets) {
@@ -27,10 +29,19 @@ public record BucketList(BucketDirectory buckets) {
                 .map(BucketList::shownTo)
                 .filter(prefixes -> !prefixes.contains(""))
                 .orElse(List.of()),
+            name -> request.signer().token().map(token -> shows(token, name + "/")).orElse(true),
             parameters.text("prefix"),
             parameters.text("continuation-token"),
             most + 1);
 
+    Optional<Credential> token = request.signer().token().filter(Credential::followsPolicies);
+    if (dates.isEmpty()
+        && !parameters.has("prefix")
+        && !parameters.has("continuation-token")
+        && token.filter(it -> !it.mayForAll(Action.LIST_ALL_MY_BUCKETS, "")).isPresent()) {
+      // As in MinIO.
+      throw S3Error.denied("This needs s3:ListAllMyBuckets, or a bucket that the token may list.");
+    }
     Xml answer = Xml.of("ListAllMyBucketsResult");
     Listings.addOwner(answer).begin("Buckets");
     List<String> page = dates.keySet().stream().limit(most).toList();
@@ -55,5 +66,12 @@ public record BucketList(BucketDirectory buckets) {
 
   private static boolean showsBucket(Action action) {
     return action == Action.LIST_BUCKET || action == Action.GET_BUCKET_LOCATION;
+  }
+
+  private static boolean shows(Credential token, String bucket) {
+    return token.mayForAll(Action.LIST_ALL_MY_BUCKETS, "")
+        || !token.followsPolicies()
+        || token.mayForAll(Action.LIST_BUCKET, bucket)
+        || token.mayForAll(Action.GET_BUCKET_LOCATION, bucket);
   }
 }

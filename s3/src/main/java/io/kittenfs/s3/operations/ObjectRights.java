@@ -43,36 +43,45 @@ public record ObjectRights(AccessControl control, S3Settings settings) {
   }
 
   /**
-   * Checks an action, and also the matching action for versions if the id may name an old version.
+   * Checks an action. Deleting what may be an old version also needs the action for versions. A
+   * read of a version must pass {@link #requireForRead}, too.
    */
   public void require(Signer signer, Action action, Target object, String versionId) {
     require(signer, action, object);
-    if (mayBeOld(object, versionId) && (action == Action.DELETE_OBJECT || action.verb().reads())) {
-      require(
-          signer,
-          action.verb().reads() ? Action.GET_OBJECT_VERSION : Action.DELETE_OBJECT_VERSION,
-          object);
+    if (action == Action.DELETE_OBJECT
+        && !versionId.isEmpty()
+        && (mayBeOld(object, versionId)
+            || signer.isDenied(Action.DELETE_OBJECT_VERSION, object.text()))) {
+      require(signer, Action.DELETE_OBJECT_VERSION, object);
     }
   }
 
   /**
-   * Completes the check of a read. This node may not know yet that the bucket has versions, so the
-   * owner of the key decides whether {@code null} is the object itself.
+   * Completes the check of a read. Only old versions need the action for versions, because many
+   * clients send the id that they have just been told. The owner of the key says which version is
+   * the present one.
    */
   public void requireForRead(
       Signer signer, Target object, Optional<VersionId> id, KeyOperations keys) {
-    if (id.filter(VersionId::isNull).isEmpty()) {
+    if (id.isEmpty()) {
       return;
     }
     try {
       require(signer, Action.GET_OBJECT_VERSION, object);
     } catch (S3Error | KittenException e) {
-      ReadOptions newest =
-          ReadOptions.NONE.withSource(new ReadSource.Version(Optional.empty(), false));
-      if (keys.head(object.key(), newest).flatMap(ValueInfo::version).isPresent()) {
+      if (!isPresent(object, id.get(), keys)) {
         throw e;
       }
     }
+  }
+
+  private static boolean isPresent(Target object, VersionId id, KeyOperations keys) {
+    ReadOptions newest =
+        ReadOptions.NONE.withSource(new ReadSource.Version(Optional.empty(), false));
+    return keys.head(object.key(), newest)
+        .flatMap(ValueInfo::version)
+        .map(version -> !version.isMarker() && version.id().equals(id))
+        .orElse(id.isNull());
   }
 
   /**
@@ -89,13 +98,9 @@ public record ObjectRights(AccessControl control, S3Settings settings) {
                     .orElse(true));
   }
 
-  /**
-   * Whether an id may name an old version, judged by this node's versioning setting. Empty text
-   * means no id.
-   */
-  public boolean mayBeOld(Target object, String id) {
-    return !id.isEmpty()
-        && (!id.equals(VersionId.NULL.text())
-            || control.rules().ofBucket(object.bucket()).versioning() != Versioning.OFF);
+  /** Whether an id may name an old version, judged by this node's versioning setting. */
+  private boolean mayBeOld(Target object, String id) {
+    return !id.equals(VersionId.NULL.text())
+        || control.rules().ofBucket(object.bucket()).versioning() != Versioning.OFF;
   }
 }

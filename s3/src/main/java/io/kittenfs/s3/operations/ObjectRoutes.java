@@ -132,11 +132,7 @@ public final class ObjectRoutes {
         .notes()
         .copies(source.object().text(), source.version().map(VersionId::text).orElse(""));
     ObjectRights rights = new ObjectRights(control, names.settings());
-    rights.require(
-        request.signer(),
-        Action.GET_OBJECT,
-        source.object(),
-        source.version().map(VersionId::text).orElse(""));
+    rights.require(request.signer(), Action.GET_OBJECT, source.object());
     rights.requireForRead(
         request.signer(), source.object(), source.version(), keys.forRequest(request.requestId()));
     return source;

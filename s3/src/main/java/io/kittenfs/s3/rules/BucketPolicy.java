@@ -6,7 +6,6 @@ import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Multimaps;
 import io.kittenfs.access.Action;
-import io.kittenfs.access.Grant;
 import io.kittenfs.access.policy.PolicyStatement;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -16,7 +15,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -215,9 +213,7 @@ public final class BucketPolicy {
       // A listing of a prefix shows all that a longer prefix would, so StringEquals and
       // StringLike mean the same.
       list.addAll(
-          statement.isConditional()
-              ? statement.lists(bucket, Set.of(action)).stream().map(Grant::prefix).toList()
-              : List.of(bucket + "/"));
+          statement.isConditional() ? statement.listedPrefixes(bucket) : List.of(bucket + "/"));
     } else if (statement.isConditional()) {
       throw statement.unsupported("a Condition for " + action.text());
     } else if (action.isOfObject()) {

@@ -4,17 +4,26 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Lists;
+import com.google.common.primitives.Bytes;
+import com.google.common.primitives.ImmutableIntArray;
 import io.kittenfs.access.Action;
 import io.kittenfs.access.Grant;
+import io.kittenfs.access.KeyPattern;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.text.Wildcards;
 import io.kittenfs.wire.WireJson;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * One statement of a policy of AWS, for a user or a bucket. Reading refuses a malformed one with
@@ -29,14 +38,17 @@ public record PolicyStatement(String name, JsonNode json) {
   /** The version of AWS's policy language. */
   public static final String VERSION = "2012-10-17";
 
-  /** The only condition key that is supported. */
+  /** The condition key for the prefix of a list. */
   public static final String PREFIX = "s3:prefix";
+
+  /** The only other condition key that is supported. */
+  private static final String DELIMITER = "s3:delimiter";
 
   /** The maximum size of a policy document. */
   public static final int MAX_BYTES = 20 << 10;
 
-  /** An escape sequence that stands for a literal star, question mark or dollar sign. */
-  private static final Pattern ESCAPE = Pattern.compile("\\$\\{([*?$])}");
+  /** A wildcard, a variable, an escape such as {@code ${*}}, or one character. */
+  private static final Pattern SYMBOL = Pattern.compile("(?s)\\$\\{([^}]*)}|.");
 
   /** The statements of a document. */
   public static List<PolicyStatement> allOf(byte[] document) {
@@ -114,37 +126,104 @@ public record PolicyStatement(String name, JsonNode json) {
     return !condition.isMissingNode() && !(condition.isObject() && condition.isEmpty());
   }
 
-  /** The grants for listing a bucket that this statement's condition allows. */
-  public List<Grant> lists(String bucket, Set<Action> actions) {
+  /** The prefixes that the condition of a bucket policy lets anybody list. */
+  public List<String> listedPrefixes(String bucket) {
     JsonNode condition = json.path("Condition");
     requireOnly(condition, "StringEquals", "StringLike");
     if (condition.size() != 1) {
       throw unsupported("several conditions");
     }
-    JsonNode compared = condition.iterator().next();
-    requireOnly(compared, PREFIX);
-    return texts(compared.path(PREFIX)).stream()
+    requireOnly(condition.iterator().next(), PREFIX);
+    List<Grant> grants =
+        lists(new Grant(bucket + "/", false, Set.of(Action.LIST_BUCKET)), PolicyVariables.NONE);
+    if (condition.toString().matches("(?s).*\\$\\{\\w.*")
+        || !grants.stream().allMatch(Grant::isPlain)) {
+      throw unsupported("an " + PREFIX + " that is not a prefix with one * at its end");
+    }
+    return Lists.transform(grants, Grant::prefix);
+  }
+
+  /** The parts of a grant for lists that meet the conditions of this statement. */
+  List<Grant> lists(Grant buckets, PolicyVariables variables) {
+    JsonNode condition = json.path("Condition");
+    requireOnly(condition, "StringEquals", "StringLike");
+    List<Grant> left = List.of(buckets);
+    for (Map.Entry<String, JsonNode> operator : condition.properties()) {
+      requireOnly(operator.getValue(), PREFIX, DELIMITER);
+      if (operator.getValue().isEmpty()) {
+        throw malformed("A Condition needs a key, such as " + PREFIX);
+      }
+      boolean hasWildcards = operator.getKey().equals("StringLike");
+      for (Map.Entry<String, JsonNode> key : operator.getValue().properties()) {
+        List<String> values = texts(key.getValue());
+        List<Grant> meeting =
+            key.getKey().equals(PREFIX)
+                ? withPrefix(buckets, values, hasWildcards, variables)
+                : List.of(withDelimiter(buckets, values, hasWildcards));
+        left =
+            left.stream()
+                .flatMap(own -> meeting.stream().flatMap(it -> own.within(it).stream()))
+                .toList();
+      }
+    }
+    return left;
+  }
+
+  private List<Grant> withPrefix(
+      Grant buckets, List<String> values, boolean hasWildcards, PolicyVariables variables) {
+    boolean isOneBucket = buckets.prefix().endsWith("/");
+    return values.stream()
+        .flatMap(text -> symbols(text, hasWildcards, variables).stream())
         .map(
-            text ->
-                grant(
-                    bucket
-                        + "/"
-                        + (condition.has("StringLike")
-                            ? text
-                            : text.replaceAll("(?<!\\$\\{)[*?]", "\\${$0}")),
-                    actions))
-        .map(it -> new Grant(it.prefix(), it.isExact(), actions, true))
+            symbols ->
+                isOneBucket
+                    ? new KeyPattern(
+                        KeyPattern.Part.KEY,
+                        ImmutableIntArray.builder()
+                            .addAll(bytes(buckets.prefix()))
+                            .addAll(symbols)
+                            .build())
+                    : new KeyPattern(KeyPattern.Part.OBJECT, symbols))
+        .map(pattern -> Grant.of(pattern, buckets.actions()).withNeedsPrefix(true))
         .toList();
   }
 
-  /** The grant for a key, or for a prefix with a star after it. */
-  public Grant grant(String pattern, Set<Action> actions) {
-    String prefix = CharMatcher.is('*').trimTrailingFrom(pattern);
-    String rest = ESCAPE.matcher(prefix).replaceAll("_");
-    if (CharMatcher.anyOf("*?").matchesAnyOf(rest) || rest.contains("${")) {
-      throw unsupported(pattern + ", which is not a prefix with one * at its end");
+  private Grant withDelimiter(Grant buckets, List<String> values, boolean hasWildcards) {
+    for (String text : values) {
+      if (text.contains("${") || (hasWildcards && CharMatcher.anyOf("*?").matchesAnyOf(text))) {
+        throw unsupported("the pattern " + text + " for " + DELIMITER);
+      }
     }
-    return new Grant(ESCAPE.matcher(prefix).replaceAll("$1"), prefix.equals(pattern), actions);
+    return buckets.withDelimiters(ImmutableSet.copyOf(values));
+  }
+
+  /**
+   * Reads a resource, or the value of a condition. Empty if it has a variable without a value, so
+   * that it matches nothing.
+   */
+  Optional<ImmutableIntArray> symbols(
+      String text, boolean hasWildcards, PolicyVariables variables) {
+    ImmutableIntArray.Builder symbols = ImmutableIntArray.builder();
+    boolean isComplete = true;
+    for (Matcher next = SYMBOL.matcher(text); next.find(); ) {
+      String name = next.group(1);
+      if (name == null && hasWildcards && next.group().matches("[*?]")) {
+        symbols.add(next.group().equals("*") ? KeyPattern.ANY : KeyPattern.ONE);
+      } else if (name == null || name.matches("[*?$]")) {
+        symbols.addAll(bytes(name == null ? next.group() : name));
+      } else if (PolicyVariables.NAMES.contains(name)) {
+        isComplete &= variables.values().containsKey(name);
+        symbols.addAll(bytes(variables.values().getOrDefault(name, "")));
+      } else {
+        throw unsupported("the variable " + next.group());
+      }
+    }
+    return isComplete ? Optional.of(symbols.build()) : Optional.empty();
+  }
+
+  private static IntStream bytes(String text) {
+    return Bytes.asList(text.getBytes(StandardCharsets.UTF_8)).stream()
+        .mapToInt(Byte::toUnsignedInt);
   }
 
   private void requireOnly(JsonNode object, String... names) {

@@ -64,11 +64,20 @@ public final class TokenResolver {
                         Comparator.nullsLast(Comparator.naturalOrder()))));
   }
 
+  /** The variables in the policies of a token are those of its topmost parent. */
+  public PolicyVariables variablesOf(Credential token) {
+    Credential owner = token;
+    for (int i = 0; i <= MAX_PARENTS && byId.containsKey(owner.account().parent()); i++) {
+      owner = byId.get(owner.account().parent());
+    }
+    return PolicyVariables.of(owner);
+  }
+
   private Grants ownGrants(Credential token) {
     try {
       return token.account().equals(Account.NONE)
           ? token.grants()
-          : UserPolicy.grantsOf(token, rules);
+          : UserPolicy.grantsOf(token, rules, variablesOf(token));
     } catch (KittenException e) {
       // The token's policies cannot be compiled, for example after a restore of the token without
       // its policy.

@@ -1,34 +1,33 @@
 package io.kittenfs.access.policy;
 
+import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.Sets;
+import com.google.common.primitives.ImmutableIntArray;
 import io.kittenfs.access.Account;
 import io.kittenfs.access.Action;
 import io.kittenfs.access.Credential;
 import io.kittenfs.access.Grant;
 import io.kittenfs.access.Grants;
+import io.kittenfs.access.KeyPattern;
+import io.kittenfs.access.UserGroup;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.model.bucket.ClusterSettings;
+import io.kittenfs.text.Wildcards;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * The policies of a token, compiled to grants. The grants never allow more than the documents.
- * Immutable.
- *
- * @param denied at least what each Deny forbids. Grants cannot subtract, so none of it may be
- *     allowed
- */
-public record UserPolicy(Grants allowed, Map<PolicyStatement, Grants> denied) {
+/** Compiles the policies of a token to grants, which never allow more than the documents. */
+public final class UserPolicy {
   private static final String FOR_ALL =
       "{\"Version\":\"2012-10-17\",\"Statement\":[%s{\"Effect\":\"Allow\",\"Action\":[%s],\"Resource\":[\"arn:aws:s3:::*\"]}]}";
 
@@ -50,7 +49,21 @@ public record UserPolicy(Grants allowed, Map<PolicyStatement, Grants> denied) {
    */
   private static final Pattern WITHOUT_EFFECT =
       Pattern.compile(
-          "(?i)kms:.*|s3:(.*\\*.*|.*Replicat.*|ListenNotification|(Get|Put|Delete)ObjectVersion(Tagging|Attributes|Acl)|(Get|Put)(Bucket|Object)Acl|Put(Lifecycle|BucketObjectLock)Configuration|DeleteBucketPolicy|GetBucketPolicyStatus|BypassGovernanceRetention|ForceDeleteBucket|HeadBucket|RestoreObject)");
+          "(?i)(admin|kms|sts):.*|s3:(.*\\*.*|.*Replicat.*|ListenNotification|(Get|Put|Delete)ObjectVersion(Tagging|Attributes|Acl)|(Get|Put)(Bucket|Object)Acl|Put(Lifecycle|BucketObjectLock)Configuration|DeleteBucketPolicy|GetBucketPolicyStatus|BypassGovernanceRetention|ForceDeleteBucket|HeadBucket|RestoreObject)");
+
+  /** What everybody may do for their own account. KittenFS cannot take these rights away. */
+  private static final ImmutableList<String> FOR_EVERYBODY =
+      ImmutableList.of(
+          "admin:createuser",
+          "admin:getuser",
+          "admin:createserviceaccount",
+          "admin:updateserviceaccount",
+          "admin:removeserviceaccount",
+          "admin:listserviceaccounts",
+          "sts:assumerole",
+          "sts:assumerolewithwebidentity");
+
+  private UserPolicy() {}
 
   /** The documents of all policies, by name. */
   public static Map<String, String> all(ClusterSettings rules) {
@@ -60,90 +73,119 @@ public record UserPolicy(Grants allowed, Map<PolicyStatement, Grants> denied) {
   }
 
   /**
-   * All that a token allows by itself, without its parent. Throws if a policy is missing, or a Deny
-   * would take something away.
+   * All that a token allows by itself, without its parent. Throws if one of its policies or groups
+   * is missing, because that may have a Deny.
    */
-  public static Grants grantsOf(Credential token, ClusterSettings rules) {
+  public static Grants grantsOf(
+      Credential token, ClusterSettings rules, PolicyVariables variables) {
     Account account = token.account();
-    UserPolicy sum =
-        new UserPolicy(
-            account.is(Account.Flag.INHERITS) && account.parent() != null
-                ? Grants.ADMIN
-                : token
-                    .grants()
-                    .plus(
-                        new Grants(
-                            account.grants().stream().map(Grant.Given::grant).toList(),
-                            false,
-                            account.is(Account.Flag.HOLDS))),
-            Map.of());
-    for (String name : account.policies()) {
-      String document = rules.policies().getOrDefault(name, BUILT_IN.get(name));
-      if (document == null) {
-        throw new Refusal(
-            ErrorCode.CONFLICT,
-            "The policy "
-                + name
-                + " of "
-                + token.name()
-                + " would be missing. Nothing was changed.");
-      }
-      sum = sum.plus(of(document));
+    Grants own =
+        account.is(Account.Flag.INHERITS) && account.parent() != null
+            ? Grants.ADMIN
+            : token
+                .grants()
+                .plus(
+                    new Grants(
+                        account.grants().stream().map(Grant.Given::grant).toList(),
+                        false,
+                        account.is(Account.Flag.HOLDS)));
+    Set<String> names = new LinkedHashSet<>(account.policies());
+    boolean isDisabled = false;
+    for (String name : account.groups()) {
+      UserGroup group = required(rules.groups().get(name), "group " + name, token);
+      names.addAll(group.policies());
+      isDisabled |= group.disabled();
     }
-    Grants grants = (account.policy() == null ? sum : sum.plus(of(account.policy()))).allowed;
+    List<PolicyStatement> statements = new ArrayList<>();
+    for (String name : names) {
+      String document = rules.policies().getOrDefault(name, BUILT_IN.get(name));
+      statements.addAll(statementsOf(required(document, "policy " + name, token)));
+    }
+    if (account.policy() != null) {
+      statements.addAll(statementsOf(account.policy()));
+    }
+    Grants grants = compile(own, statements, variables);
     if (grants.isAdmin() && grants.holds()) {
       throw new Refusal(
           ErrorCode.CONFLICT, "A token with safe_write cannot be an admin. Nothing was changed.");
     }
-    return grants;
+    return isDisabled ? Grants.NONE : grants;
   }
 
-  /** Compiles a document; throws as {@link PolicyStatement} says. */
-  public static UserPolicy of(String document) {
-    UserPolicy sum = new UserPolicy(Grants.NONE, Map.of());
-    Optional<PolicyStatement> admin = Optional.empty();
-    for (PolicyStatement statement :
-        PolicyStatement.allOf(document.getBytes(StandardCharsets.UTF_8))) {
+  private static <T> T required(T found, String what, Credential token) {
+    if (found == null) {
+      throw new Refusal(
+          ErrorCode.CONFLICT,
+          "The %s of %s would be missing. Nothing was changed.".formatted(what, token.name()));
+    }
+    return found;
+  }
+
+  /** Refuses a document as {@link PolicyStatement} says. */
+  public static void check(String document) {
+    Grants unused = compile(document, PolicyVariables.NONE);
+  }
+
+  /** What a document allows and denies. Throws as {@link PolicyStatement} says. */
+  public static Grants compile(String document, PolicyVariables variables) {
+    return compile(Grants.NONE, statementsOf(document), variables);
+  }
+
+  private static List<PolicyStatement> statementsOf(String document) {
+    return PolicyStatement.allOf(document.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static Grants compile(
+      Grants own, List<PolicyStatement> statements, PolicyVariables variables) {
+    List<Grant> allowed = new ArrayList<>();
+    boolean namesAdmin = false;
+    for (PolicyStatement statement : statements) {
       if (statement.json().has("Principal") && !statement.json().get("Principal").isNull()) {
         statement.requirePublic();
       }
-      if (statement.actions().equals(List.of("admin:*"))
-          && statement.allows()
-          && !statement.isConditional()
-          && (!statement.json().has("Resource") || statement.resources().contains("*"))) {
-        admin = Optional.of(statement);
-        continue;
+      if (statement.allows()) {
+        allowed.addAll(grantsOf(statement, statement.isConditional(), variables));
+        namesAdmin |=
+            statement.actions().contains("admin:*")
+                && !statement.isConditional()
+                && (!statement.json().has("Resource") || statement.resources().contains("*"));
       }
-      Grants grants = new Grants(compile(statement), false, false);
-      sum =
-          sum.plus(
-              statement.allows()
-                  ? new UserPolicy(grants, Map.of())
-                  : new UserPolicy(
-                      new Grants(List.of(), false, false, grants.all()),
-                      Map.of(statement, grants)));
     }
-    Grants allowed = sum.allowed;
-    if (admin.isPresent() && !Action.all(action -> !allowed.allow(action, "", false)).isEmpty()) {
-      throw admin.get().unsupported("admin:* but without s3:* for all buckets");
-    }
-    return admin.isPresent() ? sum.plus(new UserPolicy(Grants.ADMIN, Map.of())) : sum;
+    Grants named = new Grants(allowed, false, false);
+    boolean isAdmin = namesAdmin && Action.all(action -> !named.allow(action, "", false)).isEmpty();
+    Grants all = own.plus(new Grants(allowed, isAdmin, false));
+    List<Grant> denied =
+        statements.stream()
+            .filter(it -> !it.allows())
+            .flatMap(it -> deniedBy(it, all, variables))
+            .toList();
+    return all.plus(new Grants(List.of(), false, false, denied));
   }
 
-  private UserPolicy plus(UserPolicy other) {
-    Grants both = allowed.plus(other.allowed);
-    Map<PolicyStatement, Grants> denials = new LinkedHashMap<>(denied);
-    denials.putAll(other.denied);
-    denials.forEach(
-        (statement, forbidden) -> {
-          if (both.isAdmin() || !both.within(forbidden).all().isEmpty()) {
-            throw statement.unsupported("a Deny of something that is allowed; allow less instead");
-          }
-        });
-    return new UserPolicy(both, denials);
+  /**
+   * A Deny with an unsupported condition is accepted only if it forbids nothing that is allowed.
+   */
+  private static Stream<Grant> deniedBy(
+      PolicyStatement statement, Grants allowed, PolicyVariables variables) {
+    List<Grant> denied;
+    try {
+      denied = grantsOf(statement, statement.isConditional(), variables);
+    } catch (Refusal e) {
+      denied = grantsOf(statement, false, variables);
+      if (!allowed.within(new Grants(denied, false, false)).all().isEmpty()) {
+        throw e;
+      }
+    }
+    // Even a Deny that forbids nothing here takes the admin right away.
+    return Stream.concat(Stream.of(new Grant("", false, Set.of())), denied.stream());
   }
 
-  private static List<Grant> compile(PolicyStatement statement) {
+  /** Refuses a statement whose condition KittenFS cannot enforce. */
+  public static void checkCondition(PolicyStatement statement) {
+    List<Grant> unused = grantsOf(statement, statement.isConditional(), PolicyVariables.NONE);
+  }
+
+  private static Set<Action> actionsOf(PolicyStatement statement) {
     Set<Action> actions = EnumSet.noneOf(Action.class);
     for (String text : statement.actions()) {
       Set<Action> meant = PolicyStatement.meaning(text);
@@ -151,41 +193,74 @@ public record UserPolicy(Grants allowed, Map<PolicyStatement, Grants> denied) {
         throw statement.unsupported("the Action " + text);
       }
       actions.addAll(meant);
-      if (!statement
-          .allows()) { // KittenFS checks these actions as part of another one, so the Deny must
-        // cover that one, too.
+      if (!statement.allows()) {
+        if (text.contains(":")
+            && FOR_EVERYBODY.stream()
+                .anyMatch(own -> Wildcards.match(Ascii.toLowerCase(text), own))) {
+          throw statement.unsupported(
+              "a Deny of " + text + ", since all users may manage their own keys");
+        }
+        if (meant.contains(Action.GET_OBJECT_VERSION)) {
+          // As in MinIO.
+          actions.add(Action.GET_OBJECT);
+        }
+        // KittenFS checks these actions as part of another one, so the Deny must cover that one,
+        // too.
         actions.addAll(
             PolicyStatement.meaning(
                 text.replaceAll("(?i)Version(?=Tagging|Attributes)", "")
                     .replaceAll("(?i)(Bucket|Object|ObjectVersion)Acl", "BucketPolicy")));
       }
     }
-    return actions.isEmpty()
-        ? List.of()
-        : statement.resources().stream()
-            .flatMap(resource -> compile(statement, resource, actions))
-            .filter(grant -> !grant.actions().isEmpty())
-            .toList();
+    return actions;
   }
 
-  private static Stream<Grant> compile(
-      PolicyStatement statement, String resource, Set<Action> actions) {
-    Grant objects =
-        statement.grant(resource, Action.all(it -> it.isOfObject() && actions.contains(it)));
-    Set<Action> ofBucket = Sets.immutableEnumSet(Sets.difference(actions, objects.actions()));
-    boolean isBucket = objects.isExact() && !resource.contains("/");
-    String prefix = isBucket ? resource + "/" : objects.prefix();
-    // As in MinIO, BUCKET/* includes the bucket itself.
-    boolean hasBuckets = !prefix.matches("(?s).*/.+");
-    if (statement.allows() && statement.isConditional()) {
-      if (!actions.stream().allMatch(Action::isList) || !hasBuckets || !prefix.endsWith("/")) {
-        throw statement.unsupported("a Condition, except for the lists of one bucket");
-      }
-      return statement.lists(prefix.substring(0, prefix.length() - 1), ofBucket).stream();
+  private static List<Grant> grantsOf(
+      PolicyStatement statement, boolean isConditional, PolicyVariables variables) {
+    Set<Action> actions = actionsOf(statement);
+    if (actions.isEmpty()) {
+      return List.of();
     }
-    return Stream.concat(
-        Stream.of(objects).filter(any -> !isBucket),
-        Stream.of(new Grant(prefix, false, ofBucket))
-            .filter(any -> hasBuckets || !statement.allows()));
+    Set<Action> ofLists = Action.all(it -> it.isList() && actions.contains(it));
+    if (isConditional) {
+      // Refuses an unsupported condition even if no resource has a value.
+      List<Grant> unused = statement.lists(new Grant("", false, ofLists), variables);
+      if (ofLists.isEmpty()) {
+        throw statement.unsupported("a Condition, except for lists");
+      }
+    }
+    return statement.resources().stream()
+        .flatMap(resource -> statement.symbols(resource, true, variables).stream())
+        .flatMap(
+            resource ->
+                isConditional
+                    ? onBuckets(resource, ofLists)
+                        .flatMap(it -> statement.lists(it, variables).stream())
+                    : Stream.concat(onObjects(resource, actions), onBuckets(resource, actions)))
+        .filter(grant -> !grant.actions().isEmpty())
+        .toList();
+  }
+
+  private static Stream<Grant> onObjects(ImmutableIntArray resource, Set<Action> actions) {
+    Grant grant =
+        Grant.of(
+            new KeyPattern(KeyPattern.Part.KEY, resource),
+            Action.all(it -> it.isOfObject() && actions.contains(it)));
+    return Stream.of(grant).filter(it -> !it.isExact() || it.prefix().contains("/"));
+  }
+
+  /**
+   * As in MinIO, a resource stands for a bucket if it is its name, or matches that with a slash.
+   */
+  private static Stream<Grant> onBuckets(ImmutableIntArray resource, Set<Action> actions) {
+    KeyPattern pattern = new KeyPattern(KeyPattern.Part.BUCKET, resource);
+    Set<Action> ofBucket = Action.all(it -> !it.isOfObject() && actions.contains(it));
+    String start = pattern.start();
+    if (start.contains("/")) {
+      return Stream.of(new Grant(start, false, ofBucket))
+          .filter(any -> start.indexOf('/') == start.length() - 1 && pattern.covers(start, true));
+    }
+    return Stream.of(
+        pattern.isExact() ? new Grant(start + "/", false, ofBucket) : Grant.of(pattern, ofBucket));
   }
 }

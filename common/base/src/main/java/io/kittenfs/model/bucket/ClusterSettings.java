@@ -12,6 +12,7 @@ import com.google.common.collect.Maps;
 import com.google.common.collect.Multimaps;
 import io.kittenfs.access.Credential;
 import io.kittenfs.access.FormerOwners;
+import io.kittenfs.access.UserGroup;
 import io.kittenfs.model.BucketName;
 import io.kittenfs.model.event.EventRule;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -30,7 +31,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The settings of all buckets. Immutable.
+ * The settings of all buckets, and the policies and groups of users. Immutable.
  *
  * @param version rises with each change; also a time in milliseconds, so that it still rises after
  *     a master has lost its disk
@@ -38,6 +39,7 @@ import java.util.stream.Stream;
  * @param buckets the settings of each bucket that has any, by the first segment of their keys
  * @param deletions of buckets whose objects undo may still keep
  * @param policies the documents of the policies for users, by name
+ * @param groups the groups of users, by name
  */
 @RecordBuilder
 public record ClusterSettings(
@@ -46,11 +48,13 @@ public record ClusterSettings(
     NavigableMap<String, BucketSettings> buckets,
     SettingChanges changes,
     Map<String, Deletion> deletions,
-    Map<String, String> policies)
+    Map<String, String> policies,
+    Map<String, UserGroup> groups)
     implements ClusterSettingsBuilder.With {
   /** The settings of a new cluster. */
   public static final ClusterSettings NONE =
-      new ClusterSettings(0, 0, ImmutableSortedMap.of(), SettingChanges.NONE, Map.of(), Map.of());
+      new ClusterSettings(
+          0, 0, ImmutableSortedMap.of(), SettingChanges.NONE, Map.of(), Map.of(), Map.of());
 
   /**
    * Extra time for which a deletion is remembered, because the stores need some time to remove the
@@ -89,6 +93,7 @@ public record ClusterSettings(
             Maps.filterValues(buckets, it -> !it.equals(BucketSettings.NONE)));
     deletions = ImmutableSortedMap.copyOf(deletions);
     policies = ImmutableSortedMap.copyOf(policies);
+    groups = ImmutableSortedMap.copyOf(groups);
   }
 
   /** The JSON form of the rules. Earlier releases read only the first three members. */
@@ -104,7 +109,9 @@ public record ClusterSettings(
       @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
           Map<String, Deletion> deletions,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-          Map<String, String> policies) {}
+          Map<String, String> policies,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+          Map<String, UserGroup> groups) {}
 
   @JsonValue
   Json json() {
@@ -116,7 +123,8 @@ public record ClusterSettings(
         newerSettings(),
         changes.equals(SettingChanges.NONE) ? null : changes,
         deletions,
-        policies);
+        policies,
+        groups);
   }
 
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
@@ -127,7 +135,8 @@ public record ClusterSettings(
         byBucket(json.open(), allRules(json.expiries(), json.buckets()), json.buckets()),
         Objects.requireNonNullElse(json.changes(), SettingChanges.NONE),
         json.deletions(),
-        json.policies());
+        json.policies(),
+        json.groups());
   }
 
   /** All lifecycle rules, from what {@link #expiries} and {@link #newerSettings} return. */
@@ -270,6 +279,11 @@ public record ClusterSettings(
     return buckets.values().stream().anyMatch(it -> !it.events().isEmpty());
   }
 
+  /** Whether they have a group or a lifecycle rule that version 1.2.0 would not obey. */
+  public boolean needFormat7() {
+    return !groups.isEmpty() || allRules().stream().anyMatch(rule -> rule.refinement() != null);
+  }
+
   /** Whether any bucket has object lock. */
   public boolean haveLocks() {
     return buckets.values().stream().anyMatch(it -> it.lock().enabled());
@@ -328,13 +342,11 @@ public record ClusterSettings(
     if (after.buckets.equals(buckets) && deleted.equals(deletions)) {
       return this;
     }
-    return new ClusterSettings(
-        next,
-        after.writeRules().equals(writeRules()) ? writeVersion : next,
-        others,
-        changes.with(this, after, now),
-        deleted,
-        policies);
+    return after
+        .with()
+        .writeVersion(after.writeRules().equals(writeRules()) ? writeVersion : next)
+        .changes(changes.with(this, after, now))
+        .build();
   }
 
   /** The next version with these policies; this instance if they are unchanged. */
@@ -342,5 +354,12 @@ public record ClusterSettings(
     return others.equals(policies)
         ? this
         : with().version(Math.max(version + 1, now.toEpochMilli())).policies(others).build();
+  }
+
+  /** The next version with these groups; this instance if they are unchanged. */
+  public ClusterSettings withGroups(Map<String, UserGroup> others, Instant now) {
+    return others.equals(groups)
+        ? this
+        : with().version(Math.max(version + 1, now.toEpochMilli())).groups(others).build();
   }
 }

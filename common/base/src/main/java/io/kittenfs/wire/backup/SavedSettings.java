@@ -3,6 +3,7 @@ package io.kittenfs.wire.backup;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.google.common.collect.ImmutableSortedMap;
 import io.kittenfs.access.Credential;
+import io.kittenfs.access.UserGroup;
 import io.kittenfs.access.policy.UserPolicy;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.BucketName;
@@ -27,16 +28,15 @@ public record SavedSettings(
     List<LifecycleRule> lifecycleRules,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, BucketSettings> buckets,
     @JsonInclude(JsonInclude.Include.NON_NULL) Users users) {
-  /** Users and policies in clear, which only an import sends. */
-  public record Users(List<Credential> tokens, Map<String, String> policies) {
+  /** Users, policies and groups in clear, which only an import sends. */
+  public record Users(
+      List<Credential> tokens,
+      Map<String, String> policies,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, UserGroup> groups) {
     /** Refuses what {@code mc admin} could not have made. */
     public Users {
-      policies
-          .values()
-          .forEach(
-              document -> {
-                UserPolicy unused = UserPolicy.of(document);
-              });
+      policies.values().forEach(UserPolicy::check);
+      groups = groups == null ? Map.of() : groups;
       if (!tokens.stream()
           .allMatch(
               it ->

@@ -224,7 +224,10 @@ public final class AccessControl {
         }
       }
       default -> {
-        require(caller, KeyActions.of(exchange, access, start), start);
+        require(
+            access == Access.PER_LIST ? caller.forList(exchange.query().get("delimiter")) : caller,
+            KeyActions.of(exchange, access, start),
+            start);
         if (access == Access.PER_UNCOUNTED_KEY) {
           requireNoQuota(caller, start);
         }

@@ -27,6 +27,11 @@ record Caller(String name, Optional<Credential> token) {
     return new Caller("token " + token.name() + " (" + token.id() + ")", Optional.of(token));
   }
 
+  /** This caller with the grants that apply to a list of {@code /kv}. */
+  Caller forList(Optional<String> delimiter) {
+    return new Caller(name, token.map(it -> it.forList(true, delimiter)));
+  }
+
   boolean mayDestroy() {
     return token.map(Credential::mayDestroy).orElse(true);
   }

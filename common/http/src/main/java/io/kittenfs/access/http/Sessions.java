@@ -83,7 +83,8 @@ final class Sessions {
                   .resolved(
                       session.policy() == null
                           ? parent.grants()
-                          : UserPolicy.of(session.policy()).allowed().within(parent.grants()),
+                          : UserPolicy.compile(session.policy(), tokens.variablesOf(parent))
+                              .within(parent.grants()),
                       parent.isExpired(end) ? parent.expiresAt() : end)
                   .as(
                       new Session.Keys(

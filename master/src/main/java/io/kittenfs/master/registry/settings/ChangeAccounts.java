@@ -1,11 +1,14 @@
 package io.kittenfs.master.registry.settings;
 
+import com.google.common.collect.Iterables;
 import io.kittenfs.access.Account;
 import io.kittenfs.access.AccountChange;
 import io.kittenfs.access.Credential;
 import io.kittenfs.access.Grants;
 import io.kittenfs.access.Person;
 import io.kittenfs.access.Session;
+import io.kittenfs.access.UserGroup;
+import io.kittenfs.access.policy.PolicyVariables;
 import io.kittenfs.access.policy.TokenResolver;
 import io.kittenfs.access.policy.UserPolicy;
 import io.kittenfs.error.ErrorCode;
@@ -20,6 +23,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -43,13 +47,42 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
     for (String id : change.deleted()) {
       row = without(row, id);
     }
-    ClusterSettings rules = rulesAfter(now.rules());
-    for (Credential token : change.policy() == null ? change.tokens() : row.tokens()) {
-      if (change.policy() == null || token.account().policies().contains(change.policy())) {
-        Grants unused = UserPolicy.grantsOf(token, rules);
-      }
+    ClusterSettings rules = groupsAfter(rulesAfter(now.rules()));
+    for (Credential token :
+        Iterables.concat(
+            change.tokens(), Iterables.filter(row.tokens(), it -> isAffected(it, rules)))) {
+      Grants unused = UserPolicy.grantsOf(token, rules, PolicyVariables.NONE);
     }
     return (row.equals(now.tokens()) ? now : now.with(row)).with(rules).answer(null);
+  }
+
+  /** Whether a token depends on the policy or the group of this change. */
+  private boolean isAffected(Credential token, ClusterSettings rules) {
+    Account account = token.account();
+    return (change.group() != null && account.groups().contains(change.group().name()))
+        || (change.policy() != null
+            && (account.policies().contains(change.policy())
+                || account.groups().stream()
+                    .anyMatch(
+                        name ->
+                            rules
+                                .groups()
+                                .getOrDefault(name, UserGroup.EMPTY)
+                                .policies()
+                                .contains(change.policy()))));
+  }
+
+  private ClusterSettings groupsAfter(ClusterSettings before) {
+    AccountChange.GroupChange group = change.group();
+    if (group == null) {
+      return before;
+    }
+    if (!Objects.equals(before.groups().get(group.name()), group.before())) {
+      throw outdated("the group " + group.name());
+    }
+    Map<String, UserGroup> groups = new TreeMap<>(before.groups());
+    groups.compute(group.name(), (name, old) -> group.after());
+    return ChangeRules.checked(before, before.withGroups(groups, time), false);
   }
 
   private TokenRow without(TokenRow row, String id) {
@@ -76,7 +109,7 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
     }
     long revision = stored.get().account().revision();
     if (stored.get().wasDeleted() || revision != token.account().revision()) {
-      throw outdated(token);
+      throw outdated(token.name());
     }
     return stored.get().equals(token)
         ? row
@@ -91,7 +124,7 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
    */
   private TokenRow readyFor(Person person, Credential token, TokenRow row) {
     if (row.find(person::owns).isPresent()) {
-      throw outdated(token);
+      throw outdated(token.name());
     }
     if (row.tokens().stream()
         .filter(person::owns)
@@ -121,7 +154,7 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
   private void requirePlace(TokenRow row, Credential token) {
     String parent = token.account().parent();
     if (row.find(it -> it.accessKey().equals(token.accessKey())).isPresent()) {
-      throw outdated(token);
+      throw outdated(token.name());
     }
     if (change.byUser()
         && (row.isCrowded(time)
@@ -133,7 +166,10 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
     for (int parents = 1; parent != null && !parent.equals(Credential.ROOT); parents++) {
       String id = parent;
       parent =
-          row.find(it -> it.id().equals(id)).orElseThrow(() -> outdated(token)).account().parent();
+          row.find(it -> it.id().equals(id))
+              .orElseThrow(() -> outdated(token.name()))
+              .account()
+              .parent();
       if (parents == TokenResolver.MAX_PARENTS) {
         throw new Refusal(
             ErrorCode.CONFLICT, "This parent has too many parents itself. Nothing was changed.");
@@ -141,10 +177,10 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
     }
   }
 
-  private static Refusal outdated(Credential token) {
+  private static Refusal outdated(String name) {
     return new Refusal(
         ErrorCode.PRECONDITION_FAILED,
-        "Another request has just changed " + token.name() + ". Nothing was changed; try again.");
+        "Another request has just changed " + name + ". Nothing was changed; try again.");
   }
 
   /** Allowed on a full disk, so that a stolen password can always be changed. */

@@ -1,8 +1,11 @@
 package io.kittenfs.master.registry.settings;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.kittenfs.access.Account;
 import io.kittenfs.access.Credential;
+import io.kittenfs.access.UserGroup;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.master.registry.RegistryCommand;
 import io.kittenfs.master.registry.RegistrySnapshot;
@@ -54,10 +57,12 @@ public record RestoreSettings(
       UUID cluster,
       Instant savedAt,
       List<Credential> all,
-      @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> policies) {
-    /** Saved tokens without policies. */
+      @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> policies,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+          Map<String, UserGroup> groups) {
+    /** Saved tokens without policies and groups. */
     public SavedTokens(UUID cluster, Instant savedAt, List<Credential> all) {
-      this(cluster, savedAt, all, Map.of());
+      this(cluster, savedAt, all, Map.of(), Map.of());
     }
   }
 
@@ -93,26 +98,54 @@ public record RestoreSettings(
     if (mayChangeRules) {
       after = after.with(ChangeRules.checked(now.rules(), rules, false));
     }
-    Map<String, String> policies = new TreeMap<>(now.rules().policies());
-    tokens
-        .policies()
-        .forEach(
-            (name, document) -> {
-              String own = policies.putIfAbsent(name, document);
-              if (own == null) {
-                (mayChange ? restored : needsForce).add("policy " + name);
-              } else if (!own.equals(document)) {
-                leftOut.add("policy " + name + " (this cluster has another one)");
-              }
-            });
+    List<String> added = mayChange ? restored : needsForce;
+    Map<String, String> policies =
+        merged("policy", now.rules().policies(), tokens.policies(), added, leftOut);
+    Map<String, UserGroup> groups =
+        merged("group", now.rules().groups(), tokens.groups(), added, leftOut);
     if (mayChange) {
-      after =
-          after.with(
-              ChangeRules.checked(
-                  after.rules(), after.rules().withPolicies(policies, time), false));
+      ClusterSettings next = after.rules().withPolicies(policies, time).withGroups(groups, time);
+      after = after.with(ChangeRules.checked(after.rules(), next, false));
     }
     return after.answer(
         new RestoreReport(restored, needsForce, leftOut, List.of()).with(failed, mayChange));
+  }
+
+  /** Adds the saved policies or groups whose names are free. */
+  private static <T> Map<String, T> merged(
+      String kind,
+      Map<String, T> own,
+      Map<String, T> saved,
+      List<String> added,
+      List<String> leftOut) {
+    Map<String, T> all = new TreeMap<>(own);
+    saved.forEach(
+        (name, value) -> {
+          T known = all.putIfAbsent(name, value);
+          if (known == null) {
+            added.add(kind + " " + name);
+          } else if (!known.equals(value)) {
+            leftOut.add(kind + " " + name + " (this cluster has another one)");
+          }
+        });
+    return all;
+  }
+
+  /**
+   * Whether a saved token would get other rights than it had, by the name of a policy or a group.
+   */
+  private boolean hasNameClash(Account account, ClusterSettings own) {
+    Stream<String> ofGroups =
+        account.groups().stream()
+            .flatMap(
+                name -> tokens.groups().getOrDefault(name, UserGroup.EMPTY).policies().stream());
+    return account.groups().stream().anyMatch(name -> differs(name, own.groups(), tokens.groups()))
+        || Stream.concat(account.policies().stream(), ofGroups)
+            .anyMatch(name -> differs(name, own.policies(), tokens.policies()));
+  }
+
+  private static boolean differs(String name, Map<String, ?> own, Map<String, ?> saved) {
+    return own.containsKey(name) && !own.get(name).equals(saved.get(name));
   }
 
   private TokenRow tokensAfter(
@@ -135,14 +168,11 @@ public record RestoreSettings(
         leftOut.add(nameOf(token) + " (this cluster has deleted it)");
       } else if (mayHaveForgotten) {
         leftOut.add(nameOf(token) + " (this cluster may have deleted it long ago)");
-      } else if (token.account().policies().stream()
-          .anyMatch(
-              name ->
-                  now.rules().policies().containsKey(name)
-                      && !now.rules().policies().get(name).equals(tokens.policies().get(name)))) {
+      } else if (hasNameClash(token.account(), now.rules())) {
         failed.add(
             new Failure(
-                nameOf(token), "This cluster has another policy with the name of one of its own."));
+                nameOf(token),
+                "This cluster has another policy or group with the name of one of its own."));
       } else {
         try {
           row = row.with(token);
@@ -247,7 +277,10 @@ public record RestoreSettings(
    */
   private static boolean replaces(LifecycleRule own, LifecycleRule saved) {
     String bucket = saved.prefix().substring(0, saved.prefix().indexOf('/') + 1);
-    return (own.prefix().equals(saved.prefix()) && own.days() > 0 && saved.days() > 0)
+    return (own.prefix().equals(saved.prefix())
+            && Objects.equals(own.refinement(), saved.refinement())
+            && own.days() > 0
+            && saved.days() > 0)
         || (Objects.equals(own.id(), saved.id()) && own.prefix().startsWith(bucket));
   }
 

@@ -1,0 +1,37 @@
+package io.kittenfs.access.policy;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Maps;
+import io.kittenfs.access.Credential;
+import java.util.Map;
+
+/** The values of variables such as {@code ${aws:username}}, for one owner of tokens. Immutable. */
+public record PolicyVariables(Map<String, String> values) {
+  /** For a policy that is only checked. */
+  public static final PolicyVariables NONE = new PolicyVariables(Map.of());
+
+  /** The variables with the claims of a person. They are also the names of notes in its account. */
+  public static final ImmutableSet<String> CLAIMS =
+      ImmutableSet.of("jwt:preferred_username", "jwt:email", "jwt:sub");
+
+  /** The variables that a policy may have. Those of LDAP never have a value. */
+  static final ImmutableSet<String> NAMES =
+      ImmutableSet.<String>builder()
+          .add("aws:username", "aws:userid", "ldap:username", "ldap:user")
+          .addAll(CLAIMS)
+          .build();
+
+  /**
+   * The values for a token without a parent, and for its keys and sessions. The name of a person is
+   * their id, because two people at a provider may have the same name.
+   */
+  public static PolicyVariables of(Credential owner) {
+    return new PolicyVariables(
+        ImmutableMap.<String, String>builder()
+            .put("aws:username", owner.accessKey())
+            .put("aws:userid", owner.accessKey())
+            .putAll(Maps.filterKeys(owner.account().notes(), CLAIMS::contains))
+            .buildOrThrow());
+  }
+}
