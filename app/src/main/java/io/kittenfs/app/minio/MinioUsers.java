@@ -92,7 +92,7 @@ final class MinioUsers {
   private Credential token(JsonNode credentials) {
     Credential made =
         Credential.ofKeys(
-            new ChosenKeys(
+            ChosenKeys.forToken(
                 credentials.path("accessKey").asText(), credentials.path("secretKey").asText()),
             now,
             random);

@@ -20,17 +20,24 @@ public record ChosenKeys(
     this(accessKey, secretKey, null);
   }
 
+  /**
+   * Keys for a token that is stored. Unlike that of the root user, its access key has no slash,
+   * since earlier releases could not read such a token.
+   */
+  public static ChosenKeys forToken(String accessKey, String secretKey) {
+    requireAccessKey(accessKey);
+    return new ChosenKeys(accessKey, secretKey);
+  }
+
   /** A name with a password that only logs in. Slow: see {@link PasswordHash}. */
   public static ChosenKeys forLogin(String name, String password, RandomGenerator random) {
+    requireAccessKey(name);
     return new ChosenKeys(name, Credential.newText(random), PasswordHash.of(password, random));
   }
 
   /** Throws a {@link KittenException} with INVALID_REQUEST for keys that clients could not send. */
   public ChosenKeys {
-    if (!canBeAccessKey(accessKey)) {
-      throw KittenException.invalid(
-          "An access key has 3 to 128 ASCII characters, without spaces and without / : , or =.");
-    }
+    requireAccessKey(accessKey == null ? null : accessKey.replace('/', '-'));
     if (!canBeSecretKey(secretKey)) {
       throw KittenException.invalid("A secret key has 8 to 256 characters, in one line.");
     }
@@ -49,11 +56,18 @@ public record ChosenKeys(
     return accessKey;
   }
 
+  private static void requireAccessKey(String text) {
+    if (!canBeAccessKey(text)) {
+      throw KittenException.invalid(
+          "An access key has 3 to 128 ASCII characters, without spaces and without / : , or =.");
+    }
+  }
+
   static boolean canBeSecretKey(String text) {
     return text != null && text.matches("\\P{Cntrl}{8,256}");
   }
 
-  /** Whether clients could send this access key. */
+  /** Whether a stored token can have this access key. */
   public static boolean canBeAccessKey(String text) {
     return text != null && text.matches("[!-~&&[^/:,=]]{3,128}");
   }

@@ -122,7 +122,7 @@ public final class NewTokens {
     if (wanted.password() == null) {
       return wanted.accessKey() == null && wanted.secretKey() == null
           ? null
-          : new ChosenKeys(wanted.accessKey(), wanted.secretKey());
+          : ChosenKeys.forToken(wanted.accessKey(), wanted.secretKey());
     }
     if (wanted.secretKey() != null || wanted.parent() != null) {
       throw invalid(

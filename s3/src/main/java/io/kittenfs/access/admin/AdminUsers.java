@@ -96,7 +96,7 @@ record AdminUsers(InstantSource clock, RandomGenerator random) {
 
   static ChosenKeys keys(String accessKey, String secretKey) {
     try {
-      return new ChosenKeys(accessKey, secretKey);
+      return ChosenKeys.forToken(accessKey, secretKey);
     } catch (KittenException e) {
       throw new S3Error(
           400,

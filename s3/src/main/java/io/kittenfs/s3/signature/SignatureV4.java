@@ -54,6 +54,7 @@ public record SignatureV4(
   /** The parameter of a URL, or the field of a form, that holds the signature. */
   public static final String NAME = "X-Amz-Signature";
 
+  private static final int PARTS_OF_SCOPE = 4;
   private static final String ALGORITHM = "AWS4-HMAC-SHA256";
   private static final String S3 = "s3";
   private static final Duration MAX_TTL = Duration.ofDays(7);
@@ -160,11 +161,20 @@ public record SignatureV4(
   }
 
   private static String accessKey(String credential) {
-    return credential.substring(0, Math.max(0, credential.indexOf('/')));
+    return credential.substring(0, Math.max(0, slashBeforeScope(credential)));
+  }
+
+  /** Counts from the end, because the root user's access key may have slashes, too. */
+  private static int slashBeforeScope(String credential) {
+    int slash = credential.length();
+    for (int part = 0; part < PARTS_OF_SCOPE && slash >= 0; part++) {
+      slash = credential.lastIndexOf('/', slash - 1);
+    }
+    return slash < 0 ? credential.indexOf('/') : slash;
   }
 
   private static String scope(String credential, String time, String service) {
-    String scope = credential.substring(credential.indexOf('/') + 1);
+    String scope = credential.substring(slashBeforeScope(credential) + 1);
     String end = "/" + service + "/aws4_request";
     if (!scope.regionMatches(0, time, 0, 8)
         || !scope.startsWith("/", 8)
