@@ -12,10 +12,14 @@ import io.kittenfs.tls.NodeTls;
 import io.kittenfs.tls.TlsFiles;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import javax.net.ssl.HostnameVerifier;
+import javax.net.ssl.SSLPeerUnverifiedException;
 import okhttp3.ConnectionSpec;
 import okhttp3.HttpUrl;
 import okhttp3.OkHttpClient;
@@ -62,6 +66,8 @@ record ClusterVariables(Addresses addresses, Optional<Path> authorities) {
       // Nothing needs to watch the file: commands end before it changes.
       try (NodeTls tls = new NodeTls(new TlsFiles(Optional.empty(), authorities))) {
         http.sslSocketFactory(tls.clientContext().getSocketFactory(), tls.trusted());
+        http.hostnameVerifier(
+            orPinnedOnLocalhost(http.build().hostnameVerifier(), tls.authorities()));
       } catch (KittenException e) {
         throw new CommandFailure("KITTEN_TLS_CA: " + e.getMessage(), CommandFailure.USAGE);
       }
@@ -72,6 +78,23 @@ record ClusterVariables(Addresses addresses, Optional<Path> authorities) {
         retries(context),
         new TimeLimit(Optional.empty(), System::nanoTime),
         NAMES);
+  }
+
+  /**
+   * At localhost, also accepts a server whose own certificate is in the trusted file, whatever
+   * hosts it names. Only the holder of its key can present it.
+   */
+  private static HostnameVerifier orPinnedOnLocalhost(
+      HostnameVerifier usual, List<X509Certificate> trusted) {
+    return (host, session) -> {
+      try {
+        return usual.verify(host, session)
+            || (Set.of("localhost", "127.0.0.1").contains(host)
+                && trusted.contains(session.getPeerCertificates()[0]));
+      } catch (SSLPeerUnverifiedException e) {
+        return false;
+      }
+    };
   }
 
   /**

@@ -3,6 +3,7 @@ package io.kittenfs.app.serve;
 import io.kittenfs.app.home.NodeFlags;
 import io.kittenfs.app.home.ThisProgram;
 import io.kittenfs.cli.EnvironmentDefaults;
+import io.kittenfs.cli.NodeProtection;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.files.TextFile;
 import io.kittenfs.wire.cluster.ClusterView;
@@ -118,7 +119,10 @@ final class FirstSteps {
     }
   }
 
-  /** A client of this server with all rights. */
+  /**
+   * A client of this server with all rights. It trusts the server's certificate, whoever has signed
+   * it.
+   */
   RemoteKeys admin(String url) throws IOException {
     return new RemoteKeys(
         Map.of(
@@ -127,6 +131,9 @@ final class FirstSteps {
             "KITTEN_TOKEN",
             TextFile.read(flags.home().secret()),
             "KITTEN_TLS_CA",
-            authority().orElse("")));
+            EnvironmentDefaults.read(variables, NodeProtection.CERTIFICATE)
+                .filter(any -> !flags.home().hasCertificate())
+                .or(this::authority)
+                .orElse("")));
   }
 }

@@ -41,12 +41,18 @@ final class ForeignData {
         .findFirst();
   }
 
-  /** The buckets that a set-up for MinIO has made with mkdir. */
+  /**
+   * The buckets that a set-up for MinIO has made with mkdir. Those that MinIO itself has recorded
+   * are left to the import, so that they do not return after a deletion.
+   */
   static Stream<String> emptyBuckets(Path directory) {
     return below(directory)
         .map(Path::toFile)
         .filter(it -> Arrays.equals(it.list(), new String[0]))
         .map(File::getName)
+        .filter(
+            name ->
+                Files.notExists(directory.resolve(".minio.sys/buckets/" + name + "/.metadata.bin")))
         .filter(
             name ->
                 BucketName.isValid(name)

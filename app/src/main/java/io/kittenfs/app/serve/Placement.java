@@ -2,6 +2,7 @@ package io.kittenfs.app.serve;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.net.InetAddresses;
+import io.kittenfs.app.home.NodeFlags;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.machine.HostAddress;
 import io.kittenfs.model.cluster.NodeUrl;
@@ -165,6 +166,12 @@ record Placement(
                     || outside.equals(Optional.ofNullable(to.getAddress())))
             ? new InetSocketAddress(inside, to.getPort())
             : to;
+  }
+
+  /** The URL at which this machine reaches its own node on a port. */
+  String localUrl(NodeFlags flags, int port) throws IOException {
+    NodeUrl.Scheme scheme = flags.hasTls() ? NodeUrl.Scheme.HTTPS : NodeUrl.Scheme.HTTP;
+    return advertise.isEmpty() ? flags.url(port) : new NodeUrl(scheme, inside(), port).toString();
   }
 
   /** The address at which this machine reaches itself behind NAT. */

@@ -247,7 +247,8 @@ public final class Serve implements Callable<Integer> {
       plan.importing()
           .orElseThrow()
           .complete(
-              new FirstSteps(messages, plan.nodes()).admin(plan.nodes().flags().url(port)),
+              new FirstSteps(messages, plan.nodes())
+                  .admin(plan.placement().localUrl(plan.nodes().flags(), port)),
               s3,
               accepted,
               messages);
@@ -367,6 +368,9 @@ public final class Serve implements Callable<Integer> {
       // Under MinIO, such a store survives the loss of a disk, so keep three copies.
       environment.put("KITTEN_REPLICAS", "3");
     }
+    if (isMinio && disks.areNew() && "3".equals(environment.get("KITTEN_REPLICAS"))) {
+      MinioCertificate.of(environment).ifPresent(MinioCertificate::requireForCopies);
+    }
     disks.restoreProtection();
     if (consoleAddress != null) {
       warnings.add(
@@ -416,7 +420,7 @@ public final class Serve implements Callable<Integer> {
    * which KittenFS lacks; an existing one starts with a warning.
    */
   private void replaceMinio(ServerDisks disks) throws IOException {
-    Path directory = disks.home();
+    Path directory = StoreDirectories.volumeOf(disks.home());
     boolean isNew = disks.areNew();
     if (isNew) {
       MinioVariables.refuseProtections(environment);
@@ -431,6 +435,9 @@ public final class Serve implements Callable<Integer> {
     environment.put(S3Options.MINIO, "true");
     isPlain = true;
     host = Objects.requireNonNullElse(host, "0.0.0.0");
+    if (host.equals("0.0.0.0") && advertise == null && join == null) {
+      advertise = MinioCertificate.of(environment).flatMap(MinioCertificate::host).orElse(null);
+    }
   }
 
   private Home.Node master(Home home, Placement placement) throws IOException {

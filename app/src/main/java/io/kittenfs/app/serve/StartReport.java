@@ -8,7 +8,6 @@ import io.kittenfs.cli.S3Options;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.master.standby.Role;
-import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.wire.cluster.DiskFault;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -80,11 +79,7 @@ final class StartReport implements KittenServer.Listener {
           (!before.hadSecret() || !before.hadJoined())
               && server.role().orElseThrow().kind() == Role.Kind.ACTING
               && server.view().tokens().isEmpty();
-      String local =
-          placement.advertise().isEmpty()
-              ? url
-              : new NodeUrl(server.address().scheme(), placement.inside(), server.address().port())
-                  .toString();
+      String local = placement.localUrl(flags, server.address().port());
       steps.printUse(url, local, list.orElse(url), before.generatesSecret() || needsToken);
     } else {
       out.printf("  %s -T FILE %s/kv/   stores a file%n%n", ThisProgram.curl(), url);

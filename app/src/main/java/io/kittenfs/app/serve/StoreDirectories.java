@@ -64,6 +64,11 @@ final class StoreDirectories {
         : volume;
   }
 
+  /** The volume on which a store's directory lies. */
+  static Path volumeOf(Path store) {
+    return store.endsWith(FOLDER) ? store.toAbsolutePath().getParent() : store;
+  }
+
   private static boolean hasStore(Path directory) {
     return Stream.of("worker/identity.json", "master/registry/CURRENT", "cluster-secret")
         .map(directory::resolve)

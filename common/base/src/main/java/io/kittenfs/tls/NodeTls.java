@@ -94,6 +94,16 @@ public final class NodeTls implements Closeable {
     return certificate.map(own -> own.isFor(host)).orElse(true);
   }
 
+  /** Whether the copies of a group accept this node's certificate from each other. */
+  public boolean isForClients() {
+    return certificate.map(OwnCertificate::isForClients).orElse(true);
+  }
+
+  /** A host for which clients accept this node's certificate; empty if it names none. */
+  public Optional<String> anyHost() {
+    return certificate.flatMap(OwnCertificate::anyHost);
+  }
+
   /**
    * The certificates that end soon, among this node's chain and the authorities in its own list on
    * which that chain depends. A certificate whose files were damaged ends with the next start.

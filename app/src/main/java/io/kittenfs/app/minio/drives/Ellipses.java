@@ -24,13 +24,13 @@ public final class Ellipses {
    * @throws KittenException if it has a range that cannot be used
    */
   static List<Path> expand(Path name) {
-    if (!ANY.matcher(name.toString()).find() || Files.exists(name.resolve("worker"))) {
+    if (Files.exists(name.resolve("worker"))) {
       return List.of(name);
     }
-    if (name.toString().matches("(?i)https?:.*")) {
+    if (name.toString().matches("(?i)https?:/.*")) {
       throw KittenException.invalid(
           name
-              + " names several machines. Give each its own directories, and list the machines in --join.");
+              + " is the address of a machine. Give each machine its own directories, and list the machines in --join.");
     }
     List<Path> all = new ArrayList<>();
     expand(name.toString(), all);
