@@ -107,7 +107,7 @@ final class WorkerParts {
   }
 
   private void warnIfCertificateLacksHost() {
-    if (!tls.isFor(url.last().host())) {
+    if (!tls.isFor(url.last().host()) && !settings.http().tls().takesOwnUnchecked()) {
       LoggerFactory.getLogger(WorkerServer.class)
           .warn(
               "The certificate does not name {}, where other nodes reach this worker, so they"

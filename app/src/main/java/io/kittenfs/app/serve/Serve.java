@@ -368,9 +368,6 @@ public final class Serve implements Callable<Integer> {
       // Under MinIO, such a store survives the loss of a disk, so keep three copies.
       environment.put("KITTEN_REPLICAS", "3");
     }
-    if (isMinio && disks.areNew() && "3".equals(environment.get("KITTEN_REPLICAS"))) {
-      MinioCertificate.of(environment).ifPresent(MinioCertificate::requireForCopies);
-    }
     disks.restoreProtection();
     if (consoleAddress != null) {
       warnings.add(
@@ -435,9 +432,6 @@ public final class Serve implements Callable<Integer> {
     environment.put(S3Options.MINIO, "true");
     isPlain = true;
     host = Objects.requireNonNullElse(host, "0.0.0.0");
-    if (host.equals("0.0.0.0") && advertise == null && join == null) {
-      advertise = MinioCertificate.of(environment).flatMap(MinioCertificate::host).orElse(null);
-    }
   }
 
   private Home.Node master(Home home, Placement placement) throws IOException {

@@ -32,7 +32,7 @@ public final class NodeTls implements Closeable {
   private final boolean hasOwnAuthorities;
   private final Supplier<X509ExtendedTrustManager> trusted;
   private final Supplier<SSLContext> clientContext = Suppliers.memoize(this::newClientContext);
-  private final TrustedCertificates trust = new TrustedCertificates();
+  private final TrustedCertificates trust;
   private final List<WatchedFiles> watched = new ArrayList<>();
   private final TaskQueue watcher;
 
@@ -42,6 +42,7 @@ public final class NodeTls implements Closeable {
    * @throws KittenException FORBIDDEN when a file cannot be used
    */
   public NodeTls(TlsFiles files, Scheduler scheduler) {
+    this.trust = new TrustedCertificates(files.takesOwnUnchecked());
     this.certificate = files.identity().map(this::certificate);
     this.hasOwnAuthorities = files.authorities().isPresent();
     this.trusted = trusted(files.authorities());
@@ -92,16 +93,6 @@ public final class NodeTls implements Closeable {
   /** Whether clients accept this node's certificate for this host; true without a certificate. */
   public boolean isFor(String host) {
     return certificate.map(own -> own.isFor(host)).orElse(true);
-  }
-
-  /** Whether the copies of a group accept this node's certificate from each other. */
-  public boolean isForClients() {
-    return certificate.map(OwnCertificate::isForClients).orElse(true);
-  }
-
-  /** A host for which clients accept this node's certificate; empty if it names none. */
-  public Optional<String> anyHost() {
-    return certificate.flatMap(OwnCertificate::anyHost);
   }
 
   /**

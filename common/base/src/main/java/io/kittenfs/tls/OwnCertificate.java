@@ -8,12 +8,10 @@ import java.security.PublicKey;
 import java.security.Signature;
 import java.security.SignatureException;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -33,7 +31,6 @@ final class OwnCertificate {
   private static final Pattern PRIVATE_KEY =
       Pattern.compile("(?s)-----BEGIN ([A-Z ]*PRIVATE KEY)-----.*?-----END \\1-----");
 
-  private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
   private static final String OTHER_KEY = "the key does not belong to the certificate";
 
   /** Follows the files; created when they are first read. */
@@ -81,23 +78,6 @@ final class OwnCertificate {
   boolean isFor(String host) {
     return OkHostnameVerifier.INSTANCE.verify(
         CharMatcher.anyOf("[]").trimFrom(host), certificates.get(0));
-  }
-
-  /** Whether a client may present the certificate, as the copies of a group do to each other. */
-  boolean isForClients() {
-    try {
-      List<String> usages = certificates.get(0).getExtendedKeyUsage();
-      return usages == null || usages.contains(CLIENT_AUTH);
-    } catch (CertificateParsingException e) {
-      return false;
-    }
-  }
-
-  /** The first host that the certificate names. A star in it becomes a name. */
-  Optional<String> anyHost() {
-    return OkHostnameVerifier.INSTANCE.allSubjectAltNames(certificates.get(0)).stream()
-        .map(name -> name.replace("*", "kittenfs"))
-        .findFirst();
   }
 
   /**

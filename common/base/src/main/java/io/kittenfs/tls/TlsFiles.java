@@ -11,15 +11,31 @@ import java.util.Optional;
  * @param authorities the certificates of the authorities that sign those of other nodes; by default
  *     those that Java trusts
  * @param lookEvery the time between two checks for changed files
+ * @param takesOwnUnchecked whether the node accepts its own certificate from other nodes whatever
+ *     hosts, uses and dates it names. A certificate for MinIO often has only a public name, because
+ *     MinIO never calls itself
  */
 public record TlsFiles(
-    Optional<Identity> identity, Optional<Path> authorities, Duration lookEvery) {
+    Optional<Identity> identity,
+    Optional<Path> authorities,
+    Duration lookEvery,
+    boolean takesOwnUnchecked) {
   /** For a node that serves plain HTTP, and trusts the authorities that Java trusts. */
   public static final TlsFiles NONE = new TlsFiles(Optional.empty(), Optional.empty());
 
   /** Files that are checked for changes every three seconds. */
   public TlsFiles(Optional<Identity> identity, Optional<Path> authorities) {
     this(identity, authorities, Duration.ofSeconds(3));
+  }
+
+  /** Files of a node that checks its own certificate like any other. */
+  public TlsFiles(Optional<Identity> identity, Optional<Path> authorities, Duration lookEvery) {
+    this(identity, authorities, lookEvery, false);
+  }
+
+  /** A copy of these files with another value for {@link #takesOwnUnchecked}. */
+  public TlsFiles takingOwnUnchecked(boolean isUnchecked) {
+    return new TlsFiles(identity, authorities, lookEvery, isUnchecked);
   }
 
   /**

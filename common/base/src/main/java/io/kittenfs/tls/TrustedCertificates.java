@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.X509ExtendedTrustManager;
 import nl.altindag.ssl.util.TrustManagerUtils;
@@ -31,6 +32,12 @@ final class TrustedCertificates {
 
   /** The authorities on which the node's chain depends. */
   private List<X509Certificate> signers = List.of();
+
+  private final boolean takesOwnUnchecked;
+
+  TrustedCertificates(boolean takesOwnUnchecked) {
+    this.takesOwnUnchecked = takesOwnUnchecked;
+  }
 
   /** The trust manager, which reflects all later changes of the certificates. */
   X509ExtendedTrustManager manager() {
@@ -57,8 +64,18 @@ final class TrustedCertificates {
    */
   private void update() {
     List<X509Certificate> all = new ArrayList<>(authorities);
-    chain.stream().findFirst().ifPresent(all::add);
-    TrustManagerUtils.swapTrustManager(manager(), TrustManagerUtils.createTrustManager(all));
+    Optional<X509Certificate> own = chain.stream().findFirst();
+    own.ifPresent(all::add);
+    X509ExtendedTrustManager checking = TrustManagerUtils.createTrustManager(all);
+    if (takesOwnUnchecked && own.isPresent()) {
+      // The handshake proves that the peer has this node's private key. The list of accepted
+      // issuers
+      // is concealed, because a peer would otherwise withhold a certificate whose issuer it lacks.
+      checking =
+          TrustManagerUtils.createEnhanceableTrustManager(
+              checking, peer -> own.get().equals(peer.getChain()[0]), true);
+    }
+    TrustManagerUtils.swapTrustManager(manager(), checking);
     signers = findSigners();
   }
 

@@ -376,9 +376,10 @@ public final class NodeOptions {
 
   private TlsFiles tls() {
     return new TlsFiles(
-        Optional.ofNullable(tlsCertificate)
-            .map(certificate -> new TlsFiles.Identity(certificate, tlsKey)),
-        Optional.ofNullable(tlsAuthorities));
+            Optional.ofNullable(tlsCertificate)
+                .map(certificate -> new TlsFiles.Identity(certificate, tlsKey)),
+            Optional.ofNullable(tlsAuthorities))
+        .takingOwnUnchecked(S3Options.isLikeMinio(environment().variables()));
   }
 
   /**

@@ -95,11 +95,15 @@ public final class S3Options {
         Boolean.TRUE.equals(strictBuckets),
         stripped(buckets),
         root(environment),
-        EnvironmentDefaults.read(environment, MINIO).filter(Boolean::parseBoolean).isPresent(),
+        isLikeMinio(environment),
         Objects.requireNonNullElse(maxRetention, LockRule.DEFAULT_MAX),
         Boolean.TRUE.equals(encryptedDisk),
         openId.settings(environment),
         webhooks.targets(environment));
+  }
+
+  static boolean isLikeMinio(Map<String, String> environment) {
+    return EnvironmentDefaults.read(environment, MINIO).filter(Boolean::parseBoolean).isPresent();
   }
 
   /**

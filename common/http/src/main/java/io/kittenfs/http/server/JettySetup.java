@@ -15,6 +15,7 @@ import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.RequestLog;
+import org.eclipse.jetty.server.SecureRequestCustomizer;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 
@@ -39,6 +40,10 @@ final class JettySetup {
     config.jetty.modifyHttpConfiguration(
         http -> {
           configure(http);
+          if (tls.isServed() && settings.s3().likeMinio()) {
+            // Like MinIO, answer a request for a host that the certificate does not name.
+            http.addCustomizer(new SecureRequestCustomizer(false));
+          }
           if (log.isPresent()) {
             http.addCustomizer((request, fields) -> log.get().withNotes(request));
           }
