@@ -127,7 +127,11 @@ requests() {
   scheme=http
 }
 
-# Small reads with a plain token, with one whose last grant of 100 fits, and with a session.
+statements() { # EFFECT RESOURCE_FORMAT COUNT
+  seq -s , -f "{\"Effect\": \"$1\", \"Action\": \"s3:GetObject\", \"Resource\": \"arn:aws:s3:::$2\"}" "$3" -1 1
+}
+
+# Small reads with a plain token, with one whose last grant of 100 fits, with a policy of 100 statements, and with a session.
 tokens() {
   local name round
   local -A sent
@@ -140,14 +144,19 @@ tokens() {
   sent[grants]=$(ask "$kittenfs/tokens" -d "{\"name\": \"grants\", \"grants\": [$(
     seq -s , -f '{"prefix": "many/%g-", "actions": ["get"]}' 100 -1 1
   )]}" | token_in)
+  curl -fsS --aws-sigv4 aws:amz:us-east-1:s3 -u "$access_key:$secret" -H "x-amz-content-sha256: UNSIGNED-PAYLOAD" -X PUT \
+    "https://127.0.0.1:$kittenfs/minio/admin/v3/add-canned-policy?name=long" -d "{\"Statement\": [$(
+      statements Deny 'many/%g-secret/*' 20
+    ), $(statements Allow 'team-*/%g/*' 20), $(statements Allow 'many/%g-*' 60)]}"
+  sent[policy]=$(ask "$kittenfs/tokens" -d '{"name": "policy", "policies": ["long"]}' | token_in)
   sent[session]=$(secret=${sent[plain]} ask "$kittenfs/ui/login/session" -X POST | token_in)
   for round in warming warming warming $(seq "${ROUNDS:-6}" | sed 's/.*/warm/'); do
-    for name in plain grants session; do
+    for name in plain grants policy session; do
       NODES=$kittenfs measured $name -t1 -d2s -c32 "https://127.0.0.1:$kittenfs" -H "Authorization: Bearer ${sent[$name]}" \
         -s kv-get.lua -- "$scratch/stored" >>"$scratch/result.$round-$name"
     done
   done
-  for name in grants session; do echo "$name, to a plain token: $(ratio "warm-$name" warm-plain)"; done
+  for name in grants policy session; do echo "$name, to a plain token: $(ratio "warm-$name" warm-plain)"; done
   scheme=http
 }
 
