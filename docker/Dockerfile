@@ -4,6 +4,7 @@
 # An empty argument, which compose passes for an unset variable, selects the default image.
 ARG KITTEN_BUILD_IMAGE
 ARG KITTEN_RUNTIME_IMAGE
+ARG KITTEN_MC_IMAGE
 
 FROM ${KITTEN_BUILD_IMAGE:-maven:3.9-eclipse-temurin-17} AS modules
 WORKDIR /build
@@ -29,7 +30,8 @@ RUN groupadd --gid 10001 kitten && \
     useradd --uid 10001 --gid kitten --home-dir /data --no-create-home kitten && \
     install -d -o kitten -g kitten /data
 WORKDIR /data
-COPY docker/node.sh docker/healthy.sh scripts/archive.sh scripts/launch.sh scripts/java.options /opt/kittenfs/
+COPY docker/node.sh docker/healthy.sh docker/own-server.sh scripts/archive.sh scripts/launch.sh scripts/java.options /opt/kittenfs/
+COPY docker/kittenfs.sh /usr/local/bin/kittenfs
 # JAVA_OPTS replaces all of these. The heap gets half of the container's memory, because LevelDB and the page cache
 # need the rest. scripts/java.options explains the others.
 ENV JAVA_OPTS="-XX:+UseSerialGC -XX:MaxRAMPercentage=50 -Xms40m -Xmn16m -XX:-UsePerfData \
@@ -63,16 +65,22 @@ FROM node AS with-checks
 USER root
 RUN command -v curl || ! command -v apt-get || \
     { apt-get update -qq && apt-get install -y -qq --no-install-recommends curl && rm -rf /var/lib/apt/lists/*; }
-COPY docker/mc.sh /usr/local/bin/mc
+COPY docker/mc.sh /usr/bin/mc
+RUN ln -s /usr/bin/mc /usr/local/bin/mc
+
+# KITTEN_MC_IMAGE names an image of MinIO whose mc goes into the target minio. That program is under the AGPL.
+FROM ${KITTEN_MC_IMAGE:-with-checks} AS mc
 
 # --target minio replaces the image of MinIO: it takes its command, and runs as root, who owns its volumes.
 FROM with-checks AS minio
+COPY --from=mc /usr/bin/mc /usr/bin/mc
 COPY docker/minio.sh /usr/local/bin/minio
-ENV KITTEN_PORT=9000 KITTEN_MINIO=true
+RUN for name in minio silo docker-entrypoint.sh; do ln -s /usr/local/bin/minio /usr/bin/$name; done
+ENV KITTEN_PORT=9000 KITTEN_MINIO=true MC_CONFIG_DIR=/tmp/.mc MC_UPDATE=off
 WORKDIR /
 EXPOSE 9000
 ENTRYPOINT ["minio"]
-CMD ["server", "/data"]
+CMD ["server"]
 
 FROM with-checks
 USER kitten

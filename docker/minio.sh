@@ -1,25 +1,151 @@
 #!/bin/bash
-# The command minio in the image of that name: runs KittenFS with the arguments of "minio server".
-[ "${1:-}" != minio ] || shift
-[ "${1:-}" = server ] || [ "${1:-}" = serve ] || exec /opt/kittenfs/node.sh "$@"
-shift
-flags=()
-while [ $# -gt 0 ]; do
+# The command minio in the image of that name: runs KittenFS with the arguments and the files of "minio server".
+# It uses the directories and the certificate that MinIO would use, or refuses to start.
+shopt -s extglob nullglob
+
+# The flags of kittenfs serve that take no value.
+SWITCHES="auto-rebalance encrypted-disk h help insecure minio plain-http start-without-master strict-buckets V version"
+flags=() directories=() certificates="" configuration=""
+
+refuse() {
+  echo "$* Nothing was changed." >&2
+  exit 2
+}
+
+is_on() { [[ ${1,,} == @(true|on|yes|1) ]]; }
+has_flag() { [[ " ${flags[*]}" == *" $1"@(|[= ]*) ]]; }
+has_store() { [ -f "$1/worker/identity.json" ] || [ -f "$1/.kittenfs-data/worker/identity.json" ]; }
+
+# MinIO takes a flag with one dash or two, and its value after a space or "=".
+read_arguments() {
+  local name
+  while [ $# -gt 0 ]; do
+    name=${1##+(-)} && name=${name%%=*}
+    if [[ $1 != -* ]]; then
+      directories+=("$1")
+    elif [[ $name == @(quiet|anonymous|json|compat|no-compat) ]]; then
+      :
+    elif [[ " $SWITCHES " == *" $name "* ]]; then
+      flags+=("$1")
+    elif [[ $1 == *=* ]]; then
+      take_flag "$name" "${1#*=}"
+    else
+      [ $# -gt 1 ] || refuse "$1 needs a value."
+      take_flag "$name" "$2" && shift
+    fi
+    shift
+  done
+}
+
+take_flag() { # NAME VALUE
   case $1 in
-    --address=*) set -- "" --address "${1#*=}" "${@:2}" ;;
-    --address) MINIO_ADDRESS=${2:?--address needs a value} && shift ;;
-    --quiet | --anonymous | --json) ;;
-    *) flags+=("$1") ;;
+    address) MINIO_ADDRESS=$2 ;;
+    port) KITTEN_PORT=$2 ;;
+    certs-dir | S) certificates=$2 ;;
+    config-dir | C) configuration=$2 ;;
+    tls-cert) export KITTEN_TLS_CERT=$2 ;;
+    *) flags+=("--$1=$2") ;;
   esac
-  shift
+}
+
+# As in MinIO, the file wins over the environment, and its values are only text.
+read_variables() { # FILE
+  local line value number=0
+  [ -r "$1" ] || refuse "MINIO_CONFIG_ENV_FILE names $1, which cannot be read."
+  while IFS= read -r line || [ -n "$line" ]; do
+    number=$((number + 1))
+    line=${line#$'\xef\xbb\xbf'} && line=${line##+([[:space:]])} && line=${line%%+([[:space:]])}
+    [[ -n $line && $line != "#"* ]] || continue
+    [[ $line =~ ^(export[[:space:]]+)?([A-Za-z_][^=[:space:]]*)=(.*)$ ]] || refuse "$1, line $number: write NAME=VALUE."
+    line=${BASH_REMATCH[2]} value=${BASH_REMATCH[3]}
+    [[ $value != @(\"*\"|\'*\') ]] || value=${value:1:-1}
+    [[ $line != @(MINIO|KITTEN)_+([A-Za-z0-9_]) ]] || export "$line=$value"
+  done <"$1"
+}
+
+# Without a directory in the command: that of Bitnami's image if its volume is there, and otherwise /data.
+choose_default_directory() {
+  local chosen=${MINIO_DATA_DIR:-/data} mount other
+  [ -n "${MINIO_DATA_DIR:-}" ] || [ ! -d /bitnami ] || chosen=/bitnami/minio/data
+  if [ "$chosen" != /data ] && has_store /data && ! has_store "$chosen"; then
+    refuse "/data has a store of KittenFS, but the data of MinIO belong in $chosen. Name one in the command: server DIR."
+  fi
+  directories=("$chosen")
+  if has_store "$chosen" || [ -d "$chosen/.minio.sys" ] || has_flag --restore || [ -n "${KITTEN_RESTORE:-}" ]; then return; fi
+  while read -r _ mount _; do
+    [[ $mount != @(/|/proc*|/sys*|/dev*) ]] || continue
+    for other in "$(printf %b "$mount")"{,/*,/*/*}/.minio.sys; do
+      [ ! -d "$other" ] || refuse "${other%/*} holds data of MinIO. Name it in the command: server ${other%/*}"
+    done
+  done </proc/mounts
+}
+
+# MINIO_VOLUMES replaces the directories of the command, except those that already have a part of the store.
+choose_directories() {
+  local volumes=() directory
+  read -r -d '' -a volumes <<<"${MINIO_ARGS:-${MINIO_VOLUMES:-${MINIO_ENDPOINTS:-}}}"
+  if [ ${#volumes[@]} -gt 0 ]; then
+    for directory in "${directories[@]:-/data}"; do
+      [[ " ${volumes[*]%/} " == *" ${directory%/} "* ]] || ! has_store "$directory" || volumes+=("$directory")
+    done
+    directories=("${volumes[@]}")
+  elif [ ${#directories[@]} -eq 0 ]; then
+    choose_default_directory
+  fi
+}
+
+# MinIO's chart names the drives by URL even if one machine has them all. serve refuses the URLs of several machines.
+drop_own_address() {
+  local directory paths=() host=""
+  for directory in "${directories[@]}"; do
+    [[ $directory =~ ^https?://([^/]+)(/.*)$ && ${host:=${BASH_REMATCH[1]}} == "${BASH_REMATCH[1]}" ]] || return
+    paths+=("${BASH_REMATCH[2]}")
+  done
+  [[ ${host//\{0...0\}/} == *...* ]] || directories=("${paths[@]}")
+}
+
+choose_certificate() {
+  local folder=${certificates:-${configuration:+$configuration/certs}} other
+  if [ -n "${KITTEN_TLS_CERT:-}" ] || has_flag --plain-http || is_on "${KITTEN_PLAIN_HTTP:-}"; then return; fi
+  [ "${MINIO_SCHEME:-}" != https ] || folder=${folder:-${MINIO_CERTS_DIR:-/certs}}
+  folder=${folder:-${HOME:-/root}/.minio/certs}
+  if [ ! -e "$folder/public.crt" ] && [ ! -e "$folder/private.key" ] && [ "${MINIO_SCHEME:-}" != https ]; then return; fi
+  if [ ! -e "$folder/public.crt" ] || [ ! -e "$folder/private.key" ]; then
+    refuse "TLS needs public.crt and private.key in $folder. For plain HTTP, set KITTEN_PLAIN_HTTP=true."
+  fi
+  for other in "$folder"/*/private.key; do
+    refuse "KittenFS serves one certificate. Put all names into $folder/public.crt, and remove ${other%/*}."
+  done
+  export KITTEN_TLS_CERT=$folder/public.crt KITTEN_TLS_KEY=$folder/private.key
+  # Several drives become three copies, which must accept only this certificate from each other.
+  if [ -z "${KITTEN_TLS_CA:-}" ] && ! has_flag --tls-ca && [[ ${#directories[@]} -gt 1 || ${directories[0]} == *...* ]]; then
+    export KITTEN_TLS_CA=/dev/shm/kittenfs-certificate.pem
+    sed '/-----END CERTIFICATE-----/q' "$KITTEN_TLS_CERT" >"$KITTEN_TLS_CA"
+  fi
+}
+
+[[ ${1:-} != ?(/usr/bin/)@(minio|silo) ]] || shift
+before=()
+while [[ ${1:-} == -* || (${#before[@]} -gt 0 && ${before[-1]} == +(-)@(S|C|certs-dir|config-dir)) ]] && [ $# -gt 0 ]; do
+  before+=("$1") && shift
 done
-if [ -n "${MINIO_ADDRESS:-}" ]; then
+[[ ${1:-} == serve?(r) ]] || exec /usr/local/bin/kittenfs "${before[@]}" "$@"
+read_arguments "${before[@]}" "${@:2}"
+
+# MinIO's image has these defaults, which it uses if the files exist.
+[ ! -f /run/secrets/access_key ] || export MINIO_ROOT_USER_FILE=${MINIO_ROOT_USER_FILE:-access_key}
+[ ! -f /run/secrets/secret_key ] || export MINIO_ROOT_PASSWORD_FILE=${MINIO_ROOT_PASSWORD_FILE:-secret_key}
+[ ! -e "${MINIO_CONFIG_ENV_FILE:-config.env}" ] || read_variables "${MINIO_CONFIG_ENV_FILE:-config.env}"
+choose_directories
+drop_own_address
+choose_certificate
+
+MINIO_ADDRESS=${MINIO_ADDRESS:-${MINIO_API_PORT_NUMBER:+:$MINIO_API_PORT_NUMBER}}
+if [ -n "$MINIO_ADDRESS" ]; then
   host=${MINIO_ADDRESS%:*}
   export KITTEN_PORT=${MINIO_ADDRESS##*:} KITTEN_HOST=${host:-0.0.0.0}
 fi
-read -r -a volumes <<<"${MINIO_VOLUMES:-}"
-for volume in "${volumes[@]}"; do [[ " ${flags[*]} " == *" $volume "* ]] || flags+=("$volume"); done
-unset MINIO_ADDRESS MINIO_VOLUMES
-# For the health check, which does not see the arguments.
-echo "$KITTEN_PORT" >/dev/shm/kittenfs-port
-exec /opt/kittenfs/node.sh serve "${flags[@]}"
+unset MINIO_{ADDRESS,API_PORT_NUMBER,ARGS,CERTS_DIR,CONFIG_ENV_FILE,DATA_DIR,ENDPOINTS,SCHEME,VOLUMES}
+# For own-server.sh, which sees neither the arguments nor the file of variables.
+printf '%s\n' "$KITTEN_PORT" "${KITTEN_TLS_CERT:-}" >/dev/shm/kittenfs-server
+exec /opt/kittenfs/node.sh serve "${flags[@]}" "${directories[@]}"

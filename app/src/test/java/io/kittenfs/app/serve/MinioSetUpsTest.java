@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -33,6 +35,28 @@ class MinioSetUpsTest {
     variables.put("MINIO_DEFAULT_BUCKETS", "one; two:none");
     assertThat(MinioVariables.translate(variables, volume, warning -> {}))
         .containsEntry("KITTEN_BUCKETS", "one,two,loki-data");
+  }
+
+  @Test
+  void bucketsThatMinioHasRecordedAreLeftToTheImport() throws Exception {
+    for (String name : List.of("new", "old", ".minio.sys/buckets/old/.metadata.bin")) {
+      Files.createDirectories(volume.resolve(name));
+    }
+    assertThat(MinioVariables.translate(variables, volume, warning -> {}))
+        .containsEntry("KITTEN_BUCKETS", "new");
+  }
+
+  @Test
+  void theImageKnowsWhichFlagsTakeNoValue() throws Exception {
+    String switches =
+        Serve.commandLine(variables).getCommandSpec().options().stream()
+            .filter(option -> option.arity().min() == 0)
+            .flatMap(option -> Stream.of(option.names()))
+            .map(name -> name.replaceFirst("-+", ""))
+            .sorted(String.CASE_INSENSITIVE_ORDER)
+            .collect(Collectors.joining(" "));
+    assertThat(Files.readString(Path.of("../docker/minio.sh")))
+        .contains("SWITCHES=\"" + switches + "\"");
   }
 
   @Test
