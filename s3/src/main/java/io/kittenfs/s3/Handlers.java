@@ -29,6 +29,7 @@ import java.util.random.RandomGenerator;
 /** The parts of a node that answer the {@link Operation}s. Thread-safe. */
 final class Handlers {
   final MinioAdmin admin;
+  final HiddenObjects hidden;
   final ObjectNames names;
   final BucketRules rules;
   final Buckets buckets;
@@ -55,6 +56,7 @@ final class Handlers {
     ClusterKeys keys = directory.keys();
     AccessControl control = routes.control();
     admin = new MinioAdmin(control, directory, clock, scheduler, random);
+    hidden = new HiddenObjects(routes, admin);
     names = new ObjectNames(keys, settings);
     rules = new BucketRules(control, directory.changes(), settings.likeMinio());
     buckets = new Buckets(directory, control, settings, routes.hostNames());

@@ -74,6 +74,7 @@ public final class S3Routes {
             handlers.locks,
             handlers.encryption,
             handlers.names,
+            handlers.hidden::refuse,
             handlers.buckets,
             signatures,
             control,
@@ -234,6 +235,7 @@ public final class S3Routes {
       handlers.encryption.admit(request);
     }
     if (operation.describesObject()) {
+      handlers.hidden.refuse(admitted.target());
       handlers.locks.requirePossible(request, admitted.target());
     }
   }

@@ -110,15 +110,24 @@ public final class MinioAdmin {
    * minio.
    */
   public Optional<String> callIn(S3Request request, Target target) {
-    return Optional.of(target)
-        .filter(it -> it.bucket().equals("minio") && !it.isInHost())
-        .map(it -> PATH.matcher(it.object()))
-        .filter(Matcher::matches)
-        .map(path -> path.group(1))
+    return nameIn(target)
         .filter(
             name ->
                 handlers.containsKey(request.method() + " " + name)
                     || request.header("User-Agent").orElse("").matches("(?s)MinIO .*|.*madmin.*"));
+  }
+
+  /** Whether a GET of this object is an admin call, whichever client sends it. */
+  public boolean hides(Target target) {
+    return nameIn(target).filter(name -> handlers.containsKey("GET " + name)).isPresent();
+  }
+
+  private static Optional<String> nameIn(Target target) {
+    return Optional.of(target)
+        .filter(it -> it.bucket().equals("minio") && !it.isInHost())
+        .map(it -> PATH.matcher(it.object()))
+        .filter(Matcher::matches)
+        .map(path -> path.group(1));
   }
 
   /** Answers a call. Errors are sent as JSON, not as the XML of S3. */

@@ -26,6 +26,7 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** Stores the file of an HTML form that is posted to a bucket. Safe for use by many threads. */
 public final class FormUploads {
@@ -37,16 +38,21 @@ public final class FormUploads {
   private final ObjectLocks locks;
   private final Encryption encryption;
   private final ObjectNames names;
+  private final Consumer<Target> refuseHidden;
   private final Buckets buckets;
   private final Signatures signatures;
   private final AccessControl control;
   private final InstantSource clock;
 
+  /**
+   * @param refuseHidden throws for an object that could not be read at its URL
+   */
   public FormUploads(
       ObjectRoutes objects,
       ObjectLocks locks,
       Encryption encryption,
       ObjectNames names,
+      Consumer<Target> refuseHidden,
       Buckets buckets,
       Signatures signatures,
       AccessControl control,
@@ -55,6 +61,7 @@ public final class FormUploads {
     this.locks = locks;
     this.encryption = encryption;
     this.names = names;
+    this.refuseHidden = refuseHidden;
     this.buckets = buckets;
     this.signatures = signatures;
     this.control = control;
@@ -86,6 +93,7 @@ public final class FormUploads {
     FormExchange put = new FormExchange(request, form, allowedLengths(form, named));
     S3Request asPut = new S3Request(put);
     asPut.setSigner(signer);
+    refuseHidden.accept(target);
     locks.requirePossible(asPut, target);
     encryption.admit(request, form.field(Encryption.HEADER).filter(it -> !it.isBlank()));
     objects.put(asPut, target, EventType.POST);

@@ -88,6 +88,9 @@ final class AwsRequests extends Handler.Wrapper {
         .isPresent()) {
       return true;
     }
+    if (isLeftByRoutes(request, path)) {
+      return true;
+    }
     if (request.getMethod().equals("OPTIONS")
         && fields.contains(HttpHeader.ACCESS_CONTROL_REQUEST_METHOD)) {
       return isPreflightForS3(fields, path);
@@ -96,6 +99,34 @@ final class AwsRequests extends Handler.Wrapper {
         && (isForm(request, path)
             || (strictBuckets && !fields.contains(HttpHeader.AUTHORIZATION))
             || hasPublicPrefix(path));
+  }
+
+  /**
+   * Whether a request without a token is a form or for a public bucket, and any route with its path
+   * would refuse it. All others keep the route's status 401, for which some clients wait before
+   * they send their token.
+   */
+  private boolean isLeftByRoutes(Request request, String path) {
+    String bucket = KeyRouter.firstSegments(path, 1).substring(1);
+    boolean isRead = request.getMethod().equals("GET") || request.getMethod().equals("HEAD");
+    if (control.isOpen()
+        || request.getHeaders().contains(HttpHeader.AUTHORIZATION)
+        || !BucketName.isValid(bucket)
+        || (isRead && keys.isOpenPath(path))) {
+      return false;
+    }
+    if (isForm(request, path)) {
+      return true;
+    }
+    try {
+      PublicPrefixes open = control.rules().ofBucket(bucket).publicPrefixes();
+      return isRead && path.equals("/" + bucket)
+          ? !open.list().isEmpty()
+          : !open.equals(PublicPrefixes.NONE);
+    } catch (KittenException e) {
+      // This node does not know the rules.
+      return false;
+    }
   }
 
   /**

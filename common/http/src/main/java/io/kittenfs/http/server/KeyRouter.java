@@ -19,9 +19,11 @@ import io.kittenfs.tasks.ThreadShare;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -54,6 +56,9 @@ final class KeyRouter {
   private final Map<String, Later> later = new HashMap<>();
 
   private record Later(Predicate<Exchange> takes, AsyncRoute route) {}
+
+  /** The paths at which a route answers GET without a token. */
+  private final Set<String> openPaths = new HashSet<>();
 
   private final List<Runnable> atStop = new ArrayList<>();
   private final Guards guards;
@@ -96,6 +101,14 @@ final class KeyRouter {
 
   void addLater(String path, Predicate<Exchange> which, AsyncRoute route) {
     later.put(path, new Later(which, route));
+  }
+
+  void addOpenPath(String path) {
+    openPaths.add(path);
+  }
+
+  boolean isOpenPath(String path) {
+    return openPaths.contains(path);
   }
 
   void onStop(Runnable action) {

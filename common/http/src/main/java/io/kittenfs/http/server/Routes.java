@@ -152,8 +152,16 @@ public final class Routes {
     return control;
   }
 
+  /** Whether a route answers GET of exactly this path without a token, as {@code /health} does. */
+  public boolean isOpenPath(String path) {
+    return keys.isOpenPath(path);
+  }
+
   /** Adds a route that only reads. It also answers HEAD, for which the server drops the body. */
   public Routes get(String path, Route route) {
+    if (access == Access.EVERYBODY) {
+      keys.addOpenPath(path);
+    }
     add(HandlerType.HEAD, path, withoutBody(readable(route)));
     return add(HandlerType.GET, path, withoutBody(readable(route)));
   }
