@@ -120,7 +120,7 @@ final class AwsRequests extends Handler.Wrapper {
     }
     try {
       PublicPrefixes open = control.rules().ofBucket(bucket).publicPrefixes();
-      return isRead && path.equals("/" + bucket)
+      return (isRead && path.equals("/" + bucket))
           ? !open.list().isEmpty()
           : !open.equals(PublicPrefixes.NONE);
     } catch (KittenException e) {
