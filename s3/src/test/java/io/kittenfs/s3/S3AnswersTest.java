@@ -43,6 +43,17 @@ class S3AnswersTest {
     assertThat(reply.text()).contains(reply.header("x-amz-request-id"));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"key=", "key=linked/other"})
+  void aParameterNamedKeyNamesNoObject(String query) {
+    put("/linked/cat");
+
+    assertThat(send("GET", "/linked/cat?" + query, "").text()).isEqualTo("hello");
+    assertThat(send("GET", "/linked?" + query, "").text()).contains("<Key>cat</Key>");
+    assertThat(send("GET", "/?" + query, "").text()).contains("<Name>linked</Name>");
+    assertRefused(put("/linked/cat?" + query), 501, "NotImplemented");
+  }
+
   @Test
   void aCreatedBucketIsListedUntilItIsDeleted() {
     assertThat(send("PUT", "/created", "").status()).isEqualTo(200);

@@ -211,7 +211,9 @@ class PublicPrefixIT {
         assertThat(page.header("Content-Security-Policy"))
             .startsWith("sandbox")
             .doesNotContain("allow-scripts");
-        assertThat(server.client().send("GET", "/tokens").status()).isEqualTo(401);
+        assertThat(server.client().send("GET", "/tokens").text())
+            .contains("<Key>a/page.html</Key>")
+            .doesNotContain(PRIVATE);
         assertThat(server.root().basic("GET", "/tokens", "").text()).contains(PRIVATE);
         assertThat(admin.basic("DELETE", "/kv:public?prefix=tokens/a/", "").status())
             .isEqualTo(409);

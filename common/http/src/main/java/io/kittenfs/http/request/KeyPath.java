@@ -73,10 +73,9 @@ public final class KeyPath {
     return Key.of(parameter.orElseGet(() -> PercentDecoding.decode(rawKey, "key")));
   }
 
-  /** As {@link #of}, but a key in the path wins over {@code ?key=}. */
+  /** As {@link #of}, for a route that does not take its key from {@code ?key=}. */
   public static Key inPath(Exchange exchange, String route) {
-    String rawKey = rawKey(exchange.rawPath(), route);
-    return rawKey.isEmpty() ? of(exchange, route) : Key.of(PercentDecoding.decode(rawKey, "key"));
+    return Key.of(PercentDecoding.decode(rawKey(exchange.rawPath(), route), "key"));
   }
 
   /**

@@ -194,13 +194,6 @@ final class KeyRouter {
     }
   }
 
-  /** In a request of S3, {@code key} is a parameter like any other. */
-  private static Key keyOf(Exchange exchange, String prefix) {
-    return prefix.equals(Routes.AWS)
-        ? KeyPath.inPath(exchange, prefix)
-        : KeyPath.of(exchange, prefix);
-  }
-
   /** The start of a path by which its routes are found; empty if it has none here. */
   Optional<String> prefix(String path) {
     String one = firstSegments(path, 1);
@@ -365,6 +358,13 @@ final class KeyRouter {
   private boolean isList(Exchange exchange, String prefix) {
     return KeyPath.rawKey(exchange.rawPath(), prefix).isEmpty()
         && lists.getOrDefault(prefix, Map.of()).containsKey(exchange.method())
-        && exchange.query().get("key").isEmpty();
+        && (prefix.equals(Routes.AWS) || exchange.query().get("key").isEmpty());
+  }
+
+  /** The key of a request. In one for S3, {@code ?key=} is a parameter like any other. */
+  private static Key keyOf(Exchange exchange, String prefix) {
+    return prefix.equals(Routes.AWS)
+        ? KeyPath.inPath(exchange, prefix)
+        : KeyPath.of(exchange, prefix);
   }
 }
