@@ -149,8 +149,7 @@ class S3AnswersTest {
           "x-amz-if-match-last-modified-time: Thu, 01 Jan 2015 00:00:00 GMT"
         }) {
       assertRefused(send("DELETE", "/answers/deleted", "", wrong), 412, "PreconditionFailed");
-      assertThat(send("DELETE", "/answers/missing", "", wrong).status())
-          .isEqualTo(wrong.startsWith("If-Match") ? 404 : 204);
+      assertRefused(send("DELETE", "/answers/missing", "", wrong), 404, "NoSuchKey");
     }
     String right = "x-amz-if-match-size: 5";
     assertThat(send("DELETE", "/answers/deleted", "", right).status()).isEqualTo(204);
