@@ -72,6 +72,8 @@ public record BucketList(BucketDirectory buckets) {
     return token.mayForAll(Action.LIST_ALL_MY_BUCKETS, "")
         || !token.followsPolicies()
         || token.mayForAll(Action.LIST_BUCKET, bucket)
+        // As in MinIO, the right to list only the top folder is enough.
+        || token.grants().forList(true, Optional.of("/")).allow(Action.LIST_BUCKET, bucket, false)
         || token.mayForAll(Action.GET_BUCKET_LOCATION, bucket);
   }
 }
