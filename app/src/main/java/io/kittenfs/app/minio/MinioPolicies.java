@@ -100,6 +100,16 @@ final class MinioPolicies {
     return Optional.of(known);
   }
 
+  /** Names a user who loses the admin right because of a Deny in one of these policies. */
+  void reportIfNoLongerAdmin(String user, Set<String> names) {
+    List<PolicyDocument> documents = names.stream().map(all::get).toList();
+    if (documents.stream()
+            .anyMatch(it -> UserPolicy.compile(it.text(), PolicyVariables.NONE).isAdmin())
+        && documents.stream().anyMatch(it -> !it.denials().isEmpty())) {
+      findings.note(user, "is no admin here, because one of its policies has a Deny.");
+    }
+  }
+
   /** Checks the policy of a service account, and names what it no longer allows. */
   void requireSupported(String owner, String document) {
     UserPolicy.check(document);

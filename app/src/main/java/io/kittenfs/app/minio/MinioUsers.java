@@ -20,6 +20,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,7 +66,7 @@ final class MinioUsers {
   SavedSettings.Users read(Optional<String> root) {
     files.reportForeignMappings();
     Map<String, UserGroup> imported = Maps.toMap(groups.names(), this::group);
-    forEach("users", (name, stored) -> users.put(name, withPolicies(token(stored))));
+    forEach("users", (name, stored) -> users.put(name, withPolicies(token(stored), imported)));
     List<Credential> all = new ArrayList<>(users.values());
     forEach("service-accounts", (name, stored) -> all.add(serviceAccount(stored, root)));
     all.removeIf(token -> token.isExpired(now));
@@ -127,7 +128,7 @@ final class MinioUsers {
     return new UserGroup(attached.orElse(List.of()), attached.isEmpty() || groups.isDisabled(name));
   }
 
-  private Credential withPolicies(Credential user) {
+  private Credential withPolicies(Credential user, Map<String, UserGroup> imported) {
     String name = user.accessKey();
     Optional<List<String>> attached = policies.attachedTo("users/" + name);
     if (groups.isAnyUnknown() || attached.isEmpty()) {
@@ -136,6 +137,9 @@ final class MinioUsers {
           Loss.USERS.because("a file that cannot be read may limit this user."));
       return user;
     }
+    Set<String> all = new HashSet<>(attached.get());
+    groups.of(name).forEach(group -> all.addAll(imported.get(group).policies()));
+    policies.reportIfNoLongerAdmin(name, all);
     return user.with(user.account().withPolicies(attached.get()).withGroups(groups.of(name)));
   }
 

@@ -97,6 +97,15 @@ record ImportDifferences(
                     && it.isLost()
                     && causes.names().containsEntry("policies", bucketOf(it))),
         new Allowed(
+            "A user with a Deny is no admin, and is named.",
+            it ->
+                it.fact.aspect().contains("/minio/admin/")
+                    && it.isLost()
+                    && causes.hasDeny(it.name())
+                    && isNamed(
+                        LossCauses.NOTE,
+                        it.name().replace(AdminWrites.ACCOUNT, "") + ": is no admin")),
+        new Allowed(
             "An unsupported Allow gives nothing, and a Deny loses its unsupported condition. Both are named.",
             it ->
                 it.fact.aspect().equals(RightProbes.READ_SECRET)

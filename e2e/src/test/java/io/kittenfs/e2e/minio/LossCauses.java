@@ -100,4 +100,8 @@ final class LossCauses {
   boolean holds(String accessKey, String policy) {
     return policies.containsEntry(accessKey, policy);
   }
+
+  boolean hasDeny(String accessKey) {
+    return policies.get(accessKey).stream().anyMatch(name -> name.contains("deny"));
+  }
 }
