@@ -68,14 +68,14 @@ choose_default_directory() {
   local chosen=${MINIO_DATA_DIR:-/data} mount other
   [ -n "${MINIO_DATA_DIR:-}" ] || [ ! -d /bitnami ] || chosen=/bitnami/minio/data
   if [ "$chosen" != /data ] && has_store /data && ! has_store "$chosen"; then
-    refuse "/data has a store of KittenFS, but the data of MinIO belong in $chosen. Name one in the command: server DIR."
+    refuse "/data has a store of KittenFS, but the data of MinIO belong in $chosen. Choose one with the command \"server DIR\"."
   fi
   directories=("$chosen")
   if has_store "$chosen" || [ -d "$chosen/.minio.sys" ] || has_flag --restore || [ -n "${KITTEN_RESTORE:-}" ]; then return; fi
   while read -r _ mount _; do
     [[ $mount != @(/|/proc*|/sys*|/dev*) ]] || continue
     for other in "$(printf %b "$mount")"{,/*,/*/*}/.minio.sys; do
-      [ ! -d "$other" ] || refuse "${other%/*} holds data of MinIO. Name it in the command: server ${other%/*}"
+      [ ! -d "$other" ] || refuse "${other%/*} holds data of MinIO. Use the command \"server ${other%/*}\"."
     done
   done </proc/mounts
 }
@@ -105,7 +105,9 @@ drop_own_address() {
 }
 
 choose_certificate() {
-  local folder=${certificates:-${configuration:+$configuration/certs}} other
+  local folder=${certificates:-$configuration} other
+  # Earlier releases of MinIO look in a subdirectory of the configuration's.
+  [ -n "$certificates" ] || [ -z "$configuration" ] || [ ! -e "$folder/certs/public.crt" ] || folder=$folder/certs
   if [ -n "${KITTEN_TLS_CERT:-}" ] || has_flag --plain-http || is_on "${KITTEN_PLAIN_HTTP:-}"; then return; fi
   [ "${MINIO_SCHEME:-}" != https ] || folder=${folder:-${MINIO_CERTS_DIR:-/certs}}
   folder=${folder:-${HOME:-/root}/.minio/certs}

@@ -219,12 +219,13 @@ certificates for-servers -addext extendedKeyUsage=serverAuth -addext basicConstr
 
 SCHEME=https works "TLS by the usual directory" -v "$scratch/certs:/root/.minio/certs" -- server /data
 SCHEME=https works "TLS by a flag before the command" -v "$scratch/certs:/certs" -- --certs-dir /certs server /data
-SCHEME=https works "TLS by the configuration's directory" -v "$scratch/for-servers:/config/certs" -- server -C /config /data
+SCHEME=https works "TLS by the configuration's directory" -v "$scratch/for-servers:/config" -- server -C /config /data
 SCHEME=https works "TLS with four drives" -v "$scratch/for-servers:/root/.minio/certs" -- server '/data/{1...4}'
 VOLUME=/mnt/data works "MINIO_VOLUMES beside a directory" -e MINIO_VOLUMES=/mnt/data -- server /data
 VOLUME=/srv FOR_MINIO="server /srv/minio" stops "A volume that no command names" "server /srv/minio" --
 
-never_starts() { ! is_chosen "$1" || check "$1 is refused" is_refused "${@:2}"; } # NAME WORDS OPTION... -- COMMAND...
+is_refused_at_once() { prepare_volume && is_refused "$@"; }
+never_starts() { ! is_chosen "$1" || check "$1 is refused" is_refused_at_once "${@:2}"; } # NAME WORDS OPTION... -- COMMAND...
 never_starts "A list of machines" --join -- server http://minio/data http://minio-2/data
 never_starts "Bitnami's TLS without files" /certs -e MINIO_SCHEME=https --
 never_starts "SFTP" --sftp -- server /data --sftp address=:8022
