@@ -42,7 +42,7 @@ public final class NewTokens {
   private static final Set<String> FIELDS_OF_OWN_KEY = Set.of("name", "rights", "prefixes", "ttl");
   private static final Duration MAX_TTL = Duration.ofDays(3650);
   private static final String EXPLANATION =
-      "Send a JSON object of at most 4 KiB, such as {\"name\": \"ci\", \"rights\": [\"read\","
+      "Send a JSON object of at most 8 KiB, such as {\"name\": \"ci\", \"rights\": [\"read\","
           + " \"write\"], \"prefixes\": [\"photos/\"], \"ttl\": \"30d\"}. Rights are read, write,"
           + " safe_write and admin. Without prefixes the token is for all keys; without ttl it never"
           + " expires. With access_key and secret_key you choose its keys for S3. In place of rights and prefixes, give grants such as [{\"prefix\": \"inbox/\", \"actions\": [\"list\", \"put\"]}], policies, or the id of a parent.";
