@@ -33,10 +33,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Adds a value from a backup to the history of its key, with the id that it had. The command
- * displaces no value. The value counts as present only at times before the cluster began, because
- * what readers found here since then cannot change. The result counts as created if the entry is
- * the newest one now.
+ * Adds a value from a backup to the history of its key, with its original version id. The command
+ * displaces no value. For reads as of a past time, the value counts as present only before this
+ * cluster was created, because such a read must still return what readers really found in this
+ * cluster. The result reports the value as created if it is now the newest entry.
  *
  * @param put a {@link PutCommand}
  */
@@ -65,8 +65,8 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<PutOutcome> put)
    *
    * @param isHeld whether a safe_write token has deleted or replaced this old version
    * @param storedMillis when the version got its id, in milliseconds since 1970
-   * @param hasWrongDates whether the backup dates the version in the future; then its past is
-   *     unknown
+   * @param hasWrongDates whether the backup dates the version in the future; if so, it is unknown
+   *     when the version was the present value
    */
   public record OfFormat7(
       GivenTimes times,
@@ -167,8 +167,8 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<PutOutcome> put)
       history.add(
           Layer.VERSIONS, twin.map(member -> history.twins().join(member, old)).orElse(old));
       if (twin.isPresent()) {
-        // Report a repeat, so that the caller discards the bytes that were sent: no record names
-        // them.
+        // The new entry shares the bytes of an existing version, so no record refers to the bytes
+        // that were sent. Report the write as a repeat, so that the caller discards them.
         return new PutOutcome(saved.metadata(), false, true);
       }
     }
@@ -179,8 +179,8 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<PutOutcome> put)
   }
 
   /**
-   * Raises the lock of an entry that exists already, because a later backup may have a longer lock
-   * or a legal hold.
+   * Extends the object lock of a history entry that exists already, because a later backup may have
+   * a longer lock or a legal hold for the same version.
    */
   private static void raiseLock(History history, HistoryEntry known, ObjectLock saved) {
     ObjectLock own = ObjectLock.of(known.metadata());

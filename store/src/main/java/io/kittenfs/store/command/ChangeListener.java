@@ -15,7 +15,8 @@ public interface ChangeListener {
    *
    * @param index the index of its command
    * @param version the store's last version after the change
-   * @param key empty if the slot has arrived, so that any of its keys may have changed
+   * @param key the changed key; empty if the whole slot has just arrived in this store, so that any
+   *     of its keys may have changed
    */
   void changed(long index, long version, int slot, Optional<Key> key);
 

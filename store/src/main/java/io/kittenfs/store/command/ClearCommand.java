@@ -5,8 +5,8 @@ import io.kittenfs.store.record.SlotRole;
 import io.kittenfs.store.record.SlotState;
 
 /**
- * Empties a slot by starting a new generation, and returns the number of keys that were removed. A
- * slot that is not here has none.
+ * Empties a slot by starting a new generation (a fresh set of rows for the slot), and returns the
+ * number of keys that were removed. Returns 0 if this store does not own the slot.
  *
  * @param slot the number of the slot
  */

@@ -20,7 +20,10 @@ import java.util.Optional;
 public final class ClockCommand {
   private ClockCommand() {}
 
-  /** Compares the leader's clock with the history. */
+  /**
+   * Compares the leader's clock with the time of the store's last version, and records whether the
+   * clock has gone back.
+   */
   public record Check(long nowMillis, boolean isBelieved) implements StoreCommand<Void> {
     @Override
     public Void apply(StoreTransaction transaction) {
@@ -41,7 +44,8 @@ public final class ClockCommand {
    * Corrects the dates of some records.
    *
    * @param hashes the addresses of the records
-   * @param earliest as in {@link JumpState#redating}
+   * @param earliest a time in milliseconds since 1970 that is passed to {@link JumpState#redating}
+   *     to compute the corrected dates
    */
   public record Redate(int slot, Layer layer, List<KeyHash> hashes, long earliest)
       implements StoreCommand<Void> {
@@ -72,7 +76,8 @@ public final class ClockCommand {
   }
 
   /**
-   * Ends the correction of dates after the last {@link Redate}, and corrects the dates of the gaps.
+   * Ends the correction of dates after the last {@link Redate}. Also corrects the dates of the
+   * gaps, which are the periods for which the history is incomplete.
    */
   public record Settle(long earliest) implements StoreCommand<Void> {
     @Override

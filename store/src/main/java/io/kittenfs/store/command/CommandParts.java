@@ -66,7 +66,10 @@ final class CommandParts {
   /** The maximum number of UTF-8 bytes for each char of a string. */
   private static final int MAX_BYTES_PER_CHAR = 3;
 
-  /** The encodings of components, by their types. The only Optional is a time to live. */
+  /**
+   * The codec for each type that a record component of a command can have. A component of type
+   * Optional is always a time to live.
+   */
   static final Map<Class<?>, PartCodec<?>> BY_TYPE =
       Maps.uniqueIndex(
           List.of(
@@ -247,7 +250,10 @@ final class CommandParts {
         (kind & BYPASS) != 0);
   }
 
-  /** Writes given times, which must include a version: no command carries other ones. */
+  /**
+   * Writes the times that a client supplied for a value from a backup. They must include a version,
+   * because every command that carries such times has one.
+   */
   private static void putSaved(ByteBuffer out, GivenTimes times) {
     GivenVersion place = times.version().orElseThrow();
     for (Optional<Instant> time : List.of(times.modified(), times.expires(), place.ended())) {
@@ -320,7 +326,10 @@ final class CommandParts {
     return StoredRecord.decode(bytes(in));
   }
 
-  /** The weight of a record that would consist of these parts. */
+  /**
+   * The weight (estimated encoded size in bytes) of a record with this key, these fields and this
+   * value.
+   */
   static int weightOfRecord(Key key, RepresentationFields fields, StagedValue value) {
     return Integer.BYTES + StoredRecord.weight(key, fields, value);
   }

@@ -38,7 +38,10 @@ public final class CountCommand {
     }
   }
 
-  /** Counts again, once, so that the records from before format 6 add their overhead. */
+  /**
+   * Starts a one-time recount of the usage, so that it also includes the overhead bytes of the
+   * records that were written before format 6.
+   */
   public record AddOverhead() implements StoreCommand<Void> {
     @Override
     public Void apply(StoreTransaction transaction) {
@@ -90,7 +93,10 @@ public final class CountCommand {
     }
   }
 
-  /** Passes on the rows of one step, and returns the key of the next; empty after the last. */
+  /**
+   * Passes the rows of one counting step to {@code reader}. Returns the key of the row at which the
+   * next step starts; empty if no rows are left.
+   */
   private static Optional<byte[]> walk(
       StoreTransaction transaction,
       byte[] family,

@@ -17,8 +17,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Collects the events of one command that the rules of their buckets ask for, and queues them at
- * its end. So a change and its events are stored together, or not at all.
+ * Collects the webhook events that one command causes and that match the event filters of their
+ * buckets, and queues them at the end of the command. So a change and its events are stored
+ * together, or not at all.
  */
 final class EventRecorder {
   private record Event(int slot, EventQueue queue, byte[] content, long nowMillis) {}

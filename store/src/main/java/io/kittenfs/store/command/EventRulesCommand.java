@@ -9,7 +9,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * As {@link WriteRulesCommand}, for rules that include filters for events.
+ * Replaces the store's write rules, including the filters that select webhook events. Wraps a
+ * {@link WriteRulesCommand}, which carries all rules except those filters.
  *
  * @param buckets the names of all buckets that have filters
  * @param rows their filters, in the same order

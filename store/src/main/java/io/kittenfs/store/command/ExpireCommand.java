@@ -10,8 +10,8 @@ import java.util.Optional;
 
 /**
  * Deletes expired keys; in a bucket with versions, their values stay as old versions. Returns
- * whether all of them are gone for every later read: this takes a version, which keeps the time of
- * this slot from going back.
+ * whether all these keys are gone for every later read. To guarantee that, the command allocates a
+ * new version number, which keeps the time of this slot from going back to before the expiry.
  *
  * @param slot the slot of all these keys
  * @param hashes the hashes of the keys; keys that have not expired stay

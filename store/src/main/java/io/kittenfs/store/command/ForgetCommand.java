@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Removes records of a layer after some time, or events that were delivered.
+ * Removes records that are no longer needed from one layer of a slot: records whose retention time
+ * has passed, or webhook events that were delivered.
  *
  * @param slot the slot of all these records
  * @param layer not {@link Layer#VALUES}

@@ -23,9 +23,10 @@ public final class Format4Commands {
   private Format4Commands() {}
 
   /**
-   * Deletes a key if the condition holds. This takes a version, so that a value that is put later,
-   * here or where the slot has moved to, has a higher version than the deleted one. Unless the
-   * value is to be kept, a value that was kept for the key before is deleted, too.
+   * Deletes a key if the condition holds. The deletion allocates a version number, so that a value
+   * that is put later, in this store or in the slot's next owner, has a higher version than the
+   * deleted one. Unless the deleted value is kept for undo, an earlier value that was kept for the
+   * key is deleted, too.
    *
    * @param slot the slot of the key
    * @param hash the hash of the key
@@ -82,8 +83,9 @@ public final class Format4Commands {
   }
 
   /**
-   * As {@link KeepingCommand}, but in {@link Layer#HELD}, and refused with CONFLICT if any value
-   * that is held would be lost.
+   * Applies another command, and holds the value that it deletes or replaces in {@link Layer#HELD}.
+   * Unlike {@link KeepingCommand}, it is refused with CONFLICT if a value that is already held
+   * would be lost.
    */
   public record HoldingCommand<R>(StoreCommand<R> change) implements StoreCommand<R> {
     @Override
@@ -153,7 +155,10 @@ public final class Format4Commands {
     requireRoom(held, present);
   }
 
-  /** A key holds one value, and nobody knows which of two different ones will be needed. */
+  /**
+   * Refuses the change if a different value is already held for the key. Format 4 can hold only one
+   * value per key, and either of the two might be needed later.
+   */
   private static void requireRoom(Optional<StoredRecord> held, Metadata present) {
     if (held.isPresent() && !isSame(held.get().metadata(), present)) {
       throw new Refusal(
@@ -171,7 +176,10 @@ public final class Format4Commands {
         && one.expires().equals(other.expires());
   }
 
-  /** Keeps a displaced value. A held one stays; holding it again restarts its time. */
+  /**
+   * Keeps a deleted or replaced value for undo. If a value is already held for the key, that one
+   * stays instead, and a command that holds values restarts its retention time.
+   */
   static void keep(StoreTransaction transaction, History history, int slot, StoredRecord value) {
     Retention retention = transaction.retention();
     int generation = transaction.view().slot(slot).generation();

@@ -23,14 +23,15 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Records a {@link Gap} wherever a command removes the record of when a value was present. Like
- * {@link LockGuard}, it sees every record that a command writes or removes, and compares at the
- * end.
+ * Records a {@link Gap}, a period for which the history is incomplete, whenever a command removes
+ * the only record that shows when a value was present. Like {@link LockGuard}, the recorder sees
+ * every record that a command writes or removes, and compares the two sets at the end of the
+ * command.
  */
 final class GapRecorder {
   /**
-   * This many folders without versions keep gaps of their own. Between two cleanups, there may be
-   * twice as many.
+   * The maximum number of folders without versioning that keep their own row of gaps after a
+   * cleanup. Between two cleanups, there may be twice as many.
    */
   static final int MAX_FOLDERS = 256;
 
@@ -48,14 +49,17 @@ final class GapRecorder {
   }
 
   /**
-   * Makes the gaps of this command name their keys. By default gaps name folders, so that no name
-   * outlives its key.
+   * Records the gaps of this command under the full key. By default a gap is recorded under the
+   * key's folder, so that the name of a removed key does not stay in the store.
    */
   void nameKeys() {
     namesKeys = true;
   }
 
-  /** Follows the change of a record. */
+  /**
+   * Notes the periods of presence in the old and the new state of a record, so that the periods
+   * which the command loses can be recorded as gaps at its end.
+   */
   void changed(
       int slot, int generation, Optional<StoredRecord> before, Optional<StoredRecord> after) {
     Layer layer = Layer.of(generation);
@@ -84,7 +88,10 @@ final class GapRecorder {
     }
   }
 
-  /** Adds the gaps that the command has left. */
+  /**
+   * Writes a gap for each period of presence that the command removed and did not write again in
+   * another record.
+   */
   void write() {
     if (removed.isEmpty() || !view.hasFormat6()) {
       return;
@@ -194,7 +201,10 @@ final class GapRecorder {
     view.gapState().ifPresent(state -> add(Gap.of(bucket + "/", new Span(0, state.undoFrom()))));
   }
 
-  /** Notes that keys are gone whose names are unknown. */
+  /**
+   * Records that unknown keys were lost, so that the history of the whole store counts as
+   * incomplete.
+   */
   void loseAll() {
     view.gapState().ifPresent(state -> put(state.withLoss(Span.OPEN, 0)));
   }

@@ -12,14 +12,14 @@ import java.util.Optional;
 
 /**
  * The commands that turn format 6 on, and keep the gaps of a store correct when data arrives or is
- * lost.
+ * lost. A gap is a period for which the history of some keys is incomplete.
  */
 public final class GapsCommand {
   private GapsCommand() {}
 
   /**
-   * Begins to record gaps, or goes on after a loss of unknown extent. The history is complete from
-   * now on.
+   * Starts the recording of gaps, or resumes it after an unknown amount of data was lost. The
+   * store's history counts as complete from the time of this command.
    *
    * @param recoveries how often the group was recovered
    * @param nowMillis the leader's clock, in milliseconds since 1970

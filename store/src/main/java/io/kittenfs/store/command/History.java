@@ -28,8 +28,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Changes the history of one key within a command. Each value that a change displaces goes to
- * {@link #retire}, which chooses its layer, and so for how long it stays.
+ * Changes the history of one key within a command. Each value that a change deletes or replaces
+ * goes to {@link #retire}, which chooses the layer that keeps it (old versions, values kept for
+ * undo, or held values). The layer determines how long the value stays.
  *
  * <p>The present value is the newest version. Without one, the newest version is a delete marker.
  */
@@ -43,7 +44,7 @@ final class History {
   private final Key key;
   private final ExpiryTime time;
 
-  /** The record of the key among the values, even if it has expired. */
+  /** The key's record in the layer of present values, even if it has expired. */
   private Optional<StoredRecord> row;
 
   private final Versioning versioning;
@@ -64,15 +65,17 @@ final class History {
     this.time = time;
     this.row = row;
 
-    // Versions may outlive the setting of their bucket, if that is deleted while they are written.
+    // A key can have versions although versioning is off for it: this happens if the bucket's
+    // setting is deleted while the versions are being written.
     Versioning setting = view.versioning(key);
     boolean hasVersions =
         setting != Versioning.OFF
             || row.filter(record -> record.metadata().hasId()).isPresent()
             || has(Layer.VERSIONS);
     boolean isLocked = row.filter(record -> !ObjectLock.of(record.metadata()).isNone()).isPresent();
-    // Only versions can be twins, so a present twin without an id of its own must become a version,
-    // too.
+    // Twins are entries that share their bytes, and only versions can be twins. So a present value
+    // that is a twin must become an old version when it is displaced, even if it has no version
+    // id.
     boolean isNullTwin =
         row.filter(record -> !record.metadata().hasId() && record.metadata().origin().twin() != 0)
             .isPresent();
@@ -167,7 +170,7 @@ final class History {
         : Timeline.PLAIN;
   }
 
-  /** Makes a twin of an old version the present value. */
+  /** Restores an old version by adding a new present value that shares its bytes (a twin). */
   StoredRecord restoreVersion(HistoryEntry old, long version) {
     if (row.isEmpty()) {
       HistoryEntry marker = entries().newest(Set.of(Layer.VERSIONS)).orElseThrow();
@@ -237,7 +240,10 @@ final class History {
         .with(Trait.HAS_ID, versioning == Versioning.ENABLED);
   }
 
-  /** As {@link #show}, with an event. */
+  /**
+   * Makes a record the present value with {@link #show}, and records the webhook event for its
+   * creation.
+   */
   private void create(StoredRecord record) {
     show(record);
     transaction.events().created(slot, record.metadata(), time.millis());
@@ -247,7 +253,7 @@ final class History {
     transaction.events().removed(slot, key, type, id, retention.author(), time.millis());
   }
 
-  /** Puts a record in the place of the present one. */
+  /** Makes a record the key's present value, and retires the value that it replaces. */
   private void show(StoredRecord record) {
     Optional<StoredRecord> replaced = present();
     transaction.write(slot, generation, key.hash(), row, record);
@@ -275,7 +281,10 @@ final class History {
     return Optional.of(marker);
   }
 
-  /** Removes the record among the values, if there is one, and keeps nothing of it. */
+  /**
+   * Removes the key's present record, if there is one, without keeping it as an old version or for
+   * undo.
+   */
   void drop() {
     row.ifPresent(
         record -> {
@@ -348,8 +357,9 @@ final class History {
   }
 
   /**
-   * Freezes the spans in which a value was present, for a value that ended before the change that
-   * retires it.
+   * Returns the entry's record with its periods of presence stored explicitly. This is needed for a
+   * value that stopped being present before the change that retires it, because its end cannot be
+   * derived from that change.
    */
   private StoredRecord closed(HistoryEntry entry) {
     return view.hasFormat6()
@@ -383,8 +393,9 @@ final class History {
   }
 
   /**
-   * Notes in the new record when the kept value that it displaces was present. A gap instead would
-   * concern the whole folder, and cost a row.
+   * Returns the new record with a note of the period in which the overwritten kept value was
+   * present. Recording a gap instead would mark the history of the whole folder as incomplete, and
+   * cost a database row.
    */
   private static StoredRecord displacing(HistoryEntry old, StoredRecord record) {
     return record.with(
@@ -404,8 +415,8 @@ final class History {
   }
 
   /**
-   * As {@link #remove}, with an event if the entry is a version. A kept or held value had its event
-   * when it was deleted or replaced.
+   * Removes a former value with {@link #remove}, and records a webhook event if the entry is a
+   * version. A kept or held value had its event when it was deleted or replaced.
    */
   void destroy(HistoryEntry former) {
     remove(former);

@@ -3,7 +3,8 @@ package io.kittenfs.store.command;
 import io.kittenfs.store.record.SlotState;
 
 /**
- * Gives slots a {@link SlotState#horizon} above all earlier versions.
+ * Sets the {@link SlotState#horizon} of a range of slots to a new version, higher than all earlier
+ * ones. The feed can report a slot's changes completely only after that version.
  *
  * @param from the first slot
  * @param to the last one

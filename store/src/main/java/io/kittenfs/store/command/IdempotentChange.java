@@ -9,8 +9,9 @@ import io.kittenfs.store.record.PutOutcome;
 import java.util.Optional;
 
 /**
- * As {@link IdempotentPut}, for a deletion, an undo or a change of the time to live. A request that
- * finds nothing to change is not remembered.
+ * Applies a deletion, an undo or a change of the time to live at most once per request, and returns
+ * the remembered result for a repeat, as {@link IdempotentPut} does for a put. A request that finds
+ * nothing to change is not remembered.
  */
 public record IdempotentChange(
     int slot, Key request, byte[] digest, long nowMillis, StoreCommand<Optional<Metadata>> change)

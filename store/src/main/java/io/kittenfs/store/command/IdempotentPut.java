@@ -19,7 +19,10 @@ import java.util.Optional;
 public record IdempotentPut(
     int slot, Key request, byte[] digest, long nowMillis, StoreCommand<PutOutcome> change)
     implements StoreCommand<PutOutcome> {
-  /** How long results are kept. */
+  /**
+   * How long the result of a request is remembered, so that a repeat of the request gets the same
+   * result.
+   */
   public static final Duration REMEMBERED = Duration.ofMinutes(10);
 
   /** Checks what is read from a log. */

@@ -14,12 +14,16 @@ import io.kittenfs.store.value.BlobValue;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The steps that fill a generation beside the visible one, and then make it visible or drop it. */
+/**
+ * The steps of an import that replaces all records of a slot. They fill a new, invisible generation
+ * (a separate set of the slot's records), and then either make it the visible one or drop it.
+ */
 public final class ImportCommand {
   private ImportCommand() {}
 
   /**
-   * Starts a generation that is not visible yet, and returns its number.
+   * Starts a new generation (a separate set of the slot's records) that readers do not see yet, and
+   * returns its number.
    *
    * @param slot the number of the slot
    */

@@ -7,8 +7,9 @@ import io.kittenfs.store.value.BlobValue;
 import java.util.Optional;
 
 /**
- * The change of one key in a stream of records: its record at the source, or its removal. Records
- * of other layers follow later.
+ * One change in a stream of records from another store: a record as the source has it, or the
+ * removal of a key. A key's records in other layers, such as its old versions, follow as separate
+ * changes.
  *
  * @param hash the hash of the key, or the address of an entry in its history
  * @param record empty for a removal

@@ -25,7 +25,7 @@ public final class IndexCommand {
   }
 
   /**
-   * Indexes keys that were there before.
+   * Adds keys to the indexes that were already stored when the building of the indexes began.
    *
    * @param former keys that had a kept or held value
    * @param uploads keys that described an upload

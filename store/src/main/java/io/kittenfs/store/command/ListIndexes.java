@@ -16,16 +16,20 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * Keeps the indexes of deleted keys and of uploads in step with the records, within one command.
- * Each step may be repeated, and need not find the row that it removes, so the same steps build the
- * indexes of an existing store.
+ * Updates the index of deleted keys and the index of multipart uploads when a command changes a
+ * record. Each update may be repeated, and tolerates a missing row, so the same methods also build
+ * the indexes of an existing store.
  *
- * <p>A key counts as deleted unless it has a value that never expires: no command marks the moment
- * at which a value expires.
+ * <p>A key with a former value is in the index of deleted keys unless it has a present value that
+ * never expires. Keys with a time to live are included in advance, because no command runs at the
+ * moment at which a value expires.
  */
 record ListIndexes(Transaction txn, StoreView view) {
 
-  /** Follows a change of a record, after its name has been indexed. */
+  /**
+   * Updates both indexes for a changed record. Call it after the index of key names has been
+   * updated for that record.
+   */
   void changed(
       int slot, int generation, Optional<StoredRecord> before, Optional<StoredRecord> after) {
     if (view.indexes() == IndexState.NONE) {
@@ -47,7 +51,7 @@ record ListIndexes(Transaction txn, StoreView view) {
     }
   }
 
-  /** Adds what is missing for a key that may have a former value. */
+  /** Adds a key to the index of deleted keys, if it has a former value and counts as deleted. */
   void addFormer(Key key) {
     forEachGeneration(
         RowKeys.keptName(key.utf8()),
@@ -59,7 +63,7 @@ record ListIndexes(Transaction txn, StoreView view) {
                 isDeleted(slot, generation, key)));
   }
 
-  /** Adds what is missing for a key that may describe an upload. */
+  /** Adds a key to the index of uploads, if its record describes a multipart upload. */
   void addUpload(Key key) {
     forEachGeneration(
         RowKeys.name(key.utf8()),
@@ -103,7 +107,10 @@ record ListIndexes(Transaction txn, StoreView view) {
     return Optional.of(RowKeys.uploadName(UploadName.of(target, id.get()).key().utf8()));
   }
 
-  /** Adds a generation to a row, or takes it out. */
+  /**
+   * Adds a generation to the set of generations that an index row lists, or removes it. A row that
+   * lists none is deleted.
+   */
   private void set(byte[] row, int slot, int generation, boolean isIn) {
     NameEntry entry = view.name(row).orElseGet(() -> NameEntry.empty(slot));
     if (entry.isIn(generation) == isIn) {

@@ -10,8 +10,8 @@ import io.kittenfs.store.record.StoredRecord;
 import java.util.Optional;
 
 /**
- * Changes the period or the legal hold of a version. Returns its new metadata; empty if there is no
- * such version. A delete marker stays as it is.
+ * Changes the retention period or the legal hold in the object lock of a version. Returns the
+ * version's new metadata; empty if there is no such version. A delete marker is not changed.
  *
  * @param id the value of the version's {@link VersionId}; negative for the newest version
  * @param change the text of a lock for {@link ObjectLock#changedBy}; a lock with {@link
@@ -38,7 +38,8 @@ public record LockCommand(
       history.newLocks().requirePossible(wanted);
     }
     boolean isMinimum = wanted.daysAfter() > 0 && transaction.view().hasFormat6();
-    // A minimum may turn governance into compliance.
+    // Raising a lock to a minimum may change its mode from governance to compliance, which the
+    // lock guard only allows with the bypass.
     if (bypassesGovernance || isMinimum) {
       transaction.locks().bypassGovernance();
     }

@@ -18,9 +18,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Refuses each command that would remove a locked version, change its value, or weaken its lock. It
- * sees every record that a command writes or removes, and compares at the end, so it needs to know
- * nothing of the commands. A version may change its layer and its tags.
+ * Refuses each command that would remove a locked version, change its value, or weaken its lock.
+ * The guard sees every record that a command writes or removes, and compares the old and new
+ * records at the end, so it needs no knowledge of individual commands. A locked version may still
+ * move to another layer and get other tags.
  *
  * <p>Only records of owned slots are checked, so that the records that a move has left behind can
  * be swept.
@@ -63,7 +64,7 @@ final class LockGuard {
     return times;
   }
 
-  /** Lets this command end periods in the mode governance. */
+  /** Allows this command to ignore retention periods in governance mode. */
   void bypassGovernance() {
     bypassesGovernance = true;
   }
@@ -78,7 +79,10 @@ final class LockGuard {
     isOverruled = true;
   }
 
-  /** Follows the change of a record. */
+  /**
+   * Notes the old and the new state of a record, if it is a locked version, for the comparison at
+   * the end of the command.
+   */
   void changed(
       int slot, int generation, Optional<StoredRecord> removed, Optional<StoredRecord> written) {
     removed
@@ -94,7 +98,10 @@ final class LockGuard {
         .ifPresent(place -> after.put(new Version(place.value()), place));
   }
 
-  /** Empty for a record without a lock, and for one that is no version of an owned slot. */
+  /**
+   * Returns the layer, metadata and lock of a record. Empty if the record has no lock, or is not a
+   * version in a slot that this store owns.
+   */
   private Optional<Place> place(int slot, int generation, StoredRecord record) {
     ObjectLock lock = ObjectLock.of(record.metadata());
     if (lock.isNone() || !KeyHistory.VERSIONS.contains(Layer.of(generation))) {
@@ -142,7 +149,9 @@ final class LockGuard {
       return false;
     }
     Optional<ObjectLock.Period> next = is.lock().period();
-    // Twins pass their bytes on to each other, so the digest of a link may differ.
+    // Of several versions that share their bytes (twins), only one stores them, and the others are
+    // links to it. A command may move the bytes to another twin, so the digest of a link is not
+    // compared.
     boolean isLink =
         is.value().origin().is(Origin.Trait.LINK) || was.value().origin().is(Origin.Trait.LINK);
     return (isLink || is.value().digest().equals(was.value().digest()))

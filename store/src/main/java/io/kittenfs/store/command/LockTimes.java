@@ -7,21 +7,22 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * The times by which a command judges locks, in milliseconds since 1970. They come from the
- * cautious clock of the leader; see {@link io.kittenfs.store.runtime.StoreClock#cautious}.
+ * The times that a command uses to start and check object locks, in milliseconds since 1970. They
+ * come from the leader's cautious clock, which does not follow a sudden jump of the wall clock; see
+ * {@link io.kittenfs.store.runtime.StoreClock#cautious}.
  *
- * @param passed periods have ended up to this time
- * @param cautious no period begins before this time
+ * @param passed retention periods that end up to this time count as over
+ * @param cautious the time of the cautious clock; no new retention period begins before it
  * @param maxRetention in milliseconds; the longest period that may be set
  * @param heldUpTo versions that safe_write has deleted or replaced after this time are still held
  */
 public record LockTimes(long passed, long cautious, long maxRetention, long heldUpTo) {
-  /** The times of a command that carries none: no lock has ended. */
+  /** The default for a command that carries no lock times. With it, no lock counts as ended. */
   static final LockTimes UNKNOWN = new LockTimes(0, 0, Long.MAX_VALUE, 0);
 
   /**
-   * How far the wall clock may be behind the cautious clock. A smaller lag only lengthens periods
-   * by as much.
+   * How far the wall clock may be behind the cautious clock before new retention periods are
+   * refused. A smaller lag is accepted, because it only makes a period longer by that lag.
    */
   private static final long MAX_BEHIND_MILLIS = Duration.ofDays(1).toMillis();
 
@@ -44,7 +45,8 @@ public record LockTimes(long passed, long cautious, long maxRetention, long held
       throw new Refusal(
           ErrorCode.INVALID_REQUEST, LockRule.tooLong(Duration.ofMillis(maxRetention)));
     }
-    // Allow a day, so that the time for which a machine was off does not shorten the limit at once.
+    // The cautious clock falls behind while the machine is off. Allow it a lag of one day, so that
+    // a short downtime does not cause periods near the limit to be refused.
     if (end.toEpochMilli() - cautious - MAX_BEHIND_MILLIS > maxRetention) {
       throw clocksDiffer(nowMillis);
     }

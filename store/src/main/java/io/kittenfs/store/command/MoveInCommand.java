@@ -20,8 +20,10 @@ public final class MoveInCommand {
   private MoveInCommand() {}
 
   /**
-   * Starts a generation that is not visible yet. It replaces an older import, and whatever was
-   * released in an older epoch: the source that sends this has owned the slot since then.
+   * Starts to receive a slot into a new generation (a separate set of the slot's records) that
+   * readers do not see yet. Drops the records of an older import of the slot, and those that this
+   * store released in an older epoch: they are outdated, because the source has owned the slot
+   * since then.
    *
    * @param slot the number of the slot
    * @param epoch the epoch in which this group will own the slot
@@ -143,10 +145,11 @@ public final class MoveInCommand {
   }
 
   /**
-   * Takes ownership of the slot and makes the imported records visible; returns whether the slot is
-   * here. An unknown import can never begin after this, so the source may take the slot back. An
-   * import that is not sealed is dropped as if it were unknown: the copies on which the source
-   * sealed it are lost.
+   * Takes ownership of the slot and makes the imported records visible. Returns whether this store
+   * has taken the slot. If the store does not know the import, it returns false and refuses that
+   * import from now on, so the source may safely take the slot back. An import that is not sealed
+   * is dropped and treated as unknown, because the copies on which the source sealed it must have
+   * been lost.
    *
    * @param slot the number of the slot
    * @param epoch the epoch in which this group will own the slot
@@ -181,7 +184,10 @@ public final class MoveInCommand {
     }
   }
 
-  /** As {@link Own}, for a slot with a {@link SlotState#horizon}. */
+  /**
+   * Takes ownership of a slot like {@link Own}, and also sets its {@link SlotState#horizon}, the
+   * version after which the feed can report all changes of the slot.
+   */
   public record OwnWatched(int slot, long epoch, long move, long lastVersion, long horizon)
       implements StoreCommand<Boolean> {
     @Override

@@ -12,7 +12,8 @@ public final class MoveOutCommand {
   private MoveOutCommand() {}
 
   /**
-   * Starts to log changes for the destination.
+   * Starts the move of a slot. From now on the store logs which keys of the slot change, so that
+   * those changes can be sent to the destination.
    *
    * @param slot the number of the slot
    * @param peer the id of the destination group
@@ -32,8 +33,8 @@ public final class MoveOutCommand {
   }
 
   /**
-   * Begins the move of an empty slot directly with its last step before the release: from now on,
-   * writes are refused.
+   * Begins the move of an empty slot and freezes the slot at once, because there is nothing to
+   * copy. From now on, writes to the slot are refused.
    *
    * @param slot the number of the slot
    * @param peer the id of the destination group
@@ -94,7 +95,8 @@ public final class MoveOutCommand {
   }
 
   /**
-   * Ends the ownership, and returns the store's last version, above which the successor continues.
+   * Gives up the ownership of the slot, and returns the store's last version. The next owner must
+   * assign only higher versions.
    *
    * @param slot the number of the slot
    * @param move the number that {@link Begin} or {@link FreezeEmpty} returned
@@ -133,7 +135,8 @@ public final class MoveOutCommand {
   }
 
   /**
-   * Takes the slot back after its successor never took it, and never will.
+   * Takes a released slot back, once it is certain that the destination has not taken it and never
+   * will.
    *
    * @param slot the number of the slot
    * @param move the number that {@link Begin} or {@link FreezeEmpty} returned

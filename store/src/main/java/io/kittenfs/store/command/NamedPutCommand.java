@@ -5,7 +5,8 @@ import io.kittenfs.store.record.PutOutcome;
 import java.util.Optional;
 
 /**
- * Stores a value as another command does, and gives its event another type than that of a put.
+ * Applies a command that stores a value, and gives the resulting webhook event the given type
+ * instead of the default type for a put.
  *
  * @param type the name of an {@link EventType}
  */

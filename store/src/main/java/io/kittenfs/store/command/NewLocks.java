@@ -14,7 +14,8 @@ import java.util.Optional;
  *
  * @param rule the lock rule of the version's bucket
  * @param nowMillis the leader's clock, in milliseconds since 1970
- * @param hasMinimum whether a rule that renews is a minimum for every new lock, as from format 6 on
+ * @param hasMinimum whether the bucket's lock rule, if it is a renewing one, is the minimum for
+ *     every new lock; true from format 6 on
  */
 record NewLocks(LockRule rule, LockTimes times, long nowMillis, boolean hasMinimum) {
   /** Locks a new value with the period that it asks for, or else with the default of its bucket. */
@@ -50,8 +51,9 @@ record NewLocks(LockRule rule, LockTimes times, long nowMillis, boolean hasMinim
   }
 
   /**
-   * Locks a restored version like a new value, except that it keeps a lock that renews: an attacker
-   * may have turned renewal off for the bucket.
+   * Locks a restored version like a new value. But if its old lock has more days of retention after
+   * a deletion or replacement (days-after) than the bucket's rule gives now, the version keeps that
+   * number: an attacker may have turned this protection off for the bucket.
    */
   StoredRecord ofRestored(StoredRecord old) {
     int days = ObjectLock.of(old.metadata()).daysAfter();
@@ -71,8 +73,9 @@ record NewLocks(LockRule rule, LockTimes times, long nowMillis, boolean hasMinim
   }
 
   /**
-   * As {@link #ofSaved}, but also accepts a version whose period was changed after its days-after
-   * had ended.
+   * Checks the lock of a version from a backup like {@link #ofSaved}, but does not require a lock
+   * with days-after to be in compliance mode. The version's retention period may have been changed
+   * after those days had ended.
    */
   StoredRecord ofAnySaved(StoredRecord value) {
     ObjectLock lock = ObjectLock.of(value.metadata());

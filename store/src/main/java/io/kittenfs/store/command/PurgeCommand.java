@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Goes on with the removal of former values that one {@link RemoveCommand} could not finish.
- * Returns the id below which to go on; 0 at the end.
+ * Continues a removal of a key's former values that was too large for one {@link RemoveCommand}.
+ * Returns the id below which the next command must continue; 0 if the removal is complete.
  *
  * @param removal removes a whole history, or its held values
  * @param below only entries with a lower id, so that entries that were added meanwhile stay

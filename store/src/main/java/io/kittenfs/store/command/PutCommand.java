@@ -78,8 +78,9 @@ public record PutCommand(
   }
 
   /**
-   * The refusal of a time to live from a safe_write token. Storing the same bytes with a time to
-   * live would hide a loss until undo has nothing left.
+   * The refusal for a safe_write token that sets a time to live on an existing or restorable key.
+   * Otherwise the token could store the same bytes with a time to live, and nobody would notice the
+   * coming loss until the value that undo could restore is gone, too.
    */
   static Refusal wouldExpire() {
     return new Refusal(
@@ -137,7 +138,10 @@ public record PutCommand(
         metadata.modified().toEpochMilli());
   }
 
-  /** The content of this command as a record, so that both have the same format. */
+  /**
+   * The content of this command as a record with version 0, so that the command can be encoded in
+   * the format of records.
+   */
   private StoredRecord unversioned() {
     Instant now = Instant.ofEpochMilli(nowMillis);
     return record(0, now, now, Optional.empty());

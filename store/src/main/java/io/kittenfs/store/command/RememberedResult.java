@@ -20,7 +20,8 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The result of a request in {@link Layer#ANSWERS}.
+ * Saves and finds the result of a request with an idempotency key, so that a repeat of the request
+ * gets the same result. Results are stored in {@link Layer#ANSWERS}.
  *
  * @param slot the slot of the key
  * @param request identifies the request together with its key; the result is stored under it
@@ -33,7 +34,10 @@ record RememberedResult(int slot, Key request, byte[] digest, long nowMillis) {
 
   private static final int DIGEST_BYTES = 32;
 
-  /** In place of a value, which the result does not contain. */
+  /**
+   * A placeholder blob id. A result is encoded as a record, which needs a value, but only its
+   * metadata is remembered.
+   */
   private static final BlobId NO_VALUE = new BlobId("0".repeat(BlobId.BYTES));
 
   /**
@@ -52,7 +56,10 @@ record RememberedResult(int slot, Key request, byte[] digest, long nowMillis) {
         .map(result -> decode(ByteBuffer.wrap(result.array(), result.offset(), result.length())));
   }
 
-  /** Stores the result under a version that shows the time of the request. */
+  /**
+   * Stores the result. Its age is later derived from {@code version}, so that must be a version
+   * from the time of the request.
+   */
   void save(StoreTransaction transaction, PutOutcome result, long version) {
     SlotState state = transaction.view().writable(slot);
     transaction.put(

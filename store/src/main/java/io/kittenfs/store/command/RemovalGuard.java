@@ -23,7 +23,8 @@ final class RemovalGuard {
   /** Why a value may be removed for good. */
   enum Cause {
     /**
-     * A request names the value, or writes its key, which displaces the one value that undo keeps.
+     * A request asks for the removal of the value, or writes its key and so overwrites the single
+     * former value that is kept for undo.
      */
     ASKED,
     /** The value's time to live, its time for undo, or its time under a lifecycle rule is over. */
@@ -60,7 +61,10 @@ final class RemovalGuard {
     this.view = view;
   }
 
-  /** Follows the change of a record. */
+  /**
+   * Notes the digests of a record's old and new bytes, so that the guard can find out at the end of
+   * the command whether any value is gone.
+   */
   void changed(
       int slot, int generation, Optional<StoredRecord> before, Optional<StoredRecord> after) {
     if (KeyHistory.ALL.contains(Layer.of(generation)) && view.slot(slot).showsAsOwner(generation)) {
@@ -75,7 +79,10 @@ final class RemovalGuard {
         .map(Metadata::digest);
   }
 
-  /** Notes that the removals so far were those of a value that had expired. */
+  /**
+   * Ignores the removals that the command has made so far, because they only removed a value that
+   * had expired.
+   */
   void periodEnded() {
     removed.clear();
   }

@@ -65,10 +65,12 @@ public record RemoveCommand(
       if (removal.kind() != Removal.Kind.MARK || !history.hasVersions()) {
         return Optional.empty();
       }
-      // Otherwise markers for keys that never existed could fill the disk.
+      // Apply the quota to this delete marker; otherwise markers for keys that never existed could
+      // fill the disk.
       transaction.usage().enforceQuotas();
     } else if (present.isPresent() && !transaction.retention().keeps()) {
-      // Undo must not bring back an older value in place of the one that is not kept.
+      // The deleted value is not kept for undo. Remove the older kept value, too, so that an undo
+      // of this deletion does not bring back the wrong value.
       history.entries().newest(Set.of(Layer.KEPT)).ifPresent(history::remove);
     }
     return history.delete(transaction.nextVersion(history.time().millis())).or(() -> present);

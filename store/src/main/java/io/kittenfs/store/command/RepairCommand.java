@@ -23,8 +23,8 @@ import java.util.stream.Stream;
  * Replaces the bytes of an entry in the history of a key with others of the same size. Its id,
  * times, lock and headers stay, and the former bytes are gone. Twins share the new bytes.
  *
- * <p>The command overrules locks, so its routes need the cluster's secret while any bucket has
- * object lock.
+ * <p>The command ignores object locks, so the routes that submit it require the cluster's secret
+ * while any bucket has object lock.
  *
  * @param id the value of the entry's {@link VersionId}
  * @param put a {@link PutCommand}, of whose fields only the MD5 and the checksum are used

@@ -15,8 +15,8 @@ import java.util.Optional;
 
 /**
  * Makes a former value the present one. Returns the new metadata; empty if there is no such value.
- * An old version that cannot get {@linkplain Twins a twin} is restored by a put of its copy
- * instead.
+ * An old version is restored as {@linkplain Twins a twin}, a new version that shares its bytes.
+ * Where that is not possible, the caller must put a copy of the version instead.
  *
  * @param id the id of the value; 0 for the newest former value, so that a second command reverts
  *     the first

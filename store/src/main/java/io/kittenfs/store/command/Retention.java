@@ -4,7 +4,8 @@ import io.kittenfs.store.record.Layer;
 import java.util.Optional;
 
 /**
- * What a command does with a value that it displaces, unless the value becomes an old version.
+ * Whether a command drops, keeps for undo, or holds a value that it deletes or replaces. Does not
+ * apply to a value that becomes an old version.
  *
  * @param keptIn empty if the value is dropped
  * @param author names the token that the command comes from; may be empty

@@ -4,7 +4,8 @@ import io.kittenfs.store.record.Layer;
 import java.util.Optional;
 
 /**
- * Does what another command does, and puts the value that it displaces into the history of its key.
+ * Applies another command, and puts the value that this deletes or replaces into the history of its
+ * key.
  *
  * @param keptIn where that value goes unless it is a version: {@link Layer#KEPT}, {@link
  *     Layer#HELD}, or {@link Layer#VALUES} for nowhere

@@ -7,8 +7,8 @@ import io.kittenfs.store.record.StoredRecord;
 import java.util.Optional;
 
 /**
- * Stores a value of a backup as an ordinary write does, but names the token that had stored it. The
- * token of the request is recorded as {@link Origin#added}.
+ * Stores a value from a backup like an ordinary write, but records the token that originally stored
+ * the value as its author. The token of the restoring request is recorded as {@link Origin#added}.
  *
  * @param storedBy empty if that is unknown
  * @param put a {@link DatedPutCommand}

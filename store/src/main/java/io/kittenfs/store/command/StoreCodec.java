@@ -21,8 +21,9 @@ import java.util.Objects;
  * Encodes the commands of a store: version(1) tag(1), then the components of its record in their
  * order, with big-endian numbers. So that order must not change.
  *
- * <p>Data that is not needed to apply a command is left out: the hash of a key that is included
- * itself, and the time when a blob was staged, which is checked before.
+ * <p>Data that is not needed to apply a command is left out: the hash of a key if the command
+ * contains the key itself, and the time when a blob was staged, which is checked before the command
+ * is submitted.
  *
  * <p>Logs contain these bytes and nodes exchange them, so a tag is never reused for another
  * command. The version rises with every change of the format, including a new command. Commands
@@ -37,8 +38,9 @@ public final class StoreCodec implements CommandCodec {
   /**
    * The encoding of one command.
    *
-   * @param version the version that added or last changed it. A data directory of format 1 can hold
-   *     versions up to 4, and each later format one more
+   * @param version the codec version that added or last changed the command. A data directory of
+   *     format 1 can hold codec versions up to 4; each later directory format allows one more
+   *     version
    */
   private record Format(int version, int tag, Class<?> type, PartCodec<?> fields) {}
 
@@ -145,7 +147,7 @@ public final class StoreCodec implements CommandCodec {
         : Objects.requireNonNull(CommandParts.BY_TYPE.get(raw), type::toString);
   }
 
-  /** As {@link Command#weight}. */
+  /** Returns an upper bound of a command's encoded size in bytes; see {@link Command#weight}. */
   static int weight(StoreCommand<?> command) {
     return HEADER_BYTES + BY_TYPE.get(command.getClass()).fields().weigh(command);
   }

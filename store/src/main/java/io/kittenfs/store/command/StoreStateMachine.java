@@ -72,7 +72,8 @@ public final class StoreStateMachine implements StateMachine {
   }
 
   /**
-   * Refuses commands before the format is known: slots that are elsewhere would seem to be here.
+   * Refuses commands until the store has been formatted. Before that, the store would seem to own
+   * slots that belong to other groups.
    */
   private void requireFormat(StoreTransaction transaction) {
     if (!hasFormat) {

@@ -45,8 +45,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
 
 /**
- * Reads and changes the rows of a store, by their meaning, through the pending writes of one
- * command.
+ * Typed access to the rows of a store for one command. Changes are added to the command's pending
+ * writes, and reads already see them.
  */
 final class StoreTransaction {
   private final Transaction txn;
@@ -92,7 +92,10 @@ final class StoreTransaction {
     this.retention = retention;
   }
 
-  /** This transaction with another rule for what becomes of a displaced value. */
+  /**
+   * Returns a view of this transaction with another rule for whether a deleted or replaced value is
+   * dropped, kept for undo, or held.
+   */
   StoreTransaction with(Retention other) {
     return new StoreTransaction(txn, listener, usage, locks, gaps, removals, events, other);
   }
@@ -183,12 +186,18 @@ final class StoreTransaction {
     txn.put(RowKeys.writeVersion(), Longs.toByteArray(rules.version()));
   }
 
-  /** As {@link Transaction#scan}. */
+  /**
+   * Visits the rows with a prefix in key order, starting at {@code from}, until the visitor returns
+   * false; see {@link Transaction#scan}.
+   */
   void scan(byte[] prefix, byte[] from, BiPredicate<byte[], byte[]> row) {
     txn.scan(prefix, from, row);
   }
 
-  /** As {@link KeyHistory.Seek#first}. */
+  /**
+   * Returns the first row with a prefix at or after {@code from}; null if there is none. Implements
+   * {@link KeyHistory.Seek#first}.
+   */
   byte[] first(byte[] prefix, byte[] from) {
     AtomicReference<byte[]> found = new AtomicReference<>();
     txn.scan(prefix, from, (key, row) -> !found.compareAndSet(null, row));
@@ -249,12 +258,15 @@ final class StoreTransaction {
     txn.put(RowKeys.jumpState(), state.encode());
   }
 
-  /** The time of a version that this command has given, in milliseconds since 1970. */
+  /** The time of a version that this command has allocated, in milliseconds since 1970. */
   long dateOf(long version) {
     return view.lastVersion().dateOf(version);
   }
 
-  /** Dates a record whose version this command has given. */
+  /**
+   * Returns the record with the time of this command as its write time, and also as its storage
+   * time if the entry is new. The record's version must have been allocated by this command.
+   */
   StoredRecord dated(StoredRecord record) {
     Metadata of = record.metadata();
     long now = dateOf(of.version());
@@ -274,22 +286,29 @@ final class StoreTransaction {
         slot, generation, view.generation(slot, generation).with(GenerationState.Status.VISIBLE));
   }
 
-  /** Logs the change of a key for the destination, if the slot is moving. */
+  /**
+   * If the slot is being moved, logs that a key has changed, so that the change is sent to the
+   * destination of the move.
+   */
   void logChange(int slot, SlotState state, KeyHash hash) {
     if (state.role() == SlotRole.MOVING) {
       txn.put(RowKeys.change(slot, state.move(), txn.index(), hash), new byte[0]);
     }
   }
 
-  /** Reports the change of a key to a move and to the feed, under the last version. */
+  /**
+   * Reports the change of a key to the feed, under the store's last version, and logs it for the
+   * destination if the slot is being moved.
+   */
   void changed(int slot, SlotState state, KeyHash hash, Key key) {
     logChange(slot, state, hash);
     listener.changed(txn.index(), view.lastVersion().version(), slot, Optional.of(key));
   }
 
   /**
-   * Reports the change of a key that its record's version does not show, and stores a mark for it
-   * if the slot has a horizon.
+   * Reports a change that leaves no record with a new version, such as a deletion or new tags. If
+   * the feed tracks the slot (the slot has a horizon), also stores a change mark, so that the feed
+   * can find the change later.
    */
   void changed(int slot, SlotState state, KeyHash hash, Key key, ChangeMark mark, long nowMillis) {
     if (state.horizon() > 0) {
@@ -403,7 +422,8 @@ final class StoreTransaction {
   void dropOwned(int slot, int generation) {
     gaps.loseAll();
     removals.dropSlot();
-    // A store that never had rules has no locks.
+    // Show every version to the lock guard. Skip this in a store that never had write rules,
+    // because it cannot have locks.
     for (Layer layer : view.writeVersion() == 0 ? Set.<Layer>of() : KeyHistory.VERSIONS) {
       byte[] rows = RowKeys.records(slot, layer.in(generation));
       txn.scan(
@@ -452,7 +472,7 @@ final class StoreTransaction {
     txn.delete(RowKeys.deadBlob(id));
   }
 
-  /** Removes the entry for the time of a record, and marks its blob as dropped. */
+  /** Removes a record from the index by time, and marks its blob as dropped. */
   private void forget(int slot, int generation, KeyHash hash, StoredRecord record) {
     forgetTime(slot, generation, hash, record);
     record

@@ -61,8 +61,8 @@ public record TagCommand(int slot, KeyHash hash, byte[] tags, long nowMillis)
   }
 
   /**
-   * Refuses a field that is too long for earlier releases. Their copies refuse to tag a value with
-   * such a field, and all copies must do the same.
+   * Refuses a header field that is too long for earlier releases. A copy that runs such a release
+   * refuses to tag a value with this field, and all copies of a group must reach the same result.
    */
   private static void requireShort(String name, String value) {
     if (value.length() > (name.equals(RepresentationFields.METADATA) ? 3072 : 1024)) {

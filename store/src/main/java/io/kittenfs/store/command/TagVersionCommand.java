@@ -9,7 +9,8 @@ import io.kittenfs.store.record.StoredRecord;
 import java.util.Optional;
 
 /**
- * As {@link TagCommand}, for any version of a key. A delete marker stays as it is.
+ * Replaces the tags of one version of a key, as {@link TagCommand} does for the present value.
+ * Returns the new metadata; empty if there is no such version. A delete marker is not changed.
  *
  * @param id the value of its {@link VersionId}
  */

@@ -3,8 +3,8 @@ package io.kittenfs.store.command;
 import java.util.Optional;
 
 /**
- * Does what another command does, and judges locks by these times. The components are those of
- * {@link LockTimes}.
+ * Applies another command with the times that it needs to start and check object locks. The
+ * components are those of {@link LockTimes}.
  */
 public record TimedCommand<R>(
     long passed, long cautious, long maxRetention, long heldUpTo, StoreCommand<R> change)

@@ -50,8 +50,8 @@ public record TouchCommand(
                   .expiringFrom(ttl.isPresent() ? time.millis() : 0));
     }
     if (time.isOver(touched)) {
-      // A clock that was ahead has already reached this expiry time. With a new version that does
-      // not matter.
+      // The store's time has already passed the new expiry time, because a clock was ahead
+      // earlier. Give the record a new version, so that this earlier time does not expire it.
       touched = transaction.dated(touched.withVersion(transaction.nextVersion(nowMillis)));
     }
     transaction.writeKeepingValue(slot, state.generation(), hash, present.get(), touched);

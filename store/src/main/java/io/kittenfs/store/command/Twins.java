@@ -17,8 +17,9 @@ import java.util.stream.Stream;
  */
 public final class Twins {
   /**
-   * Each restore leaves two small rows that no quota counts, so further ones are ordinary copies.
-   * The limit is for each token: a thief cannot use up the restores of the owner.
+   * How often one token may restore a version without copying its bytes. Each such restore leaves
+   * two small rows that no quota counts, so further restores make ordinary copies. The limit
+   * applies per token, so that a stolen token cannot use up the restores of other tokens.
    */
   public static final int MAX_FREE_RESTORES = 8;
 
@@ -38,7 +39,10 @@ public final class Twins {
         < MAX_FREE_RESTORES;
   }
 
-  /** Returns a new version as a twin of an entry. The caller adds it to the history. */
+  /**
+   * Links a new version into the ring of versions that share the bytes of {@code member}, and
+   * returns its record. The caller adds that record to the history.
+   */
   StoredRecord join(HistoryEntry member, StoredRecord added) {
     history.replace(member, member.record().withTwin(added.metadata().id()));
     return added

@@ -34,7 +34,10 @@ final class UsageChanges {
   private boolean enforcesQuotas;
   private boolean isUndo;
 
-  /** See {@link PartKey#withCredit}. */
+  /**
+   * The bytes that the quota check deducts from the bucket's usage when this command stores a part
+   * of an upload; see {@link PartKey#withCredit}.
+   */
   private long credit;
 
   UsageChanges(Transaction txn) {
@@ -51,14 +54,17 @@ final class UsageChanges {
   }
 
   /**
-   * As {@link #enforceQuotas}, with the limits of {@link
-   * io.kittenfs.model.bucket.Quota#allowsUndo}.
+   * Turns the quota check on like {@link #enforceQuotas}, but with the limits that apply to an
+   * undo; see {@link io.kittenfs.model.bucket.Quota#allowsUndo}.
    */
   void enforceQuotasOfUndo() {
     isUndo = true;
   }
 
-  /** Follows a change of a record. */
+  /**
+   * Adds the effect of a written or removed record to the usage of its bucket, unless a running
+   * recount has yet to reach the record.
+   */
   void changed(
       int slot,
       int generation,
@@ -73,7 +79,10 @@ final class UsageChanges {
     }
   }
 
-  /** Follows a change of the header of a record. */
+  /**
+   * Updates the overhead bytes of a bucket for a record whose metadata has changed while its value
+   * stayed the same.
+   */
   void rewritten(int slot, int generation, KeyHash hash, StoredRecord before, StoredRecord after) {
     if (BucketShare.countsAgainstQuota(Layer.of(generation))
         && view.counted().hasPassed(RowKeys.record(slot, generation, hash))) {
@@ -109,7 +118,10 @@ final class UsageChanges {
         parts -> new UploadUsage(parts.bytes() + change.bytes(), parts.isJoined() && !isAdded));
   }
 
-  /** Takes the parts of an upload off its bucket, because the command stores their object. */
+  /**
+   * Stops counting the parts of a multipart upload against its bucket, because the command stores
+   * the completed object, which counts instead.
+   */
   void join(String upload, String bucket) {
     if (view.counted().hasPassed(RowKeys.records())) {
       changeUpload(upload, bucket, parts -> new UploadUsage(parts.bytes(), true));

@@ -65,7 +65,10 @@ public final class BodyRules {
     return new BodyRules(maximumBytes, true, directory);
   }
 
-  /** These rules, under which a form that begins with {@code file=} is a body like any other. */
+  /**
+   * Returns these rules without file imports: a form that begins with {@code file=} is then stored
+   * like any other body.
+   */
   public BodyRules withoutImports() {
     return new BodyRules(maximumBytes, false, Optional.empty());
   }

@@ -8,9 +8,9 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /**
- * Makes writes wait while their slot is in the last step of a move, which takes milliseconds unless
- * it is abandoned. Few may wait at a time, so that threads remain for the move itself. Safe for use
- * by many threads.
+ * Makes writes wait while their slot is frozen, in the last step of a move. That step takes
+ * milliseconds unless the move is abandoned. Only a few writes may wait at a time, so that threads
+ * remain for the move itself. Safe for use by many threads.
  */
 final class FrozenSlots {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);

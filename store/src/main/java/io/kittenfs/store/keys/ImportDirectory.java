@@ -47,8 +47,8 @@ public final class ImportDirectory {
   InputStream open(String name) {
     try {
       Path named = directory.resolve(expandHome(name));
-      // Another drive or a network share: on Windows, even looking at a share logs in to its
-      // server.
+      // Refuse a path on another drive or a network share before accessing it: on Windows, even
+      // looking at a share logs in to its server.
       if (!directory.getRoot().equals(named.getRoot())) {
         throw refusal();
       }

@@ -19,14 +19,14 @@ public interface StoreAccess {
    */
   void with(Openable.Use<Store> use) throws IOException;
 
-  /** A use of a store that has a result. */
+  /** A function that works on an open store and returns a result. */
   @FunctionalInterface
   interface Call<R> {
     /** Uses the store, which stays open until this returns. */
     R with(Store store) throws IOException;
   }
 
-  /** As {@link #with}, with the result of the use. */
+  /** Runs a function on the store like {@link #with}, and returns its result. */
   default <R> R call(Call<R> call) throws IOException {
     AtomicReference<R> result = new AtomicReference<>();
     with(store -> result.set(call.with(store)));

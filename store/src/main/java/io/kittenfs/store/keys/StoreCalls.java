@@ -29,7 +29,10 @@ import java.util.function.Supplier;
  */
 record StoreCalls(Store store, BodyRules bodies, KeyOperations singly) {
 
-  /** As {@link KeyOperations#runAll}; throws if this store does not serve the first key. */
+  /**
+   * Runs the calls and returns their outcomes in the same order; see {@link KeyOperations#runAll}.
+   * Throws if this store does not serve the key of the first call.
+   */
   List<KeyOutcome> runAll(List<? extends KeyCall> calls) {
     List<QuotaGuard.Demand> demands =
         calls.stream().flatMap(call -> demand(call).stream()).toList();

@@ -47,14 +47,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
-/** The keys of one store. Safe for use by many threads. */
+/** Implements the operations on keys directly on one local store. Safe for use by many threads. */
 public final class StoreKeys implements KeyOperations {
   private final StoreAccess stores;
   private final BodyRules bodies;
   private final FrozenSlots frozen;
   private final IntSupplier worker;
 
-  /** The keys of a store that reports no worker index in stale reads. */
+  /**
+   * Creates the key operations for a store. Its stale reads do not report which worker answered.
+   */
   public StoreKeys(StoreAccess stores, BodyRules bodies) {
     this(stores, bodies, new FrozenSlots(), () -> SlotTable.NOBODY);
   }
@@ -66,7 +68,10 @@ public final class StoreKeys implements KeyOperations {
     this.worker = worker;
   }
 
-  /** These keys as the copy of the worker with this index, which stale reads report. */
+  /**
+   * Returns key operations on the same store whose stale reads report the given index as that of
+   * the answering worker.
+   */
   public StoreKeys onWorker(IntSupplier index) {
     return new StoreKeys(stores, bodies, frozen, index);
   }
@@ -96,8 +101,8 @@ public final class StoreKeys implements KeyOperations {
   }
 
   /**
-   * Reads from this copy alone. The age is taken after the read, which may have waited for the file
-   * of the value.
+   * Performs a stale read on this copy, without asking the leader. The age of the data is measured
+   * after the read, because the read may have waited for the file of the value.
    */
   private Optional<Value> getStale(
       StaleView view, Key key, ReadOptions options, ReadSource.Listener listener) {
@@ -164,7 +169,10 @@ public final class StoreKeys implements KeyOperations {
     return call(store -> result(store(store, key, options, body, Optional.empty())));
   }
 
-  /** Begins to keep a body that goes to the leader. The caller closes the result. */
+  /**
+   * Prepares to keep a local copy of a request body while this worker forwards the body to the
+   * leader. The caller closes the result.
+   */
   public RelayedValue relay(Key key, PutOptions options, ReplayableBody body) {
     return call(
         store -> {
@@ -230,8 +238,8 @@ public final class StoreKeys implements KeyOperations {
   }
 
   /**
-   * Whether the store remembers this request. A repeated request gets its first result, even if its
-   * bucket is full by now.
+   * Whether the store has a remembered result for the idempotency key of this request. A repeated
+   * request gets its first result, even if its bucket is full by now.
    */
   static boolean isRepeat(Store store, Key key, ChangeOptions change) {
     return change.idempotencyKey().filter(once -> store.remembers(key, once)).isPresent();

@@ -13,7 +13,10 @@ import io.kittenfs.store.runtime.StoreOptions;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the {@link StoreGaps} of a store that leads, and keeps them up to date. Thread-safe. */
+/**
+ * Reads the {@link StoreGaps} of a store, which are the periods for which its history is
+ * incomplete, and keeps them up to date. Used on the leader. Thread-safe.
+ */
 public record GapUpdates(
     Database database, CommandLog log, StoreOptions options, StoreClock clock) {
   private static final int FORMAT = 6;
@@ -26,7 +29,10 @@ public record GapUpdates(
     return log.status().term() / LogStatus.TERMS_PER_RECOVERY;
   }
 
-  /** Turns format 6 on once all workers read it, and dates a loss of data. */
+  /**
+   * Turns format 6 on once all workers can read it. If the store has lost data and the time of that
+   * loss is not recorded yet, records the current time.
+   */
   public void catchUp() {
     catchUp(options.commonFormat().getAsInt() >= FORMAT);
   }
@@ -70,7 +76,10 @@ public record GapUpdates(
         : Optional.empty();
   }
 
-  /** Takes the gaps of a store from which slots arrive. May be repeated. */
+  /**
+   * Adds the history gaps of another store, from which slots are moving here, to those of this
+   * store. May be repeated.
+   */
   public void merge(StoreGaps other) {
     // If the source records gaps, all workers can read that format, so this store may begin, too.
     catchUp(!other.equals(StoreGaps.UNKNOWN));

@@ -13,8 +13,8 @@ import java.util.function.LongSupplier;
  */
 public final class ImportSilence {
   /**
-   * The silence after which an import is abandoned. Longer than a source waits for a step, and than
-   * it takes to restart or to elect a leader.
+   * How long the source of a move may send nothing before the import is abandoned. This is longer
+   * than a source waits for one step of a move, and longer than a restart or an election takes.
    */
   public static final Duration MAX = Duration.ofMinutes(1);
 
@@ -26,7 +26,10 @@ public final class ImportSilence {
     this.nanoTime = nanoTime;
   }
 
-  /** Notes a stream of records. Its move is not silent, however long the stream takes. */
+  /**
+   * Notes that a stream of records has been opened. While the stream is open, its move does not
+   * count as silent, however long that takes.
+   */
   public synchronized void opened(Object stream, SlotArrival arrival) {
     openStreams.put(stream, arrival);
     silentSince.remove(arrival);
@@ -54,7 +57,10 @@ public final class ImportSilence {
         .toList();
   }
 
-  /** Forgets all silence, because the streams go to another leader from now on. */
+  /**
+   * Resets the silence timers of all imports. Called when this copy stops leading, because the
+   * sources then send their streams to the new leader.
+   */
   synchronized void clear() {
     silentSince.clear();
   }

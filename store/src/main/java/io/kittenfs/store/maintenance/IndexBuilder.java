@@ -38,7 +38,7 @@ public final class IndexBuilder {
   private final CommandLog log;
   private final SpaceGuard space;
 
-  /** The names that are still to be read. */
+  /** The scans over the indexes of key names that are not finished yet. */
   private final Deque<RowWalk> walks = new ArrayDeque<>();
 
   private boolean hasFailed;
@@ -50,7 +50,7 @@ public final class IndexBuilder {
     this.space = space;
   }
 
-  /** Call this when the log begins to lead. */
+  /** Starts the scans from the beginning. Call this when this copy becomes the leader. */
   void restart() {
     hasFailed = false;
     walks.clear();
@@ -65,7 +65,10 @@ public final class IndexBuilder {
     }
   }
 
-  /** Does some of the work that is left. */
+  /**
+   * Runs a limited number of steps of building the indexes, unless they are complete or the disk is
+   * full.
+   */
   void run(BooleanSupplier closed) {
     begin();
     for (int step = 0; step < STEPS_PER_RUN && !hasFailed; step++) {

@@ -49,16 +49,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The background work of a store whose log leads. It completes what earlier leaders left
- * unfinished, and removes expired keys, deleted values that were kept long enough, records of
- * dropped generations and blobs of dropped records. The work that is left is recorded in the store
- * itself, so it continues after a restart or on another copy. Thread-safe.
+ * The background work of a store, which runs while this copy is the leader. It completes what
+ * earlier leaders left unfinished, and removes expired keys, deleted values that were kept long
+ * enough, records of dropped generations and blobs of dropped records. The work that is left is
+ * recorded in the store itself, so it continues after a restart or on another copy. Thread-safe.
  */
 public final class Janitor implements Leadership, AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(Janitor.class);
   private static final long NEVER = -1;
 
-  /** How often the layers are searched for old records. */
+  /**
+   * How often the janitor looks for kept values, held values, remembered results and change marks
+   * whose time is over, in milliseconds.
+   */
   private static final long FORGET_MILLIS = 60_000;
 
   private static final Duration REPORT_PAUSE = Duration.ofMinutes(1);
@@ -199,8 +202,8 @@ public final class Janitor implements Leadership, AutoCloseable {
   }
 
   /**
-   * Stops the work, and waits for its current command. That command ends soon, however the
-   * leadership was lost.
+   * Stops the work when this copy loses the leadership, and waits for the command that the janitor
+   * has in progress. That command ends soon, no matter how the leadership was lost.
    */
   @Override
   public void following() {
@@ -236,7 +239,10 @@ public final class Janitor implements Leadership, AutoCloseable {
     }
   }
 
-  /** As {@link Store#purgeUndoValues}. */
+  /**
+   * Asks the janitor to remove the values kept for undo that were deleted or replaced up to a time,
+   * in milliseconds since 1970. Does not wait. See {@link Store#purgeUndoValues}.
+   */
   public void forgetDeletedUpTo(long millis) {
     unwantedUpTo.accumulateAndGet(millis, Math::max);
     wake();
@@ -278,7 +284,8 @@ public final class Janitor implements Leadership, AutoCloseable {
   }
 
   /**
-   * Redates what a wrong clock has dated. If that fails, the rest of the janitor's work goes on.
+   * Corrects the dates of records that were written while the clock was wrong. If that fails, the
+   * rest of the janitor's work goes on.
    */
   private void correctDates() {
     try {
@@ -292,7 +299,10 @@ public final class Janitor implements Leadership, AutoCloseable {
     }
   }
 
-  /** Removes deleted values after their time, or when there is no more room, and old results. */
+  /**
+   * Removes values kept for undo once their retention time is over, or earlier if the disk needs
+   * room. Also removes old remembered results of requests.
+   */
   private void purgeUndoValues(Duration keep) {
     SlotSweep sweep = sweep();
     if (watch.mayEndPeriods()) {
@@ -368,7 +378,10 @@ public final class Janitor implements Leadership, AutoCloseable {
         .noneMatch(status -> status.role().isLeaving() || status.role() == SlotRole.IMPORTING);
   }
 
-  /** Abandons the moves that no thread leads: their slots would refuse writes forever. */
+  /**
+   * Abandons the outgoing moves that no thread of this process is running. Otherwise their slots
+   * could refuse writes forever.
+   */
   private void endDeadMoves() {
     for (SlotStatus status : slots.overview().all()) {
       if (status.role().isLeaving() && !moves.isLive(status.slot())) {

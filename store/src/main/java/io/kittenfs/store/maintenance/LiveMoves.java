@@ -5,11 +5,14 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The moves out of a store that a thread of this process leads. Any other move that has begun must
- * be abandoned, or its slot would refuse writes forever. Thread-safe.
+ * The outgoing slot moves of a store that a thread of this process is currently running. Any other
+ * move that has begun must be abandoned, or its slot would refuse writes forever. Thread-safe.
  */
 public final class LiveMoves {
-  /** Stands for a number that is not known yet; real ones are above 0. */
+  /**
+   * The placeholder for the number of a move whose first command has not returned yet. Real move
+   * numbers are above 0.
+   */
   private static final long BEGINNING = 0;
 
   private final Map<Integer, Long> moves = new ConcurrentHashMap<>();
@@ -32,7 +35,7 @@ public final class LiveMoves {
     moves.remove(slot, BEGINNING);
   }
 
-  /** Removes a move that no thread leads. */
+  /** Removes a move when its thread has stopped running it. */
   public void end(SlotArrival arrival) {
     moves.remove(arrival.slot(), arrival.move());
   }

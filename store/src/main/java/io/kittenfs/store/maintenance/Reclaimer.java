@@ -39,11 +39,15 @@ public final class Reclaimer implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(Reclaimer.class);
   private static final byte RECORDS = RowKeys.records()[0];
 
-  /** Fewer dead bytes in a family are never worth a pass. */
+  /**
+   * A row family (the rows whose keys have the same first byte) with fewer bytes of dead rows than
+   * this is never compacted.
+   */
   private static final long MIN_DEAD_BYTES = 1 << 20;
 
-  // A pass may rewrite all of a family. It is due when this share is dead: the first on a disk with
-  // plenty of room, the second on a full one.
+  // A compaction may rewrite a whole row family, so it starts only when a share of the family's
+  // bytes is dead: MAX_DEAD_SHARE on a disk with plenty of room, down to MIN_DEAD_SHARE on a full
+  // one.
   private static final double MAX_DEAD_SHARE = 1.0 / 6;
   private static final double MIN_DEAD_SHARE = 0.01;
 
@@ -52,15 +56,24 @@ public final class Reclaimer implements AutoCloseable {
    */
   private static final int URGENT_ROOM_FACTOR = 4;
 
-  /** While space is short, no more than this is left for LevelDB to rewrite at once. */
+  /**
+   * While disk space is short, the database is flushed when it has more unmerged bytes than this,
+   * so that LevelDB never has to rewrite much at once.
+   */
   private static final long MAX_UNMERGED_BYTES = 16 << 20;
 
   private static final int BUSY_READS_PER_SECOND = 100;
 
-  /** How long a pass that is not urgent waits for the load to end. */
+  /**
+   * The longest time for which a compaction that is not urgent is postponed while the database is
+   * busy.
+   */
   private static final Duration MAX_DELAY = Duration.ofMinutes(1);
 
-  /** Under load, the pause after a step is this many times as long as the step. */
+  /**
+   * While the database is busy, the pause after a compaction step is this many times as long as the
+   * step took.
+   */
   private static final int PAUSE_FACTOR = 9;
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
@@ -143,7 +156,7 @@ public final class Reclaimer implements AutoCloseable {
     task.start(interval);
   }
 
-  /** The bytes that are about to be freed. */
+  /** The bytes of dead rows that running or due compactions will free soon. */
   public long dueBytes() {
     return bytesDueWith(passes.isEmpty() ? room() : 0);
   }
@@ -153,12 +166,18 @@ public final class Reclaimer implements AutoCloseable {
     return bytesDueWith(0);
   }
 
-  /** As {@link Compactor#backlogBytes}; 0 after a failure, since no compaction will come. */
+  /**
+   * Returns the compactor's {@linkplain Compactor#backlogBytes backlog} in bytes; 0 after a failure
+   * or if the database is damaged, because no compaction will run then.
+   */
   long backlogBytes() {
     return hasFailed || damage.found().isPresent() ? 0 : compactor.backlogBytes();
   }
 
-  /** Frees all dead rows at once, for a write that waits. Returns false if it cannot. */
+  /**
+   * Starts to compact dead rows without delay, because a write is waiting for disk space. Does not
+   * block. Returns false if there is nothing to free or the compaction is stalled.
+   */
   boolean hurry() {
     if (reclaimableBytes() == 0) {
       return false;
@@ -316,10 +335,12 @@ public final class Reclaimer implements AutoCloseable {
     if (due.isEmpty() && !database.deadRuns().hasNews()) {
       waitingSince = now;
     } else if (!yields || now - waitingSince >= MAX_DELAY.toNanos()) {
-      // Half the share, so that what a pass leaves does not make the next one due.
+      // Compact down to half the threshold, so that the dead rows that remain do not trigger the
+      // next compaction at once.
       due.forEach(family -> passes.add(compactor.pass(family, dueShare(family, room) / 2)));
       if (due.isEmpty()) {
-        // Runs of dead names take little space, but slow down the lists that end before them.
+        // Long sequences of deleted rows in the indexes of key names take little space, but slow
+        // down listings, which must skip them to find their end.
         database.deadRuns().take().forEach(run -> passes.add(compactor.pass(run)));
         waitingSince = now;
       }
@@ -333,7 +354,8 @@ public final class Reclaimer implements AutoCloseable {
   private void discountWhatIsGone() {
     long counted = dead.of(RECORDS);
     if (counted >= MIN_DEAD_BYTES) {
-      // In this order, writes meanwhile cannot make the result too small.
+      // Read the live bytes before the size of the files, so that concurrent writes cannot make
+      // the estimate of dead bytes too small.
       long live = StoreTotals.of(database.residentRows()).minRecordBytes();
       long files = database.diskBytes();
       if (files > 0) {

@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads all records of a store that leads, and submits commands that {@linkplain Redating correct}
- * their wrong dates. The pass can be interrupted and repeated.
+ * Reads all records of a store on its leader, and submits commands that {@linkplain Redating
+ * correct} the dates that a wrong clock gave them. The pass can be interrupted and repeated.
  */
 record RedatingPass(Database database, CommandLog log, StoreClock clock, BooleanSupplier closed) {
   private static final Logger LOGGER = LoggerFactory.getLogger(RedatingPass.class);
@@ -67,8 +67,8 @@ record RedatingPass(Database database, CommandLog log, StoreClock clock, Boolean
   }
 
   /**
-   * The latest date of any record before this time. All changes with later dates happened after
-   * that date.
+   * The latest date in any record that lies before the given time, both in milliseconds since 1970.
+   * The changes with wrong, later dates must have really happened after this date.
    */
   private long lastDateBefore(long millis) {
     LongAccumulator last = new LongAccumulator(Math::max, 0);

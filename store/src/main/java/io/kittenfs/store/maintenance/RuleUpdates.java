@@ -13,8 +13,9 @@ import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.wire.Releases;
 
 /**
- * Brings the {@link WriteRules} into the log of a store that leads. The rules come from the
- * worker's view of the cluster, or with a slot from a store that had newer rules. Thread-safe.
+ * Submits new {@link WriteRules} to the log of a store, on its leader. The rules come from the
+ * worker's view of the cluster, or arrive with a slot from a store that had newer rules.
+ * Thread-safe.
  */
 public record RuleUpdates(Database database, CommandLog log, StoreOptions options) {
   /** The rules that this copy obeys. */

@@ -49,14 +49,18 @@ import java.util.function.UnaryOperator;
 
 /**
  * The janitor's work on slots: removes expired keys, deleted values that were kept long enough, and
- * the logged changes of moves that have ended. In each family, the keys of one generation or one
- * move lie together, in the order in which they become due. So such a part of a family takes only
- * one seek if nothing in it is due. Not thread-safe.
+ * the logged changes of moves that have ended. It finds them in row families (rows whose keys have
+ * the same first byte), such as the index by time. In each family, the rows of one generation or
+ * one move form a contiguous part, sorted by when they become due. So a part in which nothing is
+ * due costs only one seek. Not thread-safe.
  */
 final class SlotSweep {
   private static final int MAX_KEY_BYTES = 64;
 
-  /** The most records that are read to find a cutoff. */
+  /**
+   * The most records that are read to find the time up to which kept values must be removed to free
+   * enough space.
+   */
   private static final int MAX_CUTOFF_RECORDS = 20_000;
 
   private final Database database;
@@ -66,8 +70,8 @@ final class SlotSweep {
   private final BooleanSupplier closed;
 
   /**
-   * Creates the command that removes the rows that some index keys of one part name; empty if no
-   * command is needed.
+   * Creates the command that removes the rows to which a batch of index keys refers; empty if no
+   * command is needed. All keys of a batch belong to the same generation or move.
    */
   @FunctionalInterface
   private interface Removal {
@@ -97,9 +101,9 @@ final class SlotSweep {
   }
 
   /**
-   * Removes the keys that have expired only by the version of a clock that was ahead, and returns
-   * their number. Keys that were written later stay even with the same expiry time, so this reads
-   * the record of each key.
+   * Removes the keys that count as expired only because a clock that was ahead once reached their
+   * expiry time, and returns their number. Keys that were written after the clock went back stay,
+   * even with the same expiry time, so this reads the record of each key.
    */
   long expireByVersion(long now) {
     ExpiryTime time = view.time(now);
@@ -176,7 +180,10 @@ final class SlotSweep {
     }
   }
 
-  /** Removes the marks that are too old, and the oldest ones of slots that have too many. */
+  /**
+   * Removes the feed's change marks that are too old, and the oldest marks of slots that have too
+   * many.
+   */
   void forgetMarks(long nowMillis) {
     long upTo = nowMillis - ChangeMark.LIFETIME.toMillis();
     Map<Integer, AtomicLong> excess = new HashMap<>();
@@ -204,8 +211,9 @@ final class SlotSweep {
   }
 
   /**
-   * The time up to which kept values must go to free this many bytes, in milliseconds since 1970;
-   * an earlier one if they are very many. Empty if none is kept.
+   * The deletion time up to which values kept for undo must be removed to free this many bytes, in
+   * milliseconds since 1970. If that would mean reading too many records, returns an earlier time,
+   * which frees less. Empty if no value is kept.
    */
   OptionalLong cutoffFor(long bytes) {
     Queue<byte[]> oldestOfEachSlot = new PriorityQueue<>(Comparator.comparingLong(RowKeys::timeOf));
@@ -328,14 +336,18 @@ final class SlotSweep {
     return due;
   }
 
-  /** Fills a step; returns the key at which the next one starts, or null after the last one. */
+  /**
+   * Adds the next due index keys to {@code step}, up to the size of one step. Returns the key at
+   * which the next step starts, or null if no keys are left.
+   */
   private byte[] fill(
       List<byte[]> step,
       byte[] family,
       byte[] from,
       UnaryOperator<byte[]> partOf,
       Predicate<byte[]> isDue) {
-    // This loop cannot use a RowWalk, because it skips parts.
+    // This loop cannot use a RowWalk, because it seeks past the rest of a generation or move as
+    // soon as one of its keys is not due.
     try (Cursor cursor = database.cursor()) {
       cursor.seek(from);
       while (cursor.nextWithin(family)) {

@@ -60,7 +60,7 @@ public final class UsageCount {
     }
   }
 
-  /** Does some of the work that is left. */
+  /** Runs a limited number of counting steps, if a count is in progress. */
   void run(BooleanSupplier closed) {
     begin();
     for (int step = 0; step < STEPS_PER_RUN && isDue() && !closed.getAsBoolean(); step++) {

@@ -25,7 +25,10 @@ import org.slf4j.LoggerFactory;
 public final class Verification implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(Verification.class);
 
-  /** The delay of the verification after a start, when the disk has other work. */
+  /**
+   * How long verification waits after the store starts, because the disk has other work at that
+   * time.
+   */
   private static final Duration AFTER_START = Duration.ofMinutes(1);
 
   /**

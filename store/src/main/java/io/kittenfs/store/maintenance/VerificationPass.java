@@ -46,10 +46,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads and checks all data of a store, from the place that its progress names: the checksums of
- * the database for each row, the counters of each generation against its records, and the SHA-256
- * of each value. Reports damaged rows to {@link Damage}, and damaged files to the {@link
- * BlobKeeper}. Used by one thread.
+ * Reads and checks all data of a store, starting at the saved position: the checksums of the
+ * database for each row, the counters of each generation against its records, and the SHA-256 of
+ * each value. Reports damaged rows to {@link Damage}, and damaged files to the {@link BlobKeeper}.
+ * Used by one thread.
  */
 final class VerificationPass {
   private static final Logger LOGGER = LoggerFactory.getLogger(VerificationPass.class);
@@ -97,7 +97,9 @@ final class VerificationPass {
     return closed.getAsBoolean();
   }
 
-  /** Goes on until the progress ends, or until this is closed. */
+  /**
+   * Continues the current verification until it is complete, damage stops it, or the store closes.
+   */
   void run() {
     if (!canReadTables()) {
       progress.abandon();
@@ -300,7 +302,10 @@ final class VerificationPass {
     }
   }
 
-  /** As {@link #inPieces}, for the rows of a family that are not verified yet. */
+  /**
+   * Reads the rows of a row family that this stage has not verified yet, in batches as {@link
+   * #inPieces} does, and records the progress after each batch.
+   */
   private void inStage(Stage stage, byte[] family, Consumer<Cursor> row, Runnable pause) {
     if (progress.hasEnded(stage)) {
       return;
@@ -318,7 +323,8 @@ final class VerificationPass {
   }
 
   /**
-   * Reads all rows of a walk, not as of one moment.
+   * Reads all rows of a walk in small batches. Each batch has its own cursor, so the rows do not
+   * come from a single snapshot.
    *
    * @param row checks the row under a cursor
    * @param pause runs after every few rows, without an open cursor

@@ -27,7 +27,10 @@ final class VerificationProgress {
   private static final Duration SAVE_INTERVAL = Duration.ofMinutes(1);
   private static final BaseEncoding HEX = BaseEncoding.base16();
 
-  /** The steps of a verification, in their order. Each has its places in ascending order. */
+  /**
+   * The stages of a verification, in their order. Each stage visits its items (table files or rows)
+   * in ascending order of their names or keys, which are called places here.
+   */
   enum Stage {
     TABLES,
     COUNTERS,
@@ -72,8 +75,8 @@ final class VerificationProgress {
   private long savedAt;
 
   /**
-   * Whether {@link Damage} has all that the present verification has found. A restart loses those
-   * findings.
+   * Whether {@link Damage} still knows all damage that the current verification has found. After a
+   * restart in the middle of a verification it may not, because those findings are lost.
    */
   private boolean hasAllDamage;
 
@@ -100,7 +103,10 @@ final class VerificationProgress {
     }
   }
 
-  /** When the last complete verification ended; empty if a clock that was ahead has dated it. */
+  /**
+   * When the last complete verification ended. Empty if there was none, or if that time lies in the
+   * future because the clock was ahead.
+   */
   Optional<Instant> finished() {
     return Optional.ofNullable(state.finished()).filter(time -> !time.isAfter(now()));
   }
@@ -161,7 +167,10 @@ final class VerificationProgress {
     return Optional.ofNullable(state.position());
   }
 
-  /** Notes that all up to a place is verified. */
+  /**
+   * Records that a stage has verified everything up to and including a place (a table's file name
+   * or a row's key).
+   */
   void pass(Stage stage, byte[] place) {
     moveTo(new Position(stage, HEX.encode(place), "", 0));
   }

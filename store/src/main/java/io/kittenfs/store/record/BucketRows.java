@@ -112,7 +112,10 @@ public final class BucketRows {
         : VERSIONING.get(row[QUOTA_BYTES]);
   }
 
-  /** The rules among the resident rows of a store. */
+  /**
+   * Reads the write rules from a store's resident rows, which are the rows that it also keeps in
+   * memory.
+   */
   public static WriteRules rules(NavigableMap<byte[], byte[]> resident) {
     long version = new StoreView(resident::get).writeVersion();
     return rules(version, byBucket(resident, RowKeys.quota("")))

@@ -13,7 +13,8 @@ import java.util.Optional;
  * What one record adds to the usage of a bucket. Immutable.
  *
  * @param bucket {@link #OUTSIDE} for a key of no bucket
- * @param upload as in {@link PartKey}, if the record is a part
+ * @param upload the multipart upload to which the record belongs, as {@link PartKey} identifies it;
+ *     empty unless the record is a part of an upload
  */
 public record BucketShare(String bucket, Usage usage, Optional<String> upload) {
   /**
@@ -39,7 +40,8 @@ public record BucketShare(String bucket, Usage usage, Optional<String> upload) {
   /** The share of a record in a layer that {@link #countsAgainstQuota}. */
   public static BucketShare of(Layer layer, Metadata value) {
     if (value.origin().is(Origin.Trait.LINK) || value.origin().is(Origin.Trait.UNDONE)) {
-      // Going back takes no room in the bucket.
+      // A version that only links to the bytes of another one, and a delete marker that was
+      // undone, do not count against the bucket, so that restoring a version needs no quota.
       return new BucketShare(OUTSIDE, Usage.of(1, 0), Optional.empty());
     }
     if (layer == Layer.VALUES) {

@@ -11,8 +11,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A change of a key that the version of its record does not show. It is stored as a record of one
- * byte.
+ * Tells the feed about a change of a key that leaves no record with a new version: a deletion, an
+ * expiry, or a new time to live or tags. A mark is stored as a record with a value of one byte.
  */
 public enum ChangeMark {
   DELETED('d'),

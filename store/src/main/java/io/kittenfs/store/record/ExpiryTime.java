@@ -9,8 +9,8 @@ import java.time.Instant;
  * clock is set back, because its version shows which time had been reached. Immutable.
  *
  * @param millis the time, in milliseconds since 1970
- * @param reached a version whose time was reached, perhaps by a clock that was ahead; says nothing
- *     about later records
+ * @param reached a version whose time the store has reached, perhaps by a clock that was ahead;
+ *     that time expires only records up to this version
  */
 public record ExpiryTime(long millis, long reached) {
   /** Whether the key of a record has expired. */

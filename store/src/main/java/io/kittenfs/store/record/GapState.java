@@ -7,8 +7,9 @@ import java.util.Optional;
 import java.util.function.LongUnaryOperator;
 
 /**
- * The row that says how complete the histories of a store are, from format 6 on. Its first three
- * numbers are as in {@link StoreGaps}. Immutable.
+ * The row that says how complete the histories of a store are, from format 6 on. {@code founded},
+ * {@code completeFrom} and {@code undoFrom} are times in milliseconds since 1970, and are explained
+ * in {@link StoreGaps}. Immutable.
  *
  * @param completeFrom {@link Span#OPEN} after a loss, until the leader has dated the loss
  * @param recoveries how many recoveries of the store's group this state reflects
@@ -46,7 +47,10 @@ public record GapState(
     return completeFrom == Span.OPEN || recoveriesOfGroup > recoveries;
   }
 
-  /** Includes the times of another store. */
+  /**
+   * Combines this state with the gaps of another store: takes the earlier founding time, and the
+   * later of the times from which the history is complete.
+   */
   public GapState plus(StoreGaps other) {
     return new GapState(
         Math.min(founded, other.founded()),
@@ -62,7 +66,10 @@ public record GapState(
         founded, millis, undoFrom, Math.max(recoveries, recoveriesOfGroup), newRows);
   }
 
-  /** Applies a function to each of the three times. */
+  /**
+   * Returns this state with a function applied to {@code founded}, {@code completeFrom} and {@code
+   * undoFrom}.
+   */
   public GapState withTimes(LongUnaryOperator other) {
     return new GapState(
         other.applyAsLong(founded),
@@ -80,7 +87,10 @@ public record GapState(
     return founded > 0 || completeFrom == Span.OPEN ? founded : completeFrom;
   }
 
-  /** Replaces the count of new rows, after gaps up to a time were given up. */
+  /**
+   * Returns this state with a new count of {@code newRows}, and with {@code undoFrom} raised to
+   * {@code givenUpTo}, the time up to which rows of gaps were dropped.
+   */
   public GapState withNewRows(int count, long givenUpTo) {
     return new GapState(founded, completeFrom, Math.max(undoFrom, givenUpTo), recoveries, count);
   }

@@ -48,7 +48,10 @@ public record HistoryEntry(Layer layer, StoredRecord record) {
     return metadata().origin().twin() != 0;
   }
 
-  /** Whether a twin has the bytes of this entry; see {@link KeyHistory#withBytes}. */
+  /**
+   * Whether this entry has no bytes of its own, and shares those of another version (its twin); see
+   * {@link KeyHistory#withBytes}.
+   */
   public boolean isLink() {
     return metadata().origin().is(Origin.Trait.LINK);
   }

@@ -8,8 +8,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * How a store handles the latest jump of its clock back behind the date of its last change.
- * Immutable.
+ * Tracks how a store handles the most recent backward jump of its clock, after which the clock
+ * showed a time before the store's last change. Immutable.
  *
  * <p>Either the clock was ahead before, or it is behind now. If the clock is trusted now, the
  * changes with later dates are {@linkplain Redating redated}. Otherwise the store keeps all dates,
@@ -18,10 +18,11 @@ import java.util.Optional;
  *
  * @param from the date of the last change before the jump; all times are milliseconds since 1970
  * @param to the time of the clock after the jump
- * @param after as in {@link Redating}; this and the next two are 0 while the clock is doubted
- * @param unknown as in {@link Redating}; it begins with 0 if its start must be found from the
- *     records
- * @param lastVersion as in {@link Redating}
+ * @param after dates later than this time are wrong; see {@link Redating}. This component, {@code
+ *     unknown} and {@code lastVersion} are 0 in the stage DOUBTED
+ * @param unknown the period in which the wrongly dated changes really happened; it begins with 0 if
+ *     its start must be found from the records
+ * @param lastVersion the store's last version when the correction began; see {@link Redating}
  * @param isNews false if the operator has confirmed the clock, and so knows of the jump
  */
 @RecordBuilder
@@ -98,7 +99,9 @@ public record JumpState(
     if (stage == Stage.SETTLED) {
       return this;
     }
-    // A clock that has merely caught up may have been right all along.
+    // If the clock is still not trusted and has merely passed the last date, it may have been
+    // right ever since the jump. So the unknown period then starts at the time to which the clock
+    // jumped.
     Span unknown = new Span(isBelieved ? from : to, Math.max(nowMillis, last.millis()));
     return new JumpState(Stage.REDATING, from, to, from - 1, unknown, last.version(), true);
   }
@@ -113,7 +116,7 @@ public record JumpState(
   }
 
   /**
-   * How records change in the stage REDATING.
+   * Returns the correction that is applied to the dates of records in the stage REDATING.
    *
    * @param earliest the start of the unknown span
    */
@@ -121,7 +124,7 @@ public record JumpState(
     return new Redating(after, new Span(earliest, unknown.to()), lastVersion, last.millis());
   }
 
-  /** The jump for the operator; empty if there is none to report. */
+  /** The clock jump as it is reported to the operator; empty if there is none to report. */
   public Optional<ClockJump> jump() {
     return !isNews
         ? Optional.empty()

@@ -34,10 +34,13 @@ public final class KeyHistory {
 
   private static final Comparator<HistoryEntry> BY_ID = Comparator.comparingLong(HistoryEntry::id);
 
-  /** Finds rows in their order. */
+  /** Looks up rows of the database in the order of their keys. */
   @FunctionalInterface
   public interface Seek {
-    /** The value of the first row with a prefix from a key on; null if there is none. */
+    /**
+     * The value of the first row whose key has this prefix and is at least {@code from}; null if
+     * there is none.
+     */
     byte[] first(byte[] prefix, byte[] from);
 
     /** A seek that uses a cursor, and moves it. */
@@ -130,8 +133,9 @@ public final class KeyHistory {
   }
 
   /**
-   * The other versions with the same bytes, in the order of their ring: the last one points back to
-   * the given entry.
+   * The other versions that share the bytes of an entry (its twins). Twins form a ring in which
+   * each has the id of the next; the list is in that order, so its last element points back to the
+   * given entry.
    */
   public List<HistoryEntry> twins(HistoryEntry entry) {
     List<HistoryEntry> twins = new ArrayList<>();
@@ -156,7 +160,10 @@ public final class KeyHistory {
         : entry;
   }
 
-  /** An entry for readers, with its bytes, size and digest. It must not be written. */
+  /**
+   * Returns the entry with its bytes, size and digest filled in from the version that stores them,
+   * if the entry is only a link. The result is for readers and must not be written back.
+   */
   public HistoryEntry withBytes(HistoryEntry entry) {
     return entry.isLink()
         ? new HistoryEntry(entry.layer(), entry.record().withBytesOf(holder(entry).record()))
@@ -168,7 +175,11 @@ public final class KeyHistory {
         ErrorCode.INTERNAL, "The history of a key on this node's disk is damaged.");
   }
 
-  /** The one entry of a layer whose address does not have its id. */
+  /**
+   * The entry of a layer that is stored at a fixed address instead of under its id: the present
+   * value, the kept value, a value held by an earlier release, or the version {@code null}. A layer
+   * has at most one such entry per key.
+   */
   private Optional<HistoryEntry> unordered(Layer layer) {
     if (layer != Layer.VALUES && count(layer) == 0) {
       return Optional.empty();

@@ -6,10 +6,10 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * The highest version that a store has assigned or taken over, and what it shows about the time.
- * Versions always rise. They are milliseconds since 1970 until a clock is set back. Then they count
- * up from the last version, which is kept as {@code turn}, until the clock has caught up.
- * Immutable.
+ * The highest version that a store has assigned or taken over, and the time that follows from it.
+ * Versions always rise. Normally they are derived from the clock's milliseconds since 1970. After
+ * the clock is set back, they count up by one from the last version, which is remembered as {@code
+ * turn}, until the clock has caught up. Immutable.
  *
  * <p>As a row: version(8), then turn(8) if there is a turn or a date, then date(8) if there is one.
  *
@@ -68,14 +68,17 @@ public record LastVersion(long version, long turn, long date) {
         date == 0 ? 0 : Math.max(date, nowMillis));
   }
 
-  /** Takes over a higher version, and with it its time, unless changes are dated by the clock. */
+  /**
+   * Raises the last version to a higher one, such as that of another store. The store's time rises
+   * with it, unless {@code date} is set and so changes are dated by the clock.
+   */
   public LastVersion raisedTo(long higher) {
     return new LastVersion(higher, date == 0 ? 0 : turn, date);
   }
 
   /**
-   * Dates the following changes by a clock that is behind the versions. The time that the versions
-   * have reached no longer expires any key.
+   * Returns a state in which the following changes get their dates from the clock, although the
+   * versions are ahead of it. The later time that the versions show no longer expires any key.
    */
   public LastVersion datedBy(long nowMillis) {
     return new LastVersion(version, NOTHING_REACHED, nowMillis);

@@ -6,8 +6,10 @@ import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
 
 /**
- * What a generation of a slot contains. The layers have generation numbers of their own: that of
- * the values, with one more bit. So counters, digests, sweeps and snapshots work on each of them.
+ * The kinds of records in a slot: present values, former values, and bookkeeping records. A
+ * generation is the set of a slot's records from one clear or import to the next. Each layer is
+ * stored as a generation of its own, whose number is that of the values with one more bit set. So
+ * counters, digests, sweeps and snapshots work on every layer.
  */
 public enum Layer {
   /** The records that users see. */
@@ -18,12 +20,15 @@ public enum Layer {
   ANSWERS(1 << 30, 4),
 
   /**
-   * As {@link #KEPT}, but any number for each key. Neither a later change nor a full disk displaces
-   * them.
+   * Values that a safe_write token has deleted or replaced. Unlike in {@link #KEPT}, a key can have
+   * any number of them, and neither a later change nor a full disk removes them.
    */
   HELD(1 << 29, 5),
 
-  /** The last {@link ChangeMark} of each key, in a slot with a horizon. */
+  /**
+   * The last {@link ChangeMark} of each key. Only slots that the feed tracks (those with a horizon)
+   * have marks.
+   */
   MARKS(1 << 28, 6),
   /**
    * Old versions and delete markers, any number for each key. They stay until they are removed by
@@ -59,7 +64,10 @@ public enum Layer {
     return generation | bit;
   }
 
-  /** The inverse of {@link #in}. */
+  /**
+   * Returns the generation number of the present values, given the generation number of any layer.
+   * The inverse of {@link #in}.
+   */
   public static int valuesOf(int generation) {
     return generation & ~of(generation).bit;
   }
@@ -75,8 +83,10 @@ public enum Layer {
   }
 
   /**
-   * Where a record lies in this layer. A value that an earlier release has held lies under the hash
-   * of its key, and the version {@code null} under the id 0.
+   * The address (the last part of the database key) under which this layer stores a record. Old
+   * versions and held values are stored under the hash of their key combined with their id; the
+   * version {@code null} has the id 0. All other records, including values that an earlier release
+   * has held, are stored under the plain hash.
    */
   public KeyHash addressOf(Metadata record) {
     KeyHash hash = record.key().hash();

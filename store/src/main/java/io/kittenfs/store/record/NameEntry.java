@@ -15,7 +15,7 @@ import java.util.Arrays;
  *
  * @param slot the slot of the key
  * @param generations their numbers, none twice; shared and never changed
- * @param counts how many records of the key each of them has; likewise
+ * @param counts how many records of the key each generation has; shared and never changed
  */
 public record NameEntry(int slot, int[] generations, int[] counts) {
   private static final int WITH_COUNTS = 1 << 15;

@@ -9,9 +9,15 @@ import io.kittenfs.store.value.InlineValue;
 import io.kittenfs.store.value.StagedValue;
 import java.nio.charset.StandardCharsets;
 
-/** What a record takes beside its value, and the bucket that this counts towards. */
+/**
+ * The bytes that a record occupies in addition to its value (header, key and index rows), and the
+ * bucket whose usage they count towards.
+ */
 public record Overhead(String bucket, long bytes) {
-  /** About what the header of a record and its rows in the indexes take. Part of format 6. */
+  /**
+   * The approximate size in bytes of a record's header and its index rows. The number is part of
+   * format 6, because stored counters depend on it.
+   */
   private static final int OF_RECORD = 200;
 
   /**

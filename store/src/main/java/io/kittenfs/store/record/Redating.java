@@ -7,9 +7,9 @@ import java.util.List;
 
 /**
  * Replaces the dates that a wrong clock has left in records. A change with such a date is only
- * known to have happened within a span. So the former value counts as present until that span
- * begins, and the new value from its end. Periods run from its end, too, so that none ends early.
- * Immutable.
+ * known to have happened at some time within the span {@code unknown}. So the former value counts
+ * as present until that span begins, and the new value from its end. Retention periods also start
+ * at the end of the span, so that none ends too early. Immutable.
  *
  * <p>Times are in milliseconds since 1970.
  *
@@ -19,7 +19,10 @@ import java.util.List;
  * @param lastDate the date of the store's last change, which is right
  */
 public record Redating(long after, Span unknown, long lastVersion, long lastDate) {
-  /** The record of an entry with right dates. Repeating this changes nothing more. */
+  /**
+   * Returns the record of an entry with its wrong dates corrected. Correcting the result again
+   * changes nothing.
+   */
   public StoredRecord of(HistoryEntry entry) {
     Metadata metadata = entry.metadata();
     long written = metadata.written().toEpochMilli();
@@ -47,7 +50,10 @@ public record Redating(long after, Span unknown, long lastVersion, long lastDate
         .toList();
   }
 
-  /** Encloses all times that a span may stand for. */
+  /**
+   * Returns a span that is wide enough to contain the real times of a span whose start or end may
+   * be a wrong date.
+   */
   public Span widened(Span span) {
     return new Span(earliest(span.from()), latest(span.to()));
   }
@@ -56,7 +62,10 @@ public record Redating(long after, Span unknown, long lastVersion, long lastDate
     return isWrong(date) ? unknown.from() : date;
   }
 
-  /** The last time that a date may stand for. */
+  /**
+   * The latest real time that a date can stand for: the end of the unknown span if the date is
+   * wrong, and otherwise the date itself.
+   */
   public long latest(long date) {
     return isWrong(date) ? unknown.to() : date;
   }

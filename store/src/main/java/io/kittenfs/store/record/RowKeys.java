@@ -9,8 +9,8 @@ import java.time.Instant;
 import java.util.Arrays;
 
 /**
- * The database keys of a store's rows. The first byte is the family; numbers are big-endian, so
- * that each family is sorted.
+ * The database keys of a store's rows. The first byte of a key names its family, which is the kind
+ * of row. Numbers are big-endian, so that the rows of each family are sorted by them.
  *
  * <pre>
  * s slot(2)                          state of a slot
@@ -43,16 +43,16 @@ public final class RowKeys {
   private RowKeys() {}
 
   /**
-   * The first key bytes of the rows that every request needs: the states of slots and generations,
-   * and the single rows.
+   * The first key bytes of the resident rows, which are kept in memory because every request needs
+   * them: the states of slots and generations, and the store-wide rows such as the last version.
    */
   public static byte[] residentFamilies() {
     return new byte[] {'s', 'g', 'm'};
   }
 
   /**
-   * The first key bytes of all other rows but the {@link #counters}, which are too few to be worth
-   * a compaction. The records come first.
+   * The first key bytes of the rows that are read from the disk, with that of the records first.
+   * The {@link #counters} are left out, because they are too few to be worth a compaction.
    */
   public static byte[] diskFamilies() {
     return new byte[] {'r', 'n', 'k', 'o', 'u', 't', 'e', 'x', 'c', 'b', 'd', 'q'};
@@ -73,7 +73,9 @@ public final class RowKeys {
     return "mformat".getBytes(StandardCharsets.US_ASCII);
   }
 
-  /** The key that exists if the store accepts no slots. */
+  /**
+   * The key of the row that marks the store as dissolved, so that it never accepts a slot again.
+   */
   public static byte[] dissolved() {
     return "mdissolved".getBytes(StandardCharsets.US_ASCII);
   }
@@ -195,7 +197,10 @@ public final class RowKeys {
     return ofMove(slot, move, MOVE_BYTES).array();
   }
 
-  /** The place before all changes by this command and later ones. */
+  /**
+   * The key from which a scan finds the changes that were logged during a move by the command with
+   * this index and all later commands.
+   */
   public static byte[] changesFrom(int slot, long move, long index) {
     return ofMove(slot, move, MOVE_BYTES + Long.BYTES).putLong(index).array();
   }
@@ -247,12 +252,18 @@ public final class RowKeys {
     return prefixed('n', utf8);
   }
 
-  /** As {@link #name}, in the index of former values: kept and held ones, and old versions. */
+  /**
+   * The database key of a user's key in the index of former values (kept values, held values and
+   * old versions). Like {@link #name}, it also serves as a prefix.
+   */
   public static byte[] keptName(byte[] utf8) {
     return prefixed('k', utf8);
   }
 
-  /** As {@link #name}, in the index of deleted keys. */
+  /**
+   * The database key of a user's key in the index of deleted keys. Like {@link #name}, it also
+   * serves as a prefix.
+   */
   public static byte[] deletedName(byte[] utf8) {
     return prefixed('o', utf8);
   }
@@ -347,7 +358,7 @@ public final class RowKeys {
     return text.getBytes(StandardCharsets.US_ASCII);
   }
 
-  /** The key of a name in the index of marks. */
+  /** The database key of a user's key in the index of the feed's change marks. */
   public static byte[] markName(byte[] utf8) {
     return prefixed('t', utf8);
   }
@@ -357,7 +368,10 @@ public final class RowKeys {
     return prefixed('q', utf8);
   }
 
-  /** The key of the number of recoveries of the store's group that the horizons reflect. */
+  /**
+   * The key of the row that counts for how many recoveries of the store's group the feed's cursors
+   * have been invalidated, by raising the horizons of the slots.
+   */
   public static byte[] recoveries() {
     return "mrecoveries".getBytes(StandardCharsets.US_ASCII);
   }

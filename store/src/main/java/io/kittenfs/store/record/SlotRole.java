@@ -2,7 +2,7 @@ package io.kittenfs.store.record;
 
 /** The role of a store for a slot. */
 public enum SlotRole {
-  /** The slot is elsewhere, or nowhere. */
+  /** This store does not have the slot: another group owns it, or no group does. */
   NONE(0),
   /** The slot is arriving, and not visible yet. */
   IMPORTING(1),

@@ -15,13 +15,16 @@ import java.util.OptionalInt;
  * The state of a slot in a store.
  *
  * @param role the role of the store
- * @param epoch see {@link SlotStatus#epoch}
+ * @param epoch the epoch in which this store owns, will own or last knew the slot; see {@link
+ *     SlotStatus#epoch}
  * @param move the latest move in this epoch in which this store took part; 0 for none
  * @param peer the id of the other group in that move; {@link #NOBODY} for none
- * @param generation the visible one; IMPORTING: the one being filled; NONE: none that exists
+ * @param generation the number of the slot's visible generation (its current set of records). In
+ *     the role IMPORTING it is the generation being filled; in the role NONE it refers to no
+ *     existing generation
  * @param nextGeneration the number of the next new generation; never falls
- * @param horizon above this version, the slot has a {@link ChangeMark} for each change that needs
- *     one; 0 if it keeps none
+ * @param horizon the version after which the feed can report all changes of the slot, because each
+ *     later change that needs a {@link ChangeMark} has one; 0 if the slot keeps no marks
  */
 @RecordBuilder
 public record SlotState(
@@ -36,7 +39,10 @@ public record SlotState(
   /** No group; real ids are 0 or higher. */
   public static final int NOBODY = -1;
 
-  /** The format without an owner: generation(4) nextGeneration(4). */
+  /**
+   * The oldest row format, which has no role and implies that the store owns the slot:
+   * generation(4) nextGeneration(4).
+   */
   private static final byte FORMAT_OF_ONE_OWNER = 1;
 
   /** The format role(1) epoch(8) move(8) peer(4) generation(4) nextGeneration(4). */
@@ -48,7 +54,9 @@ public record SlotState(
   private static final int ENCODED_BYTES = 2 + 2 * Long.BYTES + 3 * Integer.BYTES;
   private static final SlotState NEW = new SlotState(SlotRole.OWNED, 0, 0, NOBODY, 0, 1, 0);
 
-  /** A slot that a store of cluster keys has never had. */
+  /**
+   * The state of a slot that this store has never had. Only stores of cluster keys have such slots.
+   */
   public static final SlotState ELSEWHERE = new SlotState(SlotRole.NONE, 0, 0, NOBODY, 0, 1, 0);
 
   /** This state after the next generation number was used. */
@@ -80,12 +88,18 @@ public record SlotState(
     return epoch == other.epoch && generation == other.generation;
   }
 
-  /** Whether the slot is owned, and this generation is a layer of its visible one. */
+  /**
+   * Whether this store owns the slot, and the given generation number belongs to a layer of the
+   * slot's visible generation.
+   */
   public boolean showsAsOwner(int ofLayer) {
     return role.isOwner() && generation == Layer.valuesOf(ofLayer);
   }
 
-  /** The exception for a request that needs the slot. */
+  /**
+   * The exception for a request for a slot that this store does not own. It names the group to
+   * which the slot was given, if that is known.
+   */
   public NotOwnerException notOwner(int slot) {
     boolean gave = role == SlotRole.RELEASED || role == SlotRole.NONE;
     return new NotOwnerException(

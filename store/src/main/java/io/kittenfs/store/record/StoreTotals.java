@@ -71,7 +71,8 @@ public record StoreTotals(
   }
 
   /**
-   * Divides the space of the store.
+   * Breaks the disk space of the store down into values, values kept for undo, space that is being
+   * freed, and the rest.
    *
    * @param deadBytes at most this much of the database is about to be freed
    */

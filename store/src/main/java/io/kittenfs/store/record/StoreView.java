@@ -107,7 +107,10 @@ public final class StoreView {
                     Longs.fromByteArray(row), Arrays.copyOfRange(row, Long.BYTES, row.length)));
   }
 
-  /** See {@link RowKeys#recoveries}. */
+  /**
+   * For how many recoveries of this group the feed's cursors have been invalidated; see {@link
+   * RowKeys#recoveries}.
+   */
   public long recoveries() {
     return read(RowKeys.recoveries(), row -> row == null ? 0 : Longs.fromByteArray(row));
   }
@@ -122,7 +125,10 @@ public final class StoreView {
     return read(RowKeys.countProgress(), CountProgress::decode);
   }
 
-  /** Whether this store counts overhead, but may have older records that have added none. */
+  /**
+   * Whether the usage counters may lack the overhead bytes of records that were written before
+   * format 6, so that a recount is needed.
+   */
   public boolean mayLackOverhead() {
     return gapState().filter(state -> state.founded() == 0).isPresent()
         && source.apply(RowKeys.overheadCounted()) == null;
@@ -144,8 +150,8 @@ public final class StoreView {
   }
 
   /**
-   * The versioning that writes to a key obey here. The state of a mirror has no versions, because
-   * the mirror can always rebuild it.
+   * The versioning that applies to writes of a key in this store. The internal keys in which a
+   * mirror saves its state have no versions, because the mirror can always rebuild them.
    */
   public Versioning versioning(Key key) {
     return writeVersion() == 0 || InternalKeys.isMirrorState(key)
@@ -222,12 +228,15 @@ public final class StoreView {
     return read(RowKeys.gapState(), GapState::decode);
   }
 
-  /** The gaps in the row that a prefix belongs to. */
+  /** The history gaps of the top-level folder that contains a prefix. */
   public List<Gap> gaps(String prefix) {
     return read(RowKeys.gaps(GapRows.folderOf(prefix)), GapRows::decode);
   }
 
-  /** As {@link io.kittenfs.model.bucket.StoreGaps#ofRecoveries}. */
+  /**
+   * The periods whose changes may have been lost when a group was recovered; see {@link
+   * io.kittenfs.model.bucket.StoreGaps#ofRecoveries}.
+   */
   public List<Gap> gapsOfRecoveries() {
     return read(RowKeys.gapsOfRecoveries(), GapRows::decode);
   }
@@ -279,7 +288,8 @@ public final class StoreView {
   }
 
   /**
-   * The value that an earlier release has held for a key. Reads no row in a slot that holds none.
+   * The held value of a key as an earlier release stored it, under the plain hash of the key. Reads
+   * no row if the slot has no held values.
    */
   public Optional<StoredRecord> held(int slot, int generation, KeyHash hash) {
     return generation(slot, Layer.HELD.in(generation)).counters().keys() == 0

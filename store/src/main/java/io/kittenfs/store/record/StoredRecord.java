@@ -62,7 +62,10 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
     return new StoredRecord(metadata.withVersion(version), value);
   }
 
-  /** As {@link Metadata#withDates}. */
+  /**
+   * This record with other times at which it was first stored and last written, in milliseconds
+   * since 1970; see {@link Metadata#withDates}.
+   */
   public StoredRecord withDates(long stored, long written) {
     return new StoredRecord(metadata.withDates(stored, written), value);
   }
@@ -87,14 +90,17 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
     return withOrigin(metadata.origin().withTwin(id));
   }
 
-  /** This record after a twin has taken its bytes. */
+  /**
+   * This record as a link: it has no bytes of its own, and shares those of another version (its
+   * twin).
+   */
   public StoredRecord asLink() {
     return withValue(
         new InlineValue(new byte[0], 0, 0, Hashing.sha256().hashBytes(new byte[0]).asBytes()),
         true);
   }
 
-  /** This record with the bytes that a twin has. */
+  /** This record with the bytes of another version, so that it is no longer a link to them. */
   public StoredRecord withBytesOf(StoredRecord twin) {
     return withBytes(twin.value);
   }
@@ -147,7 +153,10 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
     return weight(metadata.key(), metadata.fields(), value) + OriginFormat.size(metadata.origin());
   }
 
-  /** The weight of a record that would consist of these parts. */
+  /**
+   * An upper bound of the encoded size in bytes of a record with this key, these fields and this
+   * value, without its origin.
+   */
   public static int weight(Key key, RepresentationFields fields, StagedValue value) {
     int inRecord = value instanceof InlineValue inline ? inline.length() : BlobId.BYTES;
     return MAX_OVERHEAD_BYTES + key.utf8().length + fields.size() + inRecord;

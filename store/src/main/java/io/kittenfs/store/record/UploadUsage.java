@@ -15,7 +15,10 @@ public record UploadUsage(long bytes, boolean isJoined) {
     return isJoined ? Usage.ZERO : BucketShare.ofParts(bytes);
   }
 
-  /** What the parts add to {@link BucketShare#OUTSIDE} once they are joined. */
+  /**
+   * What the parts add to the usage outside all buckets ({@link BucketShare#OUTSIDE}): their bytes
+   * once the upload is complete, and nothing before.
+   */
   public Usage outside() {
     return isJoined ? Usage.of(0, bytes) : Usage.ZERO;
   }

@@ -17,22 +17,22 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Notices when the clock of a store that leads has gone back behind its history; see {@link
+ * Notices on a leader when the clock has gone back to before the store's last change; see {@link
  * JumpState}. Thread-safe.
  *
- * @param wakeJanitor starts the work that follows
+ * @param wakeJanitor wakes the janitor, which then corrects the wrong dates
  */
 public record ClockWatch(
     StoreView view, CommandLog log, StoreOptions options, StoreClock clock, Runnable wakeJanitor) {
   /**
-   * The latest time to which versions may skip. It leaves room for later versions, which end in the
-   * year 2248.
+   * The latest time to which the store's versions may jump ahead. It leaves room for later
+   * versions, whose numbers overflow in the year 2248.
    */
   private static final Instant LAST_SKIP = Instant.parse("2200-01-01T00:00:00Z");
 
   /**
-   * Submits a command if the clock has jumped, ahead of the commands that follow. Does not wait for
-   * the log.
+   * Submits a command that records a jump of the clock, if there was one. That command precedes all
+   * that the caller submits afterwards. Does not wait for the log.
    */
   public CompletableFuture<?> check() {
     // Read the store before the clock, or a pause of this thread would look like a jump.
@@ -65,7 +65,11 @@ public record ClockWatch(
                 .isFarAhead());
   }
 
-  /** Prepares for a version from the future, so that its time expires no key here. */
+  /**
+   * Prepares the store for a version that is about to arrive with a slot or from a backup. If the
+   * version lies far in the future, raises the store's last version without moving its time
+   * forward, so that no key expires early.
+   */
   public void expect(long version) {
     long now = clock.millisForDating();
     Instant time = Metadata.timeOf(version);
@@ -98,7 +102,10 @@ public record ClockWatch(
     return clock.trust().get() == ClockTrust.AHEAD;
   }
 
-  /** Whether periods can be counted from the dates in the store to the time of the clock. */
+  /**
+   * Whether retention times may be ended by comparing the dates in the store with the clock. False
+   * while a jump of the clock is being handled, or the clock may be ahead.
+   */
   public boolean mayEndPeriods() {
     return view.jumpState().isSettled() && !mayBeAhead();
   }

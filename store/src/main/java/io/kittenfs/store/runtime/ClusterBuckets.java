@@ -11,7 +11,8 @@ import java.util.function.Supplier;
  * What a store needs to know of the buckets of its cluster.
  *
  * @param rules the settings as its worker last received them
- * @param usage asks all groups for a page that begins with the bucket of this name
+ * @param usage asks all groups for their usage of buckets, and returns the page of that list which
+ *     begins with the named bucket
  * @param maxRetention the longest time for which a version can be locked
  */
 public record ClusterBuckets(

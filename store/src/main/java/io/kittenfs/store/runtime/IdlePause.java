@@ -5,7 +5,10 @@ import io.kittenfs.tasks.Signal;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** Lets a job of a store run seldom while nothing is written. Used by that job. */
+/**
+ * Lengthens the pause between the runs of a store's background job while nothing is written. Used
+ * only by that job.
+ */
 public final class IdlePause {
   /** After this many runs without a write, the pause becomes this many times as long. */
   private static final int FACTOR = 15;
@@ -20,7 +23,10 @@ public final class IdlePause {
     this.usual = usual;
   }
 
-  /** The pause after a run that has left nothing to do. The next write shortens a long one. */
+  /**
+   * Returns the pause after a run that has left nothing to do. If the pause is a long one, the next
+   * write wakes the job earlier.
+   */
   public Duration after(Job job) {
     quietRuns = Math.min(FACTOR, quietRuns + 1);
     if (nextWrite.isDone()) {

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  * @param checked the wall clock's time as checked for commands and sweeps
  * @param firstComparison completes when commands and reads need not wait for the first check any
  *     longer
- * @param steady as {@link System#nanoTime}, a clock that is never set
+ * @param steady a monotonic clock in nanoseconds, like {@link System#nanoTime}
  * @param cautious the time in milliseconds since 1970 by a clock that runs only while its worker
  *     does, and that no wall clock sets
  * @param trust how far the worker believes its wall clock
@@ -44,7 +44,9 @@ public record StoreClock(
    */
   public static final Duration MAX_WAIT = Duration.ofSeconds(4);
 
-  /** A clock that is compared with no other. */
+  /**
+   * Creates a clock that trusts its source, without comparing it with the clocks of other nodes.
+   */
   public StoreClock(
       InstantSource source,
       LongSupplier steady,

@@ -32,7 +32,10 @@ public record StoreOptions(
     ClusterBuckets buckets,
     IntSupplier commonFormat)
     implements StoreOptionsBuilder.With {
-  /** See the measurements in the package io.kittenfs.store.blob. */
+  /**
+   * The default size, in bytes, up to which a value is stored in its record instead of a file. The
+   * measurements behind it are in the package io.kittenfs.store.blob.
+   */
   public static final int DEFAULT_INLINE_MAX = 64 << 10;
 
   /** Options with a pause of one second, and without verification of the disk. */

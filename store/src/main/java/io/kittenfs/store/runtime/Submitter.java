@@ -15,15 +15,15 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Submits the commands of a store's parts to its log, with the time of its clock, and wakes the
- * janitor if they leave work behind. Thread-safe.
+ * Submits commands to the log of a store on behalf of the store's components. It also supplies the
+ * time for those commands, and wakes the janitor if they leave work behind. Thread-safe.
  */
 public final class Submitter {
   private final CommandLog log;
   private final StoreClock clock;
   private final ClockWatch watch;
 
-  /** Creates a submitter for the log of this watch. */
+  /** Creates a submitter that uses the log and the clock of the given clock watch. */
   public Submitter(ClockWatch watch) {
     this.log = watch.log();
     this.clock = watch.clock();
@@ -39,17 +39,20 @@ public final class Submitter {
     return clock.scheduler();
   }
 
-  /** As {@link CommandLog#submitAndWait}. */
+  /** Submits a command and waits for its result; see {@link CommandLog#submitAndWait}. */
   public <R> R submit(Command<R> command) {
     return log.submitAndWait(command);
   }
 
-  /** As {@link CommandLog#submit}. */
+  /** Submits a command without waiting for its result; see {@link CommandLog#submit}. */
   public <R> CompletableFuture<R> begin(Command<R> command) {
     return log.submit(command);
   }
 
-  /** As {@link CommandLog#submitTogether}. */
+  /**
+   * Runs a supplier that submits commands, so that they share one write to the log; see {@link
+   * CommandLog#submitTogether}.
+   */
   public <T> T submitTogether(Supplier<T> submitting) {
     return log.submitTogether(submitting);
   }
@@ -79,7 +82,7 @@ public final class Submitter {
     return answers;
   }
 
-  /** As {@link CommandLog#awaitReadable}. */
+  /** Waits until this copy may answer reads; see {@link CommandLog#awaitReadable}. */
   public void awaitReadable() {
     log.awaitReadable();
   }
@@ -96,12 +99,15 @@ public final class Submitter {
     long unused = clock.millisForCommand();
   }
 
-  /** As {@link StoreClock#isReady}. */
+  /** Whether the time for commands is known without waiting; see {@link StoreClock#isReady}. */
   public boolean isClockReady() {
     return clock.isReady();
   }
 
-  /** As {@link CommandLog#makeDurable}. */
+  /**
+   * Waits until all changes that reads can see would survive a loss of power; see {@link
+   * CommandLog#makeDurable}.
+   */
   public void makeDurable() {
     log.makeDurable();
   }
@@ -112,8 +118,8 @@ public final class Submitter {
    * @throws KittenException as {@link #requireWritable}
    */
   public long nowMillis() {
-    // Check the role before the clock: the leader may have a better clock, so a follower should
-    // name it.
+    // Check the role before the clock. A follower with a wrong clock should refer the caller to
+    // the leader, whose clock may be right, instead of reporting its own clock.
     log.requireLeader();
     CompletableFuture<?> unused = watch.check();
     return clock.millisForCommand();

@@ -7,8 +7,8 @@ import java.io.IOException;
 import java.time.Duration;
 
 /**
- * Runs the background jobs of a store. Each has its own queue, because a verification takes hours
- * and a fetch minutes; none holds a thread while it pauses.
+ * Runs the background jobs of a store. Each job has its own queue, because a verification takes
+ * hours and fetching files from other copies takes minutes. No job holds a thread while it pauses.
  *
  * @param pause the time between two runs while a job has work, or fails
  */
@@ -18,7 +18,10 @@ public record Upkeep(Scheduler scheduler, Duration pause) {
   /** One run of a job. */
   @FunctionalInterface
   public interface Step {
-    /** Returns whether the job may rest for ten pauses, or until it is woken. */
+    /**
+     * Runs the job once. Returns true if it has no work left; the next run then comes after ten
+     * times the usual pause, or when the job is woken.
+     */
     boolean run() throws IOException;
   }
 

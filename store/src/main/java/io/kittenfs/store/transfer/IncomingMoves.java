@@ -46,7 +46,8 @@ public final class IncomingMoves {
   }
 
   /**
-   * Imports empty slots, which then only have to be owned. Older imports of them are abandoned.
+   * Begins and completes the import of empty slots in one step, so that only the taking of
+   * ownership remains. Older imports of these slots are abandoned.
    *
    * @param peer the id of the source group
    * @return the slots whose epochs and moves are newer than those known here; nothing changed for
@@ -114,8 +115,8 @@ public final class IncomingMoves {
   }
 
   /**
-   * As {@link #takeOwnership(Collection, long)}, for slots with this {@link Slots#horizon} at the
-   * source.
+   * Takes ownership of slots like {@link #takeOwnership(Collection, long)}, and also gives them the
+   * {@link Slots#horizon} that they had at the source, so that the feed's cursors stay valid.
    */
   public List<SlotArrival> takeOwnership(
       Collection<SlotArrival> arrivals, long lastVersion, long horizon) {

@@ -99,7 +99,8 @@ public final class OutgoingMoves {
   public long release(Collection<SlotArrival> arrivals) {
     Map<SlotArrival, Long> last =
         submitter.submitAll(arrivals, it -> new MoveOutCommand.Release(it.slot(), it.move()));
-    // Otherwise, after a loss of power, this store could own a slot beside its successor.
+    // Make the release durable. Otherwise a loss of power could undo it, and both this store and
+    // the destination would own the slot.
     submitter.makeDurable();
     last.keySet().forEach(moves::end);
     if (last.size() < arrivals.size()) {

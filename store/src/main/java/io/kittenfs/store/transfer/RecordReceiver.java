@@ -29,10 +29,11 @@ public final class RecordReceiver implements Closeable {
   private static final int BATCH_RECORDS = 512;
 
   /**
-   * The size at which a batch is complete. The command that writes a batch is the largest of a
-   * store: this size and one more record, which with its key, its fields and a value of {@link
-   * StoreOptions#DEFAULT_INLINE_MAX} takes less than 72 KiB; together less than 328 KiB. A put is
-   * one such record, and a condition from a header of 16 KiB.
+   * The size in bytes at which a batch is complete. The command that writes a batch is the largest
+   * command of a store, and stays below 328 KiB: it has this size plus one more record, which takes
+   * less than 72 KiB with its key, its fields and a value of {@link
+   * StoreOptions#DEFAULT_INLINE_MAX}. A put is smaller: it has one such record, and a condition
+   * from a header of at most 16 KiB.
    */
   private static final long BATCH_BYTES = 256 << 10;
 
@@ -129,7 +130,8 @@ public final class RecordReceiver implements Closeable {
       writer.accept(List.copyOf(batch));
     } catch (KittenException e) {
       if (e.code() == ErrorCode.OUTCOME_UNKNOWN) {
-        // The records may name their blobs; only the search for orphans can find out.
+        // The batch may have been stored, so its blob files must not be deleted now. If no record
+        // refers to them, the search for orphaned files removes them later.
         endStaging();
       }
       throw e;

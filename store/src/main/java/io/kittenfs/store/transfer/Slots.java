@@ -36,14 +36,14 @@ import java.util.function.Supplier;
  * freeze(arrival)
  * export(arrival).writeChangesTo      →    openImport(arrival).readFrom   until there are none
  * digest(slot)                        =    sealImport(arrival)
- * last = release(arrivals)                 rules().obey(those of the source)
+ * last = release(arrivals)                 rules().applyRules(those of the source)
  *                                          gaps().merge(those of the source)
- *                                          own(arrivals, last)
+ *                                          takeOwnership(arrivals, last)
  * confirm(arrivals)
  * </pre>
  *
  * <p>Empty slots skip the copying: {@code freezeEmpty} and {@code importEmpty} take the place of
- * all steps before the release. They take each step together.
+ * all steps before the release. Many empty slots go through each step together.
  *
  * <p>Each step is durable when it returns. It may be repeated: it then changes nothing and returns
  * the same result. A step that does not fit the state of the slot changes nothing: it is refused
@@ -166,7 +166,10 @@ public final class Slots {
     return overview().owned();
   }
 
-  /** {@link #all} and {@link #owned}; returns the same object until something changes. */
+  /**
+   * The results of both {@link #all} and {@link #owned} as of one moment. Returns the same object
+   * until something changes.
+   */
   public SlotOverview overview() {
     return reader.overview();
   }
@@ -269,7 +272,10 @@ public final class Slots {
         });
   }
 
-  /** The {@link io.kittenfs.store.record.SlotState#horizon} of a slot, also of a released one. */
+  /**
+   * The version after which the feed can report all changes of a slot, even if the slot has been
+   * released; see {@link io.kittenfs.store.record.SlotState#horizon}.
+   */
   public long horizon(int slot) {
     return view.slot(slot).horizon();
   }

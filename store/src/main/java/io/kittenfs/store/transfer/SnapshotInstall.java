@@ -155,7 +155,7 @@ public final class SnapshotInstall implements Closeable {
     dropped.add(blob.id());
   }
 
-  /** Whether the received rows name a file for a locked version. */
+  /** Whether, according to the received rows, this large value belongs to a locked version. */
   public boolean isLocked(BlobContent blob) {
     return BlobReaper.isLocked(received().database(), blob.id());
   }

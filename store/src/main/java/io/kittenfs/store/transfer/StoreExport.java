@@ -30,7 +30,10 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A consistent view of one slot. Not thread-safe. */
+/**
+ * A consistent view of one slot, whose records or logged changes can be streamed to another store.
+ * Not thread-safe.
+ */
 public final class StoreExport implements Closeable {
   private static final Logger LOGGER = LoggerFactory.getLogger(StoreExport.class);
 
