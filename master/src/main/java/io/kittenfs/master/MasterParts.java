@@ -35,7 +35,10 @@ final class MasterParts {
   private static final int MAX_CONCURRENT_CALLS = 32;
   private static final Duration HEALTH_DEADLINE = Duration.ofSeconds(5);
 
-  /** With the usual pause, the master connects to each worker every ten seconds. */
+  /**
+   * The interval at which the master tests its connection to each worker, as a multiple of the
+   * pause of its background jobs. With the default pause, the interval is ten seconds.
+   */
   private static final int PAUSES_BETWEEN_CHECKS = 50;
 
   final MasterSettings settings;
@@ -54,13 +57,16 @@ final class MasterParts {
   final MasterNode node;
   final MasterProxy proxy;
 
-  /** The requests that this master has answered. Set as soon as it has routes. */
+  /**
+   * Supplies the counts of the requests that this master has answered. Set when the HTTP routes are
+   * created.
+   */
   volatile Supplier<Traffic> traffic = () -> Traffic.NONE;
 
   /**
-   * Takes the port and the directory, but does not open the store.
+   * Binds the port and locks the data directory, but does not open the master's store.
    *
-   * @param opened receives all that must be closed
+   * @param opened receives each resource that must be closed when the master stops
    */
   MasterParts(
       MasterSettings settings,

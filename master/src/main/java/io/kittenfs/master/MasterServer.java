@@ -75,7 +75,8 @@ public final class MasterServer implements Closeable {
   }
 
   /**
-   * Starts the master of a server.
+   * Starts a master that shares its process with the workers of a machine, as in {@code kittenfs
+   * serve}.
    *
    * @param disks the disks among which the registry moves if one fails; empty unless the server has
    *     several

@@ -73,14 +73,15 @@ final class MasterServices {
   private final TokenUseRoutes useRoutes;
   private final TokenUses uses;
 
-  // Separate limits: feeds of events stay open, and must leave room for those of rebalances.
+  // Event streams and rebalance streams have separate limits. Event streams stay open for a long
+  // time, and would otherwise leave no room for clients that watch a rebalance.
   private final LiveFeeds ofEvents;
   private final LiveFeeds ofRebalances;
 
   /**
    * Starts the jobs.
    *
-   * @param opened receives all that must be closed
+   * @param opened receives each resource that must be closed when the master stops
    */
   MasterServices(MasterParts parts, LocalWorkers local, Closer opened) {
     this.parts = parts;

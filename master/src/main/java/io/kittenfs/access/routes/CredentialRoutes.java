@@ -23,7 +23,10 @@ import java.util.List;
 import java.util.Set;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 
-/** Tells a client what its credentials allow, and which authority to trust. */
+/**
+ * The routes {@code GET /whoami}, which returns what the client's credentials allow, and {@code GET
+ * /ca.pem}, which returns the certificate authorities that the client should trust.
+ */
 public final class CredentialRoutes {
   private final AccessControl control;
   private final NodeTls tls;

@@ -24,7 +24,10 @@ import java.util.random.RandomGenerator;
 /** Creates access tokens from requests. Safe for use by many threads. */
 public final class NewTokens {
 
-  /** Small, because every worker stores the description of each token. */
+  /**
+   * The largest request body, in bytes. It is small because every worker stores the description of
+   * each token.
+   */
   private static final int BODY_LIMIT = 8 << 10;
 
   private static final Set<String> FIELDS =
@@ -105,8 +108,9 @@ public final class NewTokens {
   }
 
   /**
-   * Creates the key that a user or a person requests for themselves. The key is a child of the
-   * owner, so it never has more rights than the owner.
+   * Creates the access key that a user, or a person who logged in with single sign-on, requests for
+   * themselves. The key is a child token of {@code owner}, so it never has more rights than the
+   * owner.
    */
   Made readOwnKey(Exchange exchange, Credential owner, Instant now) throws IOException {
     Made made = make(parseRequest(exchange, FIELDS_OF_OWN_KEY).below(owner), now);

@@ -78,8 +78,8 @@ public final class TokenRoutes {
   }
 
   /**
-   * Describes a token for the API. If the token has an account, its rights and prefixes are only a
-   * summary of what it may do.
+   * Describes a token for the API. If the token has account data, such as grants, policies or a
+   * parent, the rights and prefixes in the result only summarize what it may do.
    */
   private static TokenInfo document(
       Credential known,
@@ -155,7 +155,10 @@ public final class TokenRoutes {
     answerNew(exchange, made);
   }
 
-  /** A node of 1.2.0 would drop the hash of a password. */
+  /**
+   * If the token has a login password, requires that the cluster uses data format 7, because a node
+   * of version 1.2.0 would drop the password's hash.
+   */
   private void requireFormatFor(Credential token) {
     if (token.keys() != null && token.keys().login() != null) {
       node.requireFormat7();
@@ -228,7 +231,11 @@ public final class TokenRoutes {
                     ErrorCode.NOT_FOUND, "There is no token with this id. GET /tokens lists all."));
   }
 
-  /** The old token becomes a child of the new one, and so follows its changes and its deletion. */
+  /**
+   * Replaces a token by a new one with new keys. The old token stays valid for the requested
+   * overlap. It becomes a child of the new token, so a change or deletion of the new token also
+   * applies to the old one.
+   */
   private void rotate(Exchange exchange) throws IOException {
     Credential old = requestedToken(exchange);
     Instant now = node.now();
@@ -313,7 +320,10 @@ public final class TokenRoutes {
         .orElse(null);
   }
 
-  /** Refuses a token that would not work as it should in this cluster. */
+  /**
+   * Refuses a token that has the root user's access key, and a {@code safe_write} token in a
+   * cluster that does not keep deleted values.
+   */
   public static void requireUsable(Credential token, MasterSettings settings) {
     if (settings
         .http()

@@ -18,7 +18,10 @@ import java.time.ZoneOffset;
  * threads.
  */
 public final class TokenUseRoutes {
-  /** Lets a node whose clock is a little ahead report the day that is about to begin. */
+  /**
+   * The tolerated difference between clocks. Shortly before midnight, a node whose clock is ahead
+   * by up to this much may already report uses for the next day.
+   */
   private static final Duration CLOCKS_APART = Duration.ofHours(1);
 
   private final MasterNode node;

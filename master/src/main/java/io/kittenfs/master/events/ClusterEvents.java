@@ -36,7 +36,10 @@ import org.slf4j.helpers.MessageFormatter;
 public final class ClusterEvents {
   private static final Logger LOGGER = LoggerFactory.getLogger(ClusterEvents.class);
 
-  /** The reports of each worker, by its index. Guarded by this. */
+  /**
+   * For each worker, by index, the record of which early removals (deleted values erased to make
+   * room) have been reported. Guarded by this.
+   */
   private final Map<Integer, EarlyRemovalEvents> givenUp = new HashMap<>();
 
   private ClusterOverview before;
@@ -98,8 +101,8 @@ public final class ClusterEvents {
   }
 
   /**
-   * Continues from this overview without reporting the differences, which another master has
-   * reported.
+   * Makes the given overview the baseline for the next comparison, without reporting how it differs
+   * from the previous one. Another master has already reported those changes.
    */
   public synchronized void startOver(ClusterOverview now) {
     before = now;
@@ -118,7 +121,10 @@ public final class ClusterEvents {
     }
   }
 
-  /** Reports that the cluster adopted node-local keys of the worker with this index. */
+  /**
+   * Reports that node-local keys of the worker with this index were adopted, that is, turned into
+   * ordinary keys of the cluster.
+   */
   public void adopted(int index, long keys, long bytes) {
     info(
         "keys-adopted",

@@ -25,7 +25,10 @@ public record ClusterOverview(
         facts, Maps.uniqueIndex(facts.statuses(), WorkerStatus::index), bytesMoved);
   }
 
-  /** The overview of a master that knows nothing, in the same session. */
+  /**
+   * Returns an overview without workers and slot owners, as after the master was cleared. The
+   * session id stays the same.
+   */
   public ClusterOverview cleared() {
     return new ClusterOverview(
         new ClusterFacts(

@@ -27,7 +27,7 @@ final class EarlyRemovalEvents {
   /**
    * The totals to report now.
    *
-   * @param totals from the worker's last heartbeat; null if it has given up nothing
+   * @param totals from the worker's last heartbeat; null if the worker has erased nothing early
    */
   List<EarlyRemovals> due(EarlyRemovals totals, Instant now) {
     List<EarlyRemovals> due = new ArrayList<>();

@@ -24,10 +24,16 @@ import org.slf4j.LoggerFactory;
 public final class ProblemEvents {
   private static final Logger LOGGER = LoggerFactory.getLogger(ProblemEvents.class);
 
-  /** Longer than a normal start, stop or election. */
+  /**
+   * How long a problem that is normal for a few seconds must last before it gets an event. This is
+   * longer than a normal start, stop or election.
+   */
   private static final Duration LASTING = Duration.ofSeconds(10);
 
-  /** The most events for one problem: a text may name a key or an error that keeps changing. */
+  /**
+   * The maximum number of events for one ongoing problem. Each new wording causes an event, and the
+   * text may name a key or an error that keeps changing.
+   */
   private static final int MAX_WORDINGS = 5;
 
   private static final Pattern NUMBER = Pattern.compile("[0-9]([0-9,.]*[0-9])?");
@@ -41,7 +47,10 @@ public final class ProblemEvents {
   private static final class Ongoing {
     final long since;
 
-    /** The texts of the problem since it became due for an event, without their numbers. */
+    /**
+     * The wordings that the problem has had since it first qualified for an event. Numbers are
+     * removed, so a changed count is not a new wording.
+     */
     final Set<String> wordings = new HashSet<>();
 
     /** The problem as in its last event; null if it has had no event. */
@@ -122,7 +131,10 @@ public final class ProblemEvents {
     history.add(typeOfEnd(problem.type()), EventHistory.Level.INFO, text, problem.prefix());
   }
 
-  /** Programs for 1.2.0 know four of these events by other names. */
+  /**
+   * Returns the type of the event that reports the end of a problem. Four types have special names,
+   * because clients written for version 1.2.0 expect them.
+   */
   private static String typeOfEnd(ProblemType type) {
     return switch (type) {
       case DISK_NEARLY_FULL -> "disk-has-space";

@@ -91,7 +91,10 @@ public final class StatsHistory {
     }
   }
 
-  /** Adds what a master has answered since its last report, unless it has restarted. */
+  /**
+   * Adds the requests that a master has answered since its previous report. Adds nothing if its
+   * counters have decreased, which means that it has restarted.
+   */
   public synchronized void add(String master, Traffic latest) {
     Traffic before = masters.put(master, latest);
     if (before != null && latest.reads() >= before.reads() && latest.writes() >= before.writes()) {
@@ -105,7 +108,10 @@ public final class StatsHistory {
     return ownTraffic.get();
   }
 
-  /** Forgets the last reports, because later ones have gone to another master. */
+  /**
+   * Forgets the last report of each node. The nodes have reported to another master since, so these
+   * reports are no longer a valid baseline for counting new requests.
+   */
   public synchronized void startOver() {
     reports.clear();
     masters.clear();

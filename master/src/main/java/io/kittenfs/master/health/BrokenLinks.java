@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The workers that run but cannot call each other, by their heartbeats. */
+/**
+ * Finds the workers that are running but cannot connect to each other, from the reports in their
+ * heartbeats.
+ */
 record BrokenLinks(ClusterFacts facts) {
   /** Whether this worker answers some other worker, whether or not it sends heartbeats. */
   boolean isAnswering(int worker) {

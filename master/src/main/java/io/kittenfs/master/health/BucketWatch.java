@@ -109,7 +109,10 @@ public final class BucketWatch implements Closeable {
     return page.counted() && page.missingSlots() == 0;
   }
 
-  /** Reads the usage as {@link #figures} does, if a reader may read a bucket with a quota. */
+  /**
+   * Refreshes the usage of the buckets by calling {@link #figures}, but only if {@code mayRead}
+   * accepts at least one bucket that has a quota.
+   */
   public void refreshQuotas(Predicate<String> mayRead) {
     if (bucketsWithQuota().stream().anyMatch(bucket -> mayRead.test(bucket + "/"))) {
       Figures unused = figures();

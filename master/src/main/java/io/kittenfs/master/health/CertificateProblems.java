@@ -12,7 +12,10 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 
-/** Finds the certificates that end soon: one problem for each, however many nodes have it. */
+/**
+ * Finds the certificates that expire soon. Each certificate is one problem, however many nodes use
+ * it.
+ */
 public final class CertificateProblems {
   private CertificateProblems() {}
 

@@ -68,8 +68,9 @@ public final class ClusterProblems {
   private final ProblemList before;
 
   /**
-   * Whether workers may only seem down, because the master refuses heartbeats whose news it cannot
-   * save.
+   * Whether workers that appear to be down may in fact be running. This is the case while the
+   * master's disk is full or has failed: the master then refuses each heartbeat that brings a
+   * change, because it cannot save the change.
    */
   private final boolean isUnsure;
 
@@ -125,7 +126,7 @@ public final class ClusterProblems {
     problems.compareVersions();
   }
 
-  /** The subject of the problems of a worker. */
+  /** Returns the text, such as "worker 3", that identifies a worker as the subject of a problem. */
   static String subject(int worker) {
     return "worker " + worker;
   }
@@ -230,7 +231,10 @@ public final class ClusterProblems {
             + " solve the other problems first.";
   }
 
-  /** How to continue the first of these groups that has a copy left; empty text if none has. */
+  /**
+   * Returns advice with the recover command for the first of these groups that still has a member
+   * that is not down; an empty string if no group has one.
+   */
   private String recovery(List<Group> broken) {
     return broken.stream()
         .flatMap(

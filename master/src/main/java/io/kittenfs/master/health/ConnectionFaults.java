@@ -29,8 +29,8 @@ import java.util.function.Supplier;
  */
 public final class ConnectionFaults {
   /**
-   * After this many failures in a row a worker is unreachable. One that is busy or restarts may
-   * fail once.
+   * A worker counts as unreachable after this many consecutive connection failures. A single
+   * failure is not enough, because the worker may be busy or restarting.
    */
   private static final int CERTAIN = 2;
 
@@ -70,7 +70,11 @@ public final class ConnectionFaults {
     this.lastLook = nanoTime.getAsLong();
   }
 
-  /** Notes a request that is meant for a node of another cluster. */
+  /**
+   * Handles a request that was addressed to another cluster. If it is a heartbeat or a master's
+   * report from an authenticated node, records the sender's address so that it can be reported as a
+   * problem.
+   */
   public void misdirected(Exchange exchange, AccessControl control) {
     if (List.of("/heartbeat", MasterPeers.REPORTS).contains(exchange.rawPath())
         && control.isFromNode(exchange)) {
@@ -103,8 +107,8 @@ public final class ConnectionFaults {
   }
 
   /**
-   * Asks all workers that are up or have not reported, if the pause is over. Does not wait for
-   * their answers.
+   * Sends a health request to each worker that is up or has never sent a heartbeat, unless the
+   * pause since the previous round has not yet passed. Does not wait for the answers.
    */
   public void poll(ClusterFacts facts) {
     long now = nanoTime.getAsLong();

@@ -54,7 +54,10 @@ final class DiskProblems {
                 || (facts.member(fault.worker()).isPresent() && !facts.isUp(fault.worker()))));
   }
 
-  /** Whether a fault explains what else is wrong with this worker. */
+  /**
+   * Whether a disk fault is reported for this worker. If so, the fault is taken as the cause of the
+   * worker's other symptoms, which are not reported separately.
+   */
   boolean explains(int worker) {
     return faults.stream().anyMatch(fault -> Objects.equals(fault.worker(), worker));
   }

@@ -9,7 +9,10 @@ import io.kittenfs.model.cluster.ProblemType;
 import java.util.List;
 import java.util.Optional;
 
-/** The problem of copies that have changes which their group has lost. */
+/**
+ * Reports diverged copies: those that contain changes which the rest of their group has lost, for
+ * example after a machine was restored from a snapshot.
+ */
 final class DivergedCopies {
   private DivergedCopies() {}
 

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The problems of a store at one time, and those about which nothing is known. Immutable.
+ * The problems of a store at one time, together with the checks that could not be made. Immutable.
  *
  * @param found the worst first
  * @param unknown for each type, the subjects that could not be checked
@@ -27,7 +27,10 @@ public record ProblemList(
 
   private static final String ALL_SUBJECTS = "*";
 
-  /** The list of a master whose store is closed, and which so knows nothing else. */
+  /**
+   * The list of a master whose store is closed. It contains only that problem, and marks all checks
+   * as not made.
+   */
   public static final ProblemList CLOSED =
       new ProblemList(
           ImmutableList.of(
@@ -68,7 +71,10 @@ public record ProblemList(
     return found.stream().anyMatch(it -> it.type() == type && it.subject().equals(subject));
   }
 
-  /** Whether an earlier problem may go on, although this list lacks it. */
+  /**
+   * Whether the check for a problem from an earlier list could not be made this time. If so, the
+   * problem may still exist even though this list does not contain it.
+   */
   public boolean cannotTell(FoundProblem earlier) {
     return unknown.containsEntry(earlier.type(), ALL_SUBJECTS)
         || unknown.containsEntry(earlier.type(), earlier.subject());

@@ -18,8 +18,8 @@ import java.util.TreeSet;
  * The settings that must be the same on all masters, in the form in which masters compare them.
  * Immutable.
  *
- * @param flags such as {@code --one=1 --other=2}. A master of 1.2.0 compares this text with its
- *     own, so nothing may be added to it
+ * @param flags the flags as one text, such as {@code --one=1 --other=2}. A master of version 1.2.0
+ *     compares this text with its own, so no flag may be added to it
  * @param others the other settings, by name; a master of 1.2.0 reports none
  */
 public record SharedSettings(String flags, Map<String, String> others) {

@@ -14,12 +14,18 @@ import java.util.stream.Stream;
 final class UsableSpace {
   private UsableSpace() {}
 
-  /** A disk of {@code --capacity}, or a file system. */
+  /**
+   * Identifies storage that can fill up: a file system, or the part of one to which {@code
+   * --capacity} limits a worker.
+   */
   private record Disk(String host, String name) {}
 
   /** The free bytes of a disk, as one of its workers sees them. */
   private record Share(MemberFacts worker, Disk disk, long free) {
-    /** A disk may be full in spite of its free bytes, for example without inodes. */
+    /**
+     * The free bytes above the worker's minimum. 0 if the worker reports a full disk, which can
+     * happen in spite of free bytes, for example when no inodes are left.
+     */
     long room() {
       return worker.disk().full() ? 0 : Math.max(0, free - worker.disk().minFree());
     }
@@ -31,8 +37,8 @@ final class UsableSpace {
   record Limit(long bytes, int worker) {}
 
   /**
-   * Values spread evenly over the slots, so the disk that fills first decides. Empty if no disk is
-   * known.
+   * Estimates how many more bytes the cluster can store. Values spread evenly over the slots, so
+   * the disk that fills first sets the limit. Empty if no worker with slots has reported its disk.
    */
   static Optional<Limit> of(ClusterFacts facts) {
     return facts.members().values().stream()

@@ -10,13 +10,17 @@ import java.util.Optional;
  * which travel outside the log. Immutable.
  *
  * @param files how many files the copy lacks; 0 if it lacks only entries, or has not reported
- * @param countsFrom from when the copy is reported as missing. A copy that was complete gets some
- *     seconds, because it lacks only recent writes; any other copy may lack old ones.
+ * @param countsFrom the time from which the copy is reported as incomplete. For a copy that was
+ *     complete before, this is a few seconds after it fell behind, because it lacks only recent
+ *     writes. Any other copy may lack old writes and is reported at once.
  * @param mostFiles the most files that it has lacked, from which its progress is measured
  * @param mostFilesAt when it last lacked that many
  */
 public record Backlog(long files, Instant countsFrom, long mostFiles, Instant mostFilesAt) {
-  /** Longer than a healthy member takes to receive a write. */
+  /**
+   * How long a complete copy may fall behind before it is reported as incomplete. This is longer
+   * than a healthy member takes to receive a write.
+   */
   public static final Duration TOLERATED = Duration.ofSeconds(5);
 
   /**
@@ -45,7 +49,10 @@ public record Backlog(long files, Instant countsFrom, long mostFiles, Instant mo
             .orElse(new Backlog(files, countsFrom, files, now)));
   }
 
-  /** Without a leader nothing is written, so a copy stays as complete as it was. */
+  /**
+   * Whether a copy has applied all log entries that the leader has reported. While the group has no
+   * leader nothing is written, so the copy is as complete as it was before.
+   */
   private static boolean hasAllEntries(
       GroupReport copy, Optional<GroupReport> leader, boolean wasComplete) {
     return !copy.renewing()

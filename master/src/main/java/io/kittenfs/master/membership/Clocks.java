@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The wall clocks of the workers that are not down. The median stands for the right time: of three
- * clocks, two agree. Immutable.
+ * The wall clocks of the workers that are not down. Their median is taken as the correct time, so
+ * that a single wrong clock among three or more does no harm. Immutable.
  *
  * @param offsets how far each clock is ahead of this master's monotonic clock, in milliseconds, by
  *     index
@@ -23,9 +23,10 @@ public record Clocks(Map<Integer, Long> offsets, Long median) {
   }
 
   /**
-   * The clocks of those among these workers that are not down. Workers that are down still count
-   * when the majority is determined: when the master's clock jumps, all seem down, and the first to
-   * report may have jumped with it.
+   * Collects the clocks of the given workers that are not down. The median needs the clocks of a
+   * majority of all workers, including those that are down. The reason: when the master's clock
+   * jumps, all workers seem to be down, and the first one to report again may have a clock that
+   * made the same jump.
    */
   static Clocks of(Collection<MemberFacts> workers) {
     Map<Integer, Long> offsets = new HashMap<>();
@@ -53,7 +54,10 @@ public record Clocks(Map<Integer, Long> offsets, Long median) {
     return lower + (upper - lower) / 2;
   }
 
-  /** Whether most of several clocks are near the median. Of two that differ, neither is. */
+  /**
+   * Whether at least two clocks, and more than half of the known ones, are near the median. If
+   * there are only two clocks and they are far apart, neither is near the median.
+   */
   public boolean isAgreed() {
     long near =
         offsets.keySet().stream()

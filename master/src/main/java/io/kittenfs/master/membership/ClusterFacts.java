@@ -96,9 +96,9 @@ public record ClusterFacts(
   }
 
   /**
-   * The replicated groups that slots should be in, by rising id: those with as many members as the
-   * cluster keeps copies of each value. Empty when it keeps one copy, or before the first group
-   * exists.
+   * The replicated groups that should hold the slots, by rising id: those whose intended number of
+   * members equals the cluster's number of copies. Empty if the cluster keeps one copy, or before
+   * the first such group exists.
    */
   public List<Group> replicatedGroups() {
     int copies = snapshot.view().copies();
@@ -170,9 +170,10 @@ public record ClusterFacts(
   }
 
   /**
-   * The claims of a group on its own slots that are older than the registry's records, each with a
-   * later epoch under which the group continues with its older data. Empty until every group has a
-   * leader that reports its slots, since another group may have these slots.
+   * Returns the slots that a group claims with an older epoch than the registry has recorded for
+   * that same group, as after a restore from a backup. Each result has a new, higher epoch under
+   * which the group may continue with its older data. Empty until every group has a leader that
+   * reports its slots, because another group may own these slots by now.
    */
   public List<SlotRange> outdated(int group, List<SlotRange> claims) {
     return groups().stream().allMatch(this::hasReportingLeader)

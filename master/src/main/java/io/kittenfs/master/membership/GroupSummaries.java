@@ -79,7 +79,10 @@ public record GroupSummaries(ClusterFacts facts) {
                     + ", and no other member has reported that it leads.");
   }
 
-  /** Whether a member is down, or reports that its copy does not take part. */
+  /**
+   * Whether a member is down, or reports that its copy does not take part in the group's
+   * replication.
+   */
   private boolean isAway(Group group, int worker) {
     return facts.isDown(worker)
         || facts.reportOf(worker, group.id()).filter(report -> !report.takesPart()).isPresent();

@@ -46,7 +46,8 @@ public final class Liveness {
    * @param slots the slots of its solo group; null while its store of cluster keys is closed, or
    *     when it does not lead the group that it reports
    * @param figures its figures, with the time of the heartbeat
-   * @param absences the absences of its copies, by the id of the group
+   * @param absences the periods in which its copies did not take part in replication, by the id of
+   *     the group
    * @param backlogs what its copies lack, by the id of the group
    * @param upSince since when it has sent heartbeats without a break
    * @param returnedAt when it last started or came back; {@link Instant#MIN} if that was before
@@ -77,8 +78,8 @@ public final class Liveness {
   /**
    * Records a heartbeat.
    *
-   * @param memberOf the replicated groups of which its sender is a member, or will become one, by
-   *     the id under which it votes
+   * @param memberOf the ids of the replicated groups in which the sender, identified by its Raft
+   *     peer id, is a member or is about to become one
    * @param leaders the groups in {@code memberOf} that own slots, with the report of each one's
    *     leader
    */
@@ -112,8 +113,9 @@ public final class Liveness {
   }
 
   /**
-   * When a worker that was not up has returned. A worker that only switches to a new master was not
-   * away, so other workers' reports about it apply at once.
+   * Returns the time at which a worker that was not up came back. If the worker kept running and
+   * merely switched to this master, the result is the earliest possible instant, so that other
+   * workers' reports about it apply at once.
    */
   private static Instant returnedAt(
       Heartbeat heartbeat, Heard before, MemberState was, Instant now) {

@@ -9,9 +9,10 @@ import java.util.OptionalInt;
  *
  * @param grace how long a master that knows no worker waits for existing ones to report, before it
  *     assigns new indices
- * @param noNewWorker how long no new worker must have joined before slots get their first groups
- * @param noNewMember the corresponding wait before the first replicated groups, which a later
- *     worker cannot join at once
+ * @param noNewWorker how long the master waits after the last new worker joined before it assigns
+ *     the slots for the first time
+ * @param noNewMember how long the master waits after the last new worker joined before it creates
+ *     the first replicated groups, which a later worker cannot join at once
  * @param pause the time between two steps of the master while something is in progress
  * @param founders how many workers start a new cluster together, if that is known. Once they are
  *     all there, the master waits for no others.

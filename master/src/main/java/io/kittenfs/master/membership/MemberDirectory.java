@@ -63,7 +63,10 @@ public final class MemberDirectory {
     return liveness.of(registry.snapshot().workers());
   }
 
-  /** The current facts, possibly between two steps of a change that takes several. */
+  /**
+   * Returns the current facts without locking, so they may show a change of several steps that is
+   * only partly done.
+   */
   public ClusterFacts facts() {
     String now = session;
     RegistrySnapshot snapshot = registry.snapshot();
@@ -78,8 +81,9 @@ public final class MemberDirectory {
   }
 
   /**
-   * Makes a change of several steps, which {@link #consistentFacts} show together or not at all.
-   * Callers wait for each other, so the steps may wait for the log but for nothing slower.
+   * Runs a change of several steps under a lock, so that {@link #consistentFacts} sees all of the
+   * steps or none. Other callers wait for that lock, so the steps may wait for the registry's log
+   * but for nothing slower.
    */
   <R> R atOnce(Supplier<R> steps) {
     return changing.call(steps);
@@ -124,7 +128,7 @@ public final class MemberDirectory {
     liveness.reset();
   }
 
-  /** Whether a worker is up, with any of its processes. */
+  /** Whether the worker with this uuid is up, regardless of which process sends its heartbeats. */
   boolean isUp(UUID worker) {
     return members()
         .filter(known -> known.member().uuid().equals(worker))

@@ -40,7 +40,10 @@ public record MemberFacts(
     Instant started) {
   private static final Duration RECENTLY_FULL = Duration.ofSeconds(30);
 
-  /** Within this time, workers notice that another one is back. */
+  /**
+   * The time that workers need to notice that another worker is back. Until it has passed, their
+   * reports of failed calls are ignored.
+   */
   private static final Duration RETURN_NOTICED = Duration.ofSeconds(3);
 
   /** Whether the worker has not reported to this master yet and still has time to do so. */
@@ -73,7 +76,10 @@ public record MemberFacts(
         .findAny();
   }
 
-  /** As {@link #reportOf}, but empty when the worker is not up. */
+  /**
+   * The worker's last report on its copy of this replicated group. Unlike {@link #reportOf}, the
+   * result is empty when the worker is not up.
+   */
   public Optional<GroupReport> copyOf(int group) {
     return state == MemberState.UP ? reportOf(group) : Optional.empty();
   }
@@ -83,7 +89,7 @@ public record MemberFacts(
     return member.voting().map(Member.Vote::peer);
   }
 
-  /** Whether the worker is up and its copy of this replicated group takes part. */
+  /** Whether the worker is up and its copy of this replicated group takes part in replication. */
   public boolean takesPartIn(int group) {
     return copyOf(group).filter(GroupReport::takesPart).isPresent();
   }
@@ -212,7 +218,10 @@ public record MemberFacts(
     return last != null && last.fullAt().isAfter(last.figures().lastSeen().minus(RECENTLY_FULL));
   }
 
-  /** Whether a group would need a full member for each write. */
+  /**
+   * Whether a group cannot reach a majority for a write without a member whose disk is full. Only
+   * members that are up and take part in replication are counted.
+   */
   public static boolean noMajorityHasRoom(Group group, IntFunction<Optional<MemberFacts>> workers) {
     List<MemberFacts> active =
         group.members().stream()
@@ -239,8 +248,8 @@ public record MemberFacts(
   }
 
   /**
-   * Whether this worker is up, and cannot connect to the Raft port of a worker that answers
-   * otherwise.
+   * Whether this worker is up and reports that it cannot connect to the Raft port of the given
+   * worker, although that worker answers other requests.
    */
   public boolean findsRaftClosed(int worker) {
     return isUpAndLists(Reach::raftClosed, worker);
@@ -296,7 +305,8 @@ public record MemberFacts(
    */
   WorkerStatus status(int slots, Clocks clocks) {
     DiskReport disk = disk();
-    // Once other workers answer for its keys, its last figures would count them twice.
+    // A worker that is not up and leads no slots shows no cluster keys. Other workers now report
+    // those keys, so its last figures would count them twice.
     boolean hasKeys = state == MemberState.UP || slots > 0;
     return new WorkerStatus(
         member.index(),

@@ -38,8 +38,8 @@ public final class Registrar {
   private volatile Instant lastJoin;
 
   /**
-   * Until this time, a master that knows nothing waits for existing workers, and assigns no new
-   * index.
+   * The end of the grace period, in which a master with an empty registry waits for existing
+   * workers to report and assigns no new index.
    */
   private volatile Instant graceEnd = Instant.MIN;
 
@@ -82,7 +82,7 @@ public final class Registrar {
   /**
    * Registers the sender of a heartbeat, or records that it is alive.
    *
-   * @param heartbeat with a view
+   * @param heartbeat a heartbeat whose cluster view is not null
    * @param probed the result of the probe that an earlier answer to this heartbeat asked for; empty
    *     at first. The result stays valid whatever has changed since: it is about one process, and
    *     everything else is checked again.
@@ -189,7 +189,10 @@ public final class Registrar {
         });
   }
 
-  /** Forgets all heartbeats, so that workers report everything again and have time for it. */
+  /**
+   * Forgets all heartbeats and begins a new session, so that the workers send their full state
+   * again. No worker counts as down until it has had time to report.
+   */
   public void startOver() {
     directory.atOnce(
         () -> {

@@ -18,7 +18,10 @@ import java.util.function.IntFunction;
  * by many threads.
  */
 final class StalledReplicas {
-  /** Far longer than an election, or than a leader takes to reach a member that has restarted. */
+  /**
+   * How long a copy may stay behind without progress before it counts as stalled. This is far
+   * longer than an election, or than a leader takes to reach a member that has restarted.
+   */
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /** The lags, by the index of the worker and the id of the group. */
@@ -35,7 +38,8 @@ final class StalledReplicas {
    */
   Heartbeat mark(
       int worker, Heartbeat heartbeat, IntFunction<Optional<GroupReport>> leaders, Instant now) {
-    // The transfer of a whole copy shows no progress, and the worker's other copies wait for it.
+    // While the worker receives a whole copy from a leader, none of its copies counts as stalled:
+    // such a transfer reports no progress, and the worker's other copies wait for it.
     if (heartbeat.groups().stream().anyMatch(GroupReport::renewing)) {
       lags.remove(worker);
       return heartbeat;
@@ -51,7 +55,8 @@ final class StalledReplicas {
                   .apply(copy.group())
                   .filter(leader -> leader.applied() > copy.applied())
                   .isPresent();
-      // A lag outlasts elections, and ends with progress or a restart.
+      // A recorded lag is kept across elections. It ends when the copy applies an entry or stops
+      // taking part, or when its worker restarts.
       Optional<Lag> lag =
           Optional.ofNullable(before.get(copy.group()))
               .filter(

@@ -10,8 +10,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Saves the workers' figures: at most every ten seconds if they changed, and when a worker goes
- * down. Safe for use by many threads.
+ * Saves the workers' figures (numbers of keys and bytes) in the registry: at most every ten seconds
+ * if they changed, and when a worker goes down. Safe for use by many threads.
  */
 public final class StatsPersister {
   private static final Duration INTERVAL = Duration.ofSeconds(10);
@@ -27,7 +27,7 @@ public final class StatsPersister {
   private record Kept(SavedFigures figures, Instant at) {}
 
   /**
-   * Saves the figures of a directory.
+   * Creates a persister for the figures of the workers that {@code directory} lists.
    *
    * @param saved the figures on the disk, by index
    */

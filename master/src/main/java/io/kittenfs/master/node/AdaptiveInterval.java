@@ -9,7 +9,10 @@ import java.util.function.Predicate;
  * after the last change, longer when idle, to save CPU time. Used by one thread.
  */
 final class AdaptiveInterval {
-  /** How many times longer the pause is when idle. A change ends the pause. */
+  /**
+   * The factor by which the pause is longer while the master is idle. A change of the cluster
+   * interrupts the pause.
+   */
   private static final int QUIET = 20;
 
   private static final Duration MAX_PAUSE = Duration.ofSeconds(1);

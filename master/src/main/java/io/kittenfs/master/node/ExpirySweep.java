@@ -28,15 +28,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the lifecycle rules, while this master acts. The keys that it deletes can be brought back
- * like any other; old versions are removed permanently.
+ * Applies the lifecycle rules of the buckets while this master is the acting master. Keys that it
+ * deletes can be restored with undo, like any other deleted key; old versions are removed
+ * permanently.
  */
 public final class ExpirySweep implements Closeable {
   private static final Logger LOGGER = LoggerFactory.getLogger(ExpirySweep.class);
   private static final Duration POLL_INTERVAL = Duration.ofMinutes(1);
   private static final Duration CLOCK_INTERVAL = Duration.ofSeconds(1);
 
-  /** After a takeover, the workers need a few heartbeats to report their clocks. */
+  /**
+   * How many times in a row the sweep waits for the workers to confirm the master's clock before it
+   * logs a warning. A short wait is normal: after a takeover, the workers need a few heartbeats to
+   * report their clocks.
+   */
   private static final int WAITS_UNTIL_REPORTED = 10;
 
   private final MasterNode node;
@@ -51,7 +56,10 @@ public final class ExpirySweep implements Closeable {
    */
   private final Map<LifecycleRule, LocalDate> lastSweepDays = new HashMap<>();
 
-  /** How often in a row the clock could not be used. Only the job uses it. */
+  /**
+   * How many times in a row the sweep was postponed because the workers had not confirmed the
+   * master's clock. Only the job uses this field.
+   */
   private long waits;
 
   public ExpirySweep(

@@ -87,8 +87,8 @@ final class HeartbeatHandler {
    */
   HeartbeatOutcome answer(Heartbeat heartbeat, Optional<ProbeResult> probed) {
     requireSupportedRelease(heartbeat);
-    // A reply that crosses a clear carries the old session, so that the worker sends everything
-    // again.
+    // The session is read first. If the master is cleared while this heartbeat is handled, the
+    // reply then carries the old session, so the worker will send its full state again.
     String session = directory.session();
     boolean sameSession = heartbeat.heard() != null && heartbeat.heard().session().equals(session);
     if (heartbeat.view() == null && !sameSession) {
@@ -125,7 +125,10 @@ final class HeartbeatHandler {
     }
   }
 
-  /** Forgets the views that workers have, because the registry may have been replaced. */
+  /**
+   * Forgets the earlier cluster views from which changes for the workers are computed, because the
+   * registry may have been replaced.
+   */
   void startOver() {
     views = new ViewChanges();
   }
@@ -192,7 +195,10 @@ final class HeartbeatHandler {
         .toList();
   }
 
-  /** Elections come last, because the leader steps down for them. */
+  /**
+   * Returns the orders for a worker's replicated groups. Orders to hold an election come last,
+   * because the leader steps down when it carries them out.
+   */
   private List<GroupOrder> groupOrders(
       RegistrySnapshot now, int index, Heartbeat heartbeat, Clocks clocks) {
     List<GroupOrder> usual =
@@ -230,8 +236,9 @@ final class HeartbeatHandler {
   }
 
   /**
-   * Like {@link ClusterFacts#outdated}, but collects the facts only in the rare case that a claim
-   * is outdated.
+   * Returns the claims of a group whose epoch is older than the registry's, each with a new epoch;
+   * see {@link ClusterFacts#outdated}. The cluster's facts are collected only in the rare case that
+   * there is such a claim.
    */
   private List<SlotRange> outdated(int group, List<SlotRange> claims) {
     return registry.snapshot().slots().outdated(group, claims).isEmpty()

@@ -65,8 +65,8 @@ public final class MasterNode implements Closeable {
   }
 
   /**
-   * Answers a request with the JSON of what a function of the store returns; refuses as {@link
-   * #use}.
+   * Calls a function with the store, and sends its result as a JSON response. Like {@link #use},
+   * throws UNAVAILABLE when the store is closed.
    */
   public void answer(Exchange exchange, Function<MasterStore, ?> document) throws IOException {
     Json.write(exchange, 200, use(document));
@@ -105,8 +105,9 @@ public final class MasterNode implements Closeable {
   }
 
   /**
-   * The tokens. Refuses with UNAVAILABLE while they are unknown, because clients do not retry a
-   * denied request.
+   * Returns the cluster's tokens. While this master does not know them, throws UNAVAILABLE, which
+   * clients retry. With an incomplete list, valid requests would be denied, and clients do not
+   * retry those.
    */
   public List<Credential> tokens() {
     requireRegistry();
@@ -114,8 +115,9 @@ public final class MasterNode implements Closeable {
   }
 
   /**
-   * The rules for prefixes. If they make a prefix public, it refuses like {@link #tokens} while
-   * they may be outdated, because the prefix may be private by now.
+   * Returns the cluster's settings, including those of the buckets. If they make a prefix public
+   * but may be outdated, throws UNAVAILABLE as {@link #tokens} does, because the prefix may be
+   * private by now.
    */
   public ClusterSettings rules() {
     ClusterSettings rules = view().settings();
@@ -131,17 +133,23 @@ public final class MasterNode implements Closeable {
     return rules;
   }
 
-  /** The time to store with a decision. Refuses as {@link #use}. */
+  /**
+   * Returns the current time to use as the timestamp of a change. Like {@link #use}, throws
+   * UNAVAILABLE when the store is closed.
+   */
   public Instant now() {
     return Instant.ofEpochMilli(use(MasterStore::time).forDating());
   }
 
-  /** Whether this master acts. */
+  /** Whether this master is the acting master and its store is open. */
   public boolean isActing() {
     return store.isOpen() && lastElection.isActing();
   }
 
-  /** Refuses with UNAVAILABLE while this master is joining its cluster, or cannot follow it. */
+  /**
+   * Throws UNAVAILABLE if this master's registry may be outdated: while the master is still joining
+   * its cluster, or if it is not the acting master and its store is closed or has failed.
+   */
   public void requireRegistry() {
     if ((!store.isOpen() || lastKnown.hasFailed()) && !lastElection.isActing()) {
       throw new KittenException(
@@ -156,7 +164,10 @@ public final class MasterNode implements Closeable {
     }
   }
 
-  /** Whether this master has the latest events and moves, so that its feeds may go on. */
+  /**
+   * Whether this master answers requests itself instead of forwarding them to the acting master.
+   * Only then does it know the latest events and moves, so its live feeds end otherwise.
+   */
   public boolean answersItself() {
     return lastElection.role().answersItself();
   }
@@ -179,8 +190,8 @@ public final class MasterNode implements Closeable {
   }
 
   /**
-   * Refuses until the cluster has reached format 7: with CONFLICT and the workers that it waits
-   * for, or with UNAVAILABLE if it waits for none.
+   * Throws unless the cluster has reached data format 7. The error is CONFLICT and names the
+   * workers that are not upgraded yet, or UNAVAILABLE if no such worker is known.
    */
   public void requireFormat7() {
     RegistrySnapshot now = use(store -> store.registry().snapshot());
@@ -194,7 +205,7 @@ public final class MasterNode implements Closeable {
     }
   }
 
-  /** The format that the cluster has reached; 0 while it is unknown. */
+  /** The version of the data format that the whole cluster has reached; 0 while it is unknown. */
   public int commonFormat() {
     return Objects.requireNonNullElse(view().format(), 0);
   }

@@ -94,7 +94,8 @@ public final class MasterStore implements Closeable {
   private final Duration keepDeleted;
 
   /**
-   * Keeps the events from seeing the new session of a takeover, which they would report as a clear.
+   * Held while cluster events are derived from the current state, and while a takeover begins a new
+   * session. Without this lock, the new session could be reported as a clear of the master.
    */
   private final Mutex observing;
 
@@ -210,7 +211,8 @@ public final class MasterStore implements Closeable {
           });
       parts.figures().startOver();
       if (registry.snapshot().registryGroup().isEmpty()) {
-        // Without a registry group, workers may have indices that this master does not know yet.
+        // Without a registry group (the replicated group that keeps the masters' decisions),
+        // workers may have indices that this master does not know yet.
         registrar.beginGrace();
       }
     }

@@ -14,10 +14,10 @@ import java.util.random.RandomGenerator;
 import org.slf4j.LoggerFactory;
 
 /**
- * When changed settings for single sign-on end a person's rights, records that in the registry, so
- * that restoring the earlier settings brings no session back. The person's keys stay, without
- * rights until their next login, because the settings may have been a mistake. Runs while this
- * master acts.
+ * Revokes the rights of people whom the single sign-on settings no longer admit. The revocation is
+ * saved in the registry, so restoring the earlier settings does not revive their sessions. Their
+ * access keys are kept, without rights until the next login, because the new settings may have been
+ * a mistake. Runs only on the acting master.
  */
 public final class PeopleSweep implements Closeable {
   private static final Duration FIRST_DELAY = Duration.ofSeconds(1);
@@ -30,7 +30,7 @@ public final class PeopleSweep implements Closeable {
   private final Job job;
 
   /**
-   * @param isAdmitted whether the settings of this master leave a token as it is
+   * @param isAdmitted whether a token keeps its rights under this master's single sign-on settings
    * @param random must be unpredictable
    */
   public PeopleSweep(

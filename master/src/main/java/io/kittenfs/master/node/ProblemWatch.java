@@ -18,13 +18,16 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Assembles the one list of problems, for each request and every second. The routes, the metric and
- * the events all get the list from here. Thread-safe.
+ * Builds the list of the cluster's problems, on each request and once a second. The HTTP routes,
+ * the metric and the events all get their list from this class. Thread-safe.
  */
 public final class ProblemWatch implements Closeable {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-  /** The usage of buckets costs a call to each group. */
+  /**
+   * How often the usage of buckets is refreshed in the background. The interval is long because
+   * each refresh calls every group.
+   */
   private static final Duration USAGE_INTERVAL = Duration.ofMinutes(1);
 
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
@@ -35,7 +38,10 @@ public final class ProblemWatch implements Closeable {
   private final ImportState importing;
   private final TaskQueue queue;
 
-  /** Passes the lists to the events in the order in which they were assembled. */
+  /**
+   * Held while a list is built and reported, so that the lists are turned into events in the order
+   * in which they were built.
+   */
   private final Mutex assembling;
 
   // Guarded by assembling.
@@ -61,7 +67,7 @@ public final class ProblemWatch implements Closeable {
     this.queue = new TaskQueue(scheduler, "problems");
   }
 
-  /** Begins to look for problems without a request. */
+  /** Starts the periodic background checks for problems. */
   public void start() {
     queue.every(
         INTERVAL,

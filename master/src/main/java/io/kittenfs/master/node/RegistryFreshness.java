@@ -17,9 +17,9 @@ record RegistryFreshness(
     MasterDirectory files,
     Election election) {
   /**
-   * Whether a newer state may arrive in a moment. An emptied master may be about to copy the
-   * registry of another one. A master that decides alone may have been restored from a backup,
-   * which it learns only from its workers.
+   * Whether this master may soon receive a newer registry state. A master with an empty registry
+   * may be about to copy that of another master. A master without a registry group may have been
+   * restored from a backup, which it finds out only when its workers have reported.
    */
   boolean mayLearnMore() {
     RegistrySnapshot now = registry.snapshot();

@@ -15,8 +15,8 @@ import java.util.function.IntPredicate;
 
 /**
  * Tracks in which version each part of the cluster's view last changed, so that a worker gets only
- * the parts that are new to it. The view and the number of workers that need it after each change
- * both grow with the cluster. Safe for use by many threads.
+ * the parts that are new to it. Sending the whole view after each change would not scale, because
+ * both its size and the number of workers grow with the cluster. Safe for use by many threads.
  */
 public final class ViewChanges {
   /**
@@ -45,10 +45,11 @@ public final class ViewChanges {
   public record News(ClusterView view, Long since) {}
 
   /**
-   * What a worker lacks. Each view is noted before it is sent, so the later changes are known for
-   * every version that a worker may have.
+   * Returns the parts of the view that a worker does not have yet. Each view is recorded here
+   * before it is sent, so the changes since any version that a worker may have are known.
    *
-   * @param heard the version that it has from this master; empty when it has none
+   * @param heard the version of the view that the worker has received from this master; empty when
+   *     it has none
    * @param now the current view
    */
   public synchronized News news(Optional<Heartbeat.AcknowledgedView> heard, ClusterView now) {

@@ -22,10 +22,16 @@ import java.util.concurrent.Future;
  * Thread-safe.
  */
 public final class ViewPropagation {
-  /** Longer than a silent node counts as up. */
+  /**
+   * The longest wait for the nodes to get a view. This is longer than a node that sends no
+   * heartbeats still counts as up.
+   */
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  /** For a worker that is not known to be up, as after a takeover. */
+  /**
+   * The time limit for a request to a worker that is not known to be up, for example just after a
+   * takeover.
+   */
   private static final Duration PROBE_DEADLINE = Duration.ofSeconds(1);
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
@@ -39,8 +45,9 @@ public final class ViewPropagation {
   }
 
   /**
-   * Changes the registry and waits for the nodes, because S3 clients do not repeat a denied
-   * request.
+   * Applies a command to the registry, and waits until the other nodes have the new view. Otherwise
+   * a node could still deny a request with a new token, and S3 clients do not retry denied
+   * requests.
    */
   @CanIgnoreReturnValue
   public <R> R change(MasterNode node, RegistryCommand<R> command) {
@@ -85,8 +92,9 @@ public final class ViewPropagation {
   }
 
   /**
-   * Waits while a newer state may arrive, and refuses if the registry may be outdated. A change on
-   * top of an outdated registry would outrank the newer rules that workers have.
+   * Waits a few seconds if this master may still receive a newer registry state, and throws
+   * UNAVAILABLE if its registry may be outdated. A change to an outdated registry would get a
+   * higher version, and so replace the newer settings that the workers have.
    */
   private void awaitNewestState(MasterNode node) {
     long end = scheduler.nanoTime() + MasterTimes.DEFAULT.grace().toNanos();

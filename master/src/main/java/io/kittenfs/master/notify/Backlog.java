@@ -16,7 +16,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
- * Surveys the events that wait in all groups, and drops some. Thread-safe.
+ * The bucket events that wait in all groups for delivery to webhooks. Counts them, and drops them
+ * on request or when too many wait. Thread-safe.
  *
  * @param limit the most events that may wait in all queues together
  */
@@ -25,19 +26,24 @@ record Backlog(GroupFeeds feeds, EventNotes notes, long limit) {
   record Head(int group, EventQueue queue, long sequence) {}
 
   /**
-   * What waits.
+   * The result of asking all groups for their waiting events: the oldest event of each queue in
+   * each group, and the total number.
    *
-   * @param isComplete whether it covers all slots, and each of them obeys the present rules
+   * @param isComplete whether the survey covers all slots, and every group has received the current
+   *     event rules
    */
   record Survey(List<Head> heads, long waiting, boolean isComplete) {
     static final Survey NONE = new Survey(List.of(), 0, false);
 
-    /** Whether it shows for certain that nothing waits. */
+    /** Whether the survey is complete and found no waiting event. */
     boolean isEmpty() {
       return isComplete && heads.isEmpty();
     }
 
-    /** The same after a change that it does not cover. */
+    /**
+     * Returns a copy that is marked as incomplete, for use after a change that this survey does not
+     * reflect.
+     */
     Survey outdated() {
       return new Survey(heads, waiting, false);
     }
@@ -48,7 +54,10 @@ record Backlog(GroupFeeds feeds, EventNotes notes, long limit) {
     }
   }
 
-  /** Leaves out the groups that do not answer. */
+  /**
+   * Asks each group for its waiting events. The survey is incomplete if a group does not answer, or
+   * if its rules are older than {@code writeVersion}.
+   */
   Survey survey(long writeVersion) {
     List<Head> heads = new ArrayList<>();
     long waiting = 0;
@@ -82,8 +91,9 @@ record Backlog(GroupFeeds feeds, EventNotes notes, long limit) {
   }
 
   /**
-   * Drops the oldest events of a queue, if it is still the {@link #overflow}. That makes room for a
-   * tenth of the limit, so that a receiver misses few spans of time.
+   * Drops the oldest events of a queue, if {@link #overflow} still selects that queue. Drops enough
+   * to get down to nine tenths of the limit, so that the receiver has a few large gaps instead of
+   * many small ones.
    */
   void trim(EventQueue queue) {
     Survey survey = survey(0);

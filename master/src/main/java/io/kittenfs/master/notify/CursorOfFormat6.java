@@ -18,14 +18,15 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The events that wait in the feed. Version 1.2.0 kept a cursor there for each bucket and webhook.
- * It serves until all stores queue events themselves, and is deleted once it has caught up.
+ * Delivers the events that are left from version 1.2.0 (data format 6). That version read events
+ * from the change feed, with a saved cursor for each bucket and webhook. Such a cursor stays in use
+ * until all stores queue events themselves, and is deleted once it has reached the end of the feed.
  *
- * <p>From then on, a change is both in the feed and in a queue. So this class reads ahead to the
- * end of the feed, and does not look at the feed again.
+ * <p>Once the stores queue events, each new change is both in the feed and in a queue. To limit
+ * duplicates, this class then reads ahead to the end of the feed, and does not read the feed again.
  */
 final class CursorOfFormat6 implements EventSource {
-  /** How often a cursor is saved that has passed only changes which are no events. */
+  /** How often the cursor is saved while it passes only changes that produce no event. */
   private static final Duration IDLE_SAVES = Duration.ofMinutes(1);
 
   /** The most events that are read ahead. */
@@ -41,7 +42,7 @@ final class CursorOfFormat6 implements EventSource {
   /** The events up to {@link #cursor} that are not done yet. */
   private List<S3Event> left = List.of();
 
-  /** Null until it is read. */
+  /** The position in the feed; null until the saved cursor has been loaded. */
   private String cursor;
 
   private boolean isUnsaved;
@@ -52,7 +53,7 @@ final class CursorOfFormat6 implements EventSource {
   private boolean isComplete;
 
   /**
-   * @param rules the present ones for this queue
+   * @param rules supplies the current event rules of this queue
    * @param isReplaced whether all stores queue events by now
    */
   CursorOfFormat6(
@@ -97,7 +98,9 @@ final class CursorOfFormat6 implements EventSource {
     isUnsaved = true;
   }
 
-  /** Returns whether another page follows. */
+  /**
+   * Reads the next page of the feed, and collects its events. Returns whether another page follows.
+   */
   private boolean readPage() {
     if (cursor == null) {
       cursor = notes.cursor(queue).orElse("");

@@ -38,7 +38,10 @@ import java.util.regex.Pattern;
 final class EventNotes {
   private static final int MAX_BYTES = 1 << 20;
 
-  /** No name of a webhook has a dot. */
+  /**
+   * The suffix of the keys that record lost events. It cannot clash with the name of a webhook,
+   * because such names contain no dot.
+   */
   private static final String LOST = ".lost";
 
   private static final Pattern NAME =
@@ -87,7 +90,10 @@ final class EventNotes {
         });
   }
 
-  /** As of the last {@link #load}, with the changes of this master since. */
+  /**
+   * Returns the lost events of each queue, as read by the last {@link #load} and changed by this
+   * master since.
+   */
   Map<EventQueue, LostEvents> losses() {
     return Collections.unmodifiableMap(losses);
   }
@@ -113,7 +119,10 @@ final class EventNotes {
     return get(keyOf(queue, LOST)).map(EventNotes::parse);
   }
 
-  /** An admin can store anything under such a key. */
+  /**
+   * Parses a stored record of lost events. Invalid JSON counts as an unknown loss, because an admin
+   * can store anything under that key.
+   */
   private static LostEvents parse(byte[] json) {
     try {
       return Objects.requireNonNullElse(WireJson.read(json, LostEvents.class), LostEvents.UNKNOWN);

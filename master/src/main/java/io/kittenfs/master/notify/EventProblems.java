@@ -12,7 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** What {@code status} says about events. */
+/**
+ * Builds the problems that {@code kittenfs status} shows about the delivery of bucket events to
+ * webhooks.
+ */
 final class EventProblems {
   private EventProblems() {}
 
@@ -93,7 +96,10 @@ final class EventProblems {
             + ".");
   }
 
-  /** The refusal to remove a rule, because events of version 1.2.0 are found by it. */
+  /**
+   * The error message for an attempt to remove an event rule while events from version 1.2.0 still
+   * wait. Those events are selected from the feed by that rule.
+   */
   static String ruleIsNeeded(EventQueue queue) {
     return "%s. Some are from before the upgrade, and need their rule. Let the receiver take them, or run %s. The rule was not changed."
         .formatted(waiting(queue), dropCommand(queue, ""));

@@ -26,13 +26,16 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Sends the events for one webhook. Its sources take turns, a page at a time, so an event that the
- * receiver does not take holds up no other bucket. Thread-safe.
+ * Sends the events for one webhook. It takes one page of events from each source in turn, so an
+ * event that the receiver rejects does not delay the events of other buckets. Thread-safe.
  */
 final class EventSender implements Closeable {
   private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
 
-  /** So many failures in a row are a problem. So is a single one after a long wait. */
+  /**
+   * After this many consecutive failures, the delivery is reported as a problem. A single failure
+   * is reported too if the request took longer than the longest backoff.
+   */
   private static final int STUCK_AFTER = 3;
 
   private final String target;
@@ -68,7 +71,8 @@ final class EventSender implements Closeable {
   }
 
   /**
-   * @param skipped learns of each event that the receiver refuses for good
+   * @param skipped receives a message for each event that is skipped because the receiver has
+   *     rejected it permanently
    */
   EventSender(
       String target, Supplier<Webhook> connect, Consumer<String> skipped, Scheduler scheduler) {
@@ -82,7 +86,8 @@ final class EventSender implements Closeable {
   }
 
   /**
-   * Sends what a source has, unless that is waiting after a failure.
+   * Schedules the sending of a source's events. If the source is backing off after a failure, they
+   * are sent when the pause is over.
    *
    * @param id tells the sources of a bucket apart
    */
@@ -96,7 +101,10 @@ final class EventSender implements Closeable {
     job.wake();
   }
 
-  /** Stops sending the events that it has read of some buckets, and forgets their failures. */
+  /**
+   * Stops sending the events that were already read for the matching buckets, and forgets the
+   * failures of those buckets.
+   */
   void cancel(Predicate<String> buckets) {
     synchronized (lanes) {
       lanes.values().forEach(lane -> lane.isCancelled = buckets.test(lane.bucket));
@@ -104,12 +112,15 @@ final class EventSender implements Closeable {
     }
   }
 
-  /** Runs a task while no event is being sent, and those that were taken are removed. */
+  /**
+   * Queues a task that runs between two pages: no event is being sent then, and the delivered ones
+   * have been removed from their queue.
+   */
   void betweenPages(Runnable task) {
     queue.execute(task);
   }
 
-  /** At most one for each bucket. */
+  /** Returns the current delivery problems, at most one for each bucket. */
   Collection<FoundProblem> problems() {
     Map<String, FoundProblem> all = new TreeMap<>();
     lanes().forEach(lane -> lane.problem.ifPresent(it -> all.putIfAbsent(lane.bucket, it)));
@@ -170,7 +181,10 @@ final class EventSender implements Closeable {
     }
   }
 
-  /** Returns whether the event is done. */
+  /**
+   * Posts an event to the webhook. Returns true if it was delivered or permanently rejected, and
+   * false if it must be sent again.
+   */
   private boolean send(Lane lane, S3Event event) {
     receiver = receiver.or(() -> Optional.of(connect.get()));
     long start = scheduler.nanoTime();

@@ -12,6 +12,9 @@ interface EventSource {
    */
   List<S3Event> read();
 
-  /** Notes that the first events of the last {@link #read} are done. */
+  /**
+   * Marks the first {@code count} events of the last {@link #read} as done, so that the next read
+   * removes them.
+   */
   void done(int count);
 }

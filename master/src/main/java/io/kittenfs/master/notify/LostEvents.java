@@ -9,15 +9,15 @@ import java.util.List;
 /**
  * The events of a queue that were dropped, so that its receiver lacks them.
  *
- * @param count at most so many
+ * @param count an upper bound of the number of lost events
  * @param first when the oldest one happened; null without any
- * @param last likewise
+ * @param last when the newest one happened; null without any
  * @param hasUnknown whether further ones may be missing, from before the stores queued events
  */
 record LostEvents(long count, Instant first, Instant last, boolean hasUnknown) {
   static final LostEvents UNKNOWN = new LostEvents(0, null, null, true);
 
-  /** Some events, of which there is at least one. */
+  /** Summarizes the given dropped events. The list must not be empty. */
   static LostEvents of(List<EventPage.Entry> events) {
     List<Instant> times = events.stream().map(event -> event.change().happenedAt()).toList();
     return new LostEvents(times.size(), Collections.min(times), Collections.max(times), false);

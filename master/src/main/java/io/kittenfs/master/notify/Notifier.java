@@ -46,17 +46,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the events that wait, and gives them to the senders, while this master acts. It watches the
- * groups only while there are rules, or events are left. Thread-safe.
+ * Finds the bucket events that wait in the groups, and passes them to the sender of each webhook.
+ * Works only on the acting master, and watches the groups only while there are event rules or
+ * undelivered events. Thread-safe.
  */
 public final class Notifier implements Closeable, HintPolls.Listener {
   private static final Logger LOGGER = LoggerFactory.getLogger(Notifier.class);
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-  /** How long one request drops events. */
+  /** The longest time that one request spends on dropping events. */
   private static final Duration DROP_TIME = Duration.ofSeconds(3);
 
-  /** The id of a cursor among the sources of a bucket; the others have that of their group. */
+  /**
+   * The source id of a bucket's feed cursor from version 1.2.0. The other sources of a bucket are
+   * queues in groups, and use the id of their group.
+   */
   private static final int CURSOR = -1;
 
   private final MasterNode node;
@@ -70,7 +74,7 @@ public final class Notifier implements Closeable, HintPolls.Listener {
   private final TaskQueue queue;
   private final Mutex surveying;
 
-  /** The index of each group's log at its last hint. */
+  /** For each group, the index of its log when it last reported changed keys. */
   private final Map<Integer, Long> indexes = new ConcurrentHashMap<>();
 
   private final AtomicBoolean isTrimming = new AtomicBoolean();
@@ -79,7 +83,7 @@ public final class Notifier implements Closeable, HintPolls.Listener {
   private volatile Backlog.Survey last = Backlog.Survey.NONE;
 
   /**
-   * @param webhooks by name, what opens the connection to each
+   * @param webhooks for each webhook, by name, a supplier that opens the connection to it
    * @param maxWaiting the most events that may wait
    */
   public Notifier(
@@ -151,7 +155,11 @@ public final class Notifier implements Closeable, HintPolls.Listener {
     return INTERVAL;
   }
 
-  /** A store that has never had rules for writes has no events. */
+  /**
+   * Whether the groups must be watched: this master is the acting one, and there are event rules or
+   * there may be undelivered events. A store that has never had rules for writes cannot have
+   * events.
+   */
   @Override
   public boolean isWaiting() {
     return node.isActing()
@@ -206,7 +214,10 @@ public final class Notifier implements Closeable, HintPolls.Listener {
     backlog.overflow(last).filter(any -> !isTrimming.getAndSet(true)).ifPresent(this::trim);
   }
 
-  /** Takes turns with the sender, or an event that has just arrived could be reported as lost. */
+  /**
+   * Drops the oldest events of a queue. This runs between the sender's pages, because otherwise an
+   * event that the receiver has just accepted could be reported as lost.
+   */
   private void trim(EventQueue pair) {
     Runnable task =
         () -> {
@@ -223,7 +234,10 @@ public final class Notifier implements Closeable, HintPolls.Listener {
         .ifPresentOrElse(sender -> sender.betweenPages(task), task);
   }
 
-  /** Does nothing while older events may wait behind a cursor, so that all arrive in order. */
+  /**
+   * Starts the delivery of a queue's events in one group. While the queue still has a feed cursor
+   * from version 1.2.0, only schedules a survey, so that the older events are delivered first.
+   */
   private void wake(EventQueue pair, int group) {
     if (cursors.containsKey(pair)) {
       isSurveyDue = true;
@@ -257,7 +271,9 @@ public final class Notifier implements Closeable, HintPolls.Listener {
     }
   }
 
-  /** A gap follows when the group is back. */
+  /**
+   * Does nothing. When the group answers again, its hints report a gap, which triggers a survey.
+   */
   @Override
   public void unknown(int group) {}
 
@@ -265,7 +281,7 @@ public final class Notifier implements Closeable, HintPolls.Listener {
    * Changes settings that may include rules for events. Refuses a new rule whose events this master
    * could not send, and the removal of a rule that events of version 1.2.0 still need.
    *
-   * @param change submits that command
+   * @param change submits {@code command} to the registry, and returns its result
    */
   @CanIgnoreReturnValue
   public <T> T change(RegistryCommand<T> command, Supplier<T> change) {
@@ -345,7 +361,8 @@ public final class Notifier implements Closeable, HintPolls.Listener {
     try {
       long old = 0;
       for (EventQueue pair : Maps.filterKeys(cursors, isMeant::test).keySet()) {
-        // The sender may be using the other instance.
+        // A new cursor object is used, because the sender's thread may be using the one in the
+        // map.
         old += notes.cursor(pair).isPresent() ? newCursor(pair).drop() : 0;
         cursors.remove(pair).end();
       }
@@ -361,7 +378,11 @@ public final class Notifier implements Closeable, HintPolls.Listener {
     }
   }
 
-  /** For each bucket and webhook, whether events wait in vain, and whether some were lost. */
+  /**
+   * Returns the problems of event delivery: events that are stuck or lost, webhooks that are not
+   * configured, and receivers' certificates that expire soon. Empty unless this is the acting
+   * master.
+   */
   public List<FoundProblem> problems() {
     if (!node.isActing()) {
       return List.of();

@@ -7,9 +7,12 @@ import io.kittenfs.wire.feed.EventPage;
 import io.kittenfs.wire.feed.EventRequest;
 import java.util.List;
 
-/** The part of a queue that one group has. */
+/** The events of one queue (a bucket and a webhook) that are stored in one group. */
 final class QueueInGroup implements EventSource {
-  /** After a crash, the receiver may get so many events again. */
+  /**
+   * The number of events that are read at once. Delivered events are removed page by page, so after
+   * a crash the receiver may get up to this many again.
+   */
   private static final int PAGE_EVENTS = EventRequest.MAX_EVENTS;
 
   private final GroupFeeds feeds;
@@ -27,7 +30,8 @@ final class QueueInGroup implements EventSource {
   @Override
   public List<S3Event> read() {
     if (!feeds.groups().contains(group)) {
-      // Its slots have taken their events along.
+      // The group is no longer in use. Its events have moved to other groups together with its
+      // slots.
       return List.of();
     }
     page = feeds.events(group, new EventRequest(done, queue.prefix(), PAGE_EVENTS, true)).events();

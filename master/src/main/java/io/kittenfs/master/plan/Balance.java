@@ -11,16 +11,20 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A distribution of slots that is improved one slot at a time. The weight of a slot is its size
- * plus its expected growth. The cost of a disk rises so steeply with its fill that the lowest sum
- * has about the lowest fill of the fullest disk; unlike that maximum, the sum also falls when one
- * of two equally full disks is relieved. Used by one thread.
+ * A distribution of slots over groups, improved one move at a time so as to minimize the sum of the
+ * disks' costs. The weight of a slot is its size plus its expected growth. The cost of a disk rises
+ * so steeply with its fill ratio that minimizing the sum nearly minimizes the fill of the fullest
+ * disk. The sum is used instead of that maximum because it also falls when only one of two equally
+ * full disks gives up a slot. Used by one thread.
  */
 final class Balance {
   /** Above this fill, the cost of a disk would overflow. */
   private static final double MAX_FILL = 1e4;
 
-  /** Keeps rounding errors from moving slots back and forth. */
+  /**
+   * The factor by which the gain of a move must exceed its cost. It keeps rounding errors from
+   * moving slots back and forth.
+   */
   private static final double MIN_GAIN = 1 + 1e-9;
 
   /** Stands for the id of a group that does not exist yet. */
@@ -87,7 +91,8 @@ final class Balance {
   }
 
   /**
-   * Begins with the table, but gives the slots of groups outside the layout to those in it.
+   * Starts from the owners in the slot table. Slots whose group is not in the layout are reassigned
+   * to groups that are.
    *
    * @param candidates the disks from which further groups are formed as needed; empty to add no
    *     groups
@@ -105,8 +110,9 @@ final class Balance {
         count++;
       }
     }
-    // Expects only half of the room to fill. With all the room as growth, a disk that one slot has
-    // filled would look like any other.
+    // Assume that the data will grow by half of the free space. If it were assumed to fill all of
+    // it, the growth would hide the present sizes, and a disk that one large slot has filled would
+    // look like any other.
     double expected = Math.max((layout.bestCapacity() - stored) / 2, Math.max(1e-3, stored / 1000));
     this.growth = expected / Math.max(1, count);
     double leastCapacity = (stored + expected) / MAX_FILL;
@@ -215,7 +221,7 @@ final class Balance {
         || GroupRules.hasRoom(from, to.members, disk -> !disk.takes(bytes[slot]));
   }
 
-  /** The fill of the fullest disk that sheds slots. */
+  /** The highest fill ratio among the disks from which slots may be moved away. */
   double fullest() {
     return disks.values().stream()
         .filter(disk -> disk.given.sheds())

@@ -18,7 +18,8 @@ import java.util.function.IntToDoubleFunction;
  * @param groups the disks of each group that may own slots, by id; all groups have the same number
  *     of disks
  * @param slotBytes the size of each slot
- * @param tolerance by how much the fullest disk may stay fuller than possible, which saves moves
+ * @param tolerance the fraction by which the fill of the fullest disk may exceed the lowest
+ *     achievable fill; a higher tolerance saves moves
  */
 public record Layout(
     SortedMap<Integer, Disk> disks,
@@ -79,7 +80,8 @@ public record Layout(
                 : disks.values().stream().map(Disk::capacity))
             .sorted()
             .toList();
-    // The largest zones have a copy of everything at most, so the others must hold the rest.
+    // A zone holds at most one copy of each value, however large it is. So for each number of
+    // largest zones, the remaining zones must hold the remaining copies.
     double rest = sizes.stream().mapToDouble(Double::doubleValue).sum();
     double best = Double.MAX_VALUE;
     for (int largest = 0; largest < copies(); largest++) {

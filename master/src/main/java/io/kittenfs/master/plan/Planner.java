@@ -24,18 +24,23 @@ import java.util.function.Supplier;
  * Decides which groups slots go to, and which further groups that needs. Its functions are pure.
  */
 public final class Planner {
-  /** A group costs memory and smaller batches, so it must lower the fill by more than this. */
+  /**
+   * The fraction by which an additional group must lower the fill of the fullest disk to be worth
+   * creating. Each group costs memory, and makes the batches of writes smaller.
+   */
   private static final double GROUP_TOLERANCE = 0.015;
 
-  /** A group is also worth its cost if it saves more than this share of the moves. */
+  /**
+   * An additional group is also worth creating if it saves more than this fraction of the moves.
+   */
   private static final double MOVE_TOLERANCE = 0.08;
 
   private Planner() {}
 
   /**
-   * Returns few moves after which the disks fill at the same pace, as far as their groups allow,
-   * and groups outside the layout own nothing. Slots without a group are not moved. The moves
-   * alternate between sources, so that all have work at the same time.
+   * Plans a small set of moves after which all disks fill at the same rate, as far as their groups
+   * allow, and groups outside the layout own no slots. Slots without an owner are not moved. The
+   * moves alternate between the source groups, so that all sources have work at the same time.
    *
    * <p>Each source moves its slots in rising order. LevelDB finds the end of a slot by skipping to
    * the next row that is not deleted, so in falling order it would pass all slots that have left.
@@ -92,8 +97,9 @@ public final class Planner {
   }
 
   /**
-   * The disks of further groups with which the layout would hold noticeably more, or get there with
-   * fewer moves; the most useful first.
+   * Proposes additional groups with which the layout would hold noticeably more data, or would be
+   * balanced with fewer moves. Each group is given as a list of disks, and the most useful comes
+   * first.
    *
    * @param candidates the disks that may be in the new groups
    * @param limit the most groups to return

@@ -24,8 +24,9 @@ import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
 /**
- * The sizes and the fill of the workers' disks, as plans need them. Shares follow the sizes, which
- * stay the same when other files come and go. The free space matters only for a disk that is tight.
+ * The sizes and the fill of the workers' disks, for planning moves. A worker's share of the slots
+ * is proportional to the total size of its disk, which does not change when other programs write
+ * files. The free space is considered only for a disk that is tight, that is, close to full.
  */
 final class Disks {
   /**
@@ -66,12 +67,15 @@ final class Disks {
     return Set.copyOf(sizes.values()).size() <= 1;
   }
 
-  /** Whether the size of this worker's disk is known, and it may have a share. */
+  /**
+   * Whether this worker has reported the size of its disk and is not being drained, so that it may
+   * get a share of the slots.
+   */
   boolean hasKnownSize(int worker) {
     return sizes.containsKey(worker);
   }
 
-  /** Whether the free space is known of all disks that may have a share. */
+  /** Whether every worker that may get slots has reported its free space. */
   boolean haveLoads() {
     return sizes.keySet().stream().allMatch(worker -> load(worker).isPresent());
   }
@@ -117,7 +121,11 @@ final class Disks {
     return rooms.isEmpty() ? 0 : (long) (leaving - room + countedTwice(worker));
   }
 
-  /** How far the capacities of the staying workers exceed the room on their file systems. */
+  /**
+   * The bytes of free space that are counted more than once because several workers with a capacity
+   * limit share a file system: the amount by which the room that the staying workers report exceeds
+   * the room on their file systems.
+   */
   private double countedTwice(int leaver) {
     Map<List<String>, Double> excess = new HashMap<>();
     for (MemberFacts worker : facts.members().values()) {
@@ -141,7 +149,10 @@ final class Disks {
         load(worker).orElseThrow().disk());
   }
 
-  /** Whether a disk that is up and has data should be relieved. */
+  /**
+   * Whether any worker that is up and has slots is so close to full that slots should move away
+   * from it.
+   */
   boolean isAnyTight() {
     return sizes.keySet().stream().anyMatch(this::needsRelief);
   }
@@ -156,7 +167,10 @@ final class Disks {
             < (used(worker) + more) * TIGHT + facts.members().get(worker).disk().minFree();
   }
 
-  /** Whether these moves lack room, or would give slots to a disk that is tight afterwards. */
+  /**
+   * Whether a destination lacks the room for one of these moves, or the moves would add slots to a
+   * disk that is close to full afterwards.
+   */
   boolean wouldBeTight(Collection<Move> moves) {
     Map<Integer, Double> bytes = new HashMap<>();
     Map<Integer, Integer> slots = new HashMap<>();
@@ -191,8 +205,9 @@ final class Disks {
   }
 
   /**
-   * Whether only a change of members lets a full group use this worker. A slot can move only to a
-   * group of which most members have room, and this worker is the only one with room.
+   * Whether this worker must join the full group for its free space to be usable. A slot can move
+   * only to a group in which most members have room, and no such group can be formed if this worker
+   * is the only one with room.
    */
   boolean unblocks(int worker, Group group) {
     boolean hasZones = facts.snapshot().zones(group.members()).size() == group.copies();
@@ -205,9 +220,9 @@ final class Disks {
   }
 
   /**
-   * Whether a worker may get a copy of this group for the balance of equal disks. After a rebalance
-   * by free space, that would undo the relief of tight disks. Then only a worker without other
-   * copies gets one, if it has enough room.
+   * Whether a worker may get a copy of this group in order to even out the number of copies on
+   * disks of equal size. After a rebalance by free space, such a copy could refill a disk that was
+   * just relieved. In that case only a worker that has no other copies and enough room qualifies.
    */
   boolean mayBalance(int worker, Group group) {
     return !facts.snapshot().rebalance().byRoom()
@@ -306,7 +321,10 @@ final class Disks {
         / Math.max(1, facts.slotsOn(worker) - large.size());
   }
 
-  /** The layout in which shares follow the sizes. All members of the groups must be known. */
+  /**
+   * Returns the layout in which each disk's share of the slots is proportional to its total size.
+   * The disks of all members of the groups must be known.
+   */
   Layout bySize(SortedSet<Integer> groups) {
     return areEqual()
         ? Layout.even(groups)
@@ -318,7 +336,8 @@ final class Disks {
   }
 
   /**
-   * The layout in which shares follow what the disks can hold now.
+   * Returns the layout in which each disk's share is proportional to what it can hold now: its
+   * slots' data plus its free space.
    *
    * @param isRelief whether only tight disks give slots away
    */

@@ -22,8 +22,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The orders of a worker for its replicated groups: a pure function of the registry and the
- * workers' reports.
+ * Computes the orders that the master sends to a worker for its replicated groups: a pure function
+ * of the registry and the workers' reports.
  *
  * @param copies returns the last report of a worker on its copy of a group, given worker and group
  *     id; empty when the worker is not up, or has no copy
@@ -105,7 +105,9 @@ public record GroupOrders(
             && now.rebalance().left(table).stream().anyMatch(move -> move.to() == group.id()));
   }
 
-  /** The term that a new member knows, if it is later than that of the leader; else 0. */
+  /**
+   * The Raft term that the joining member reports, if it is higher than the leader's term; else 0.
+   */
   private long termOfJoiner(Group group) {
     long here = copies.apply(worker, group.id()).map(GroupReport::term).orElse(0L);
     return group
@@ -137,7 +139,9 @@ public record GroupOrders(
   }
 
   /**
-   * Whether the group should change its members now. A leader first hands over before it leaves.
+   * Whether the leader should carry out the planned change of members now. A joining member must
+   * have opened its copy, and a member leaves only when the remaining ones have caught up. A leader
+   * that should leave hands over the leadership first.
    */
   private boolean isToChange(Group group) {
     boolean isReady = group.joining().filter(joiner -> !isThere(joiner, group)).isEmpty();

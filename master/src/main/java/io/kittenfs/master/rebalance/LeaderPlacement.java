@@ -47,7 +47,8 @@ final class LeaderPlacement {
     return fit.stream()
         .filter(member -> !isFull.test(member))
         .findFirst()
-        // Without room anywhere, only a leader that has to go hands over.
+        // If all fit members are full, the present leader stays, unless it is itself unfit to
+        // lead.
         .or(() -> fit.contains(leader) ? Optional.empty() : fit.stream().findFirst())
         .filter(member -> member != leader);
   }

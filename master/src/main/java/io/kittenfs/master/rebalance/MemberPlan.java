@@ -149,9 +149,9 @@ public final class MemberPlan {
     }
 
     /**
-     * Whether the leader may have begun to add the joining member, which must then keep its copy.
-     * That is assumed if the member has begun its copy, or has not reported since this master
-     * started.
+     * Whether the leader may already have started to add the joining member. The planned change
+     * must then stay in place, so that this member keeps its copy. That is assumed if the member
+     * has created its copy, or has not reported since this master started.
      */
     private boolean isBeingMade(Group group) {
       if (group.joining().isEmpty()
@@ -186,7 +186,10 @@ public final class MemberPlan {
           .orElse(null);
     }
 
-    /** Adds the only worker with room to a full group, whose smallest disk then leaves. */
+    /**
+     * If a group is full and only one other worker has room, returns the change that adds this
+     * worker. In a later step, the full member with the smallest disk leaves.
+     */
     private Optional<Group.Change> unblocking(Group group) {
       return automatic && disks.isAnyTight()
           ? successor(group, null)
@@ -196,9 +199,10 @@ public final class MemberPlan {
     }
 
     /**
-     * Adds a worker in a further zone or, for the balance of equal disks, one that has at least two
-     * copies fewer than a member, which then leaves. Only one such change in the cluster at a time,
-     * and only when nothing else is in progress.
+     * Returns a change that improves the placement of a group. It adds a worker from a zone that
+     * the group lacks or, if all disks are equal, a worker that has at least two copies fewer than
+     * a present member. That member leaves in a later step. The cluster makes only one such change
+     * at a time, and only when nothing else is in progress.
      */
     private Optional<Group.Change> relief(Group group) {
       boolean isQuiet =
@@ -362,7 +366,10 @@ public final class MemberPlan {
                   .thenComparing(PeerId::worker));
     }
 
-    /** A former member must delete its old copy before it can join again. */
+    /**
+     * Whether the worker still reports a copy of this group. A former member must delete its old
+     * copy before it can join again.
+     */
     private static boolean hasCopy(MemberFacts worker, Group group) {
       return worker.reportOf(group.id()).isPresent();
     }

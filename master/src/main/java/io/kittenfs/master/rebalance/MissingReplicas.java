@@ -64,7 +64,8 @@ public final class MissingReplicas {
   private static String describeBacklog(ClusterFacts facts, MemberFacts worker) {
     List<Backlog> backlogs = backlogs(facts, worker);
     long files = backlogs.stream().mapToLong(Backlog::files).sum();
-    // A copy reports one file until it has searched its store.
+    // Until a copy has finished searching its store for missing files, it reports exactly one, so
+    // a count of one says nothing about the real number.
     if (backlogs.stream().allMatch(backlog -> backlog.files() <= 1)) {
       return catchingUp(worker);
     }

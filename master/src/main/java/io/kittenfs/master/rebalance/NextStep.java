@@ -23,14 +23,16 @@ import java.util.stream.Stream;
 /** The next step for the slots of a cluster. The functions that decide it are pure. */
 sealed interface NextStep {
   /**
-   * How long no new worker must have joined before slots get their first groups, while not all
-   * workers take slots yet: a worker registers before it has opened its store.
+   * How long the master waits after the last worker joined before it assigns the slots for the
+   * first time, if some workers cannot take slots yet. A worker registers before it has opened its
+   * store, and this leaves it time to do so.
    */
   Duration EVERY_STORE_OPENS = Duration.ofSeconds(10);
 
   /**
-   * How long there must have been too few workers for all copies until the cluster starts with one
-   * copy. Longer than a worker takes to start on a busy machine, since this step is not undone.
+   * How long a new cluster waits for enough workers to keep all copies before it starts with one
+   * copy instead. This is longer than a worker takes to start on a busy machine, because the step
+   * is not undone.
    */
   Duration NO_MORE_COPIES = Duration.ofSeconds(30);
 
@@ -142,7 +144,11 @@ sealed interface NextStep {
                     groups.stream().filter(group -> worker.equals(group.preferred())).count()));
   }
 
-  /** Whether the voters are on fewer machines than there are masters, or copies. */
+  /**
+   * Whether workers on further machines are still expected. That is the case while the workers that
+   * can vote are on fewer hosts than the masters are, and on fewer hosts than the cluster keeps
+   * copies.
+   */
   private static boolean areMachinesToCome(ClusterFacts facts) {
     RegistrySnapshot now = facts.snapshot();
     long ofMasters = hosts(now.masters().stream().flatMap(masters -> masters.urls().stream()));
@@ -168,10 +174,11 @@ sealed interface NextStep {
   }
 
   /**
-   * The preferred leaders of replicated groups that must still be created: all at once when the
-   * cluster gets several copies for the first time. Later one at a time, while there are more
-   * workers than groups and the last new group has a leader. A worker that never reported to this
-   * master may know more groups; then the slots are spread over the present ones.
+   * Returns the preferred leaders of the replicated groups that must be created now. When the
+   * cluster first gets several copies, all groups are created at once. Later, groups are added one
+   * at a time, while there are too few for the workers and the last new group has a leader. No
+   * group is added while a worker has never reported to this master, because that worker may know
+   * of more groups.
    */
   private static List<Integer> leadersOfMoreGroups(ClusterFacts facts, RebalanceRules rules) {
     List<Integer> workers = facts.voters();

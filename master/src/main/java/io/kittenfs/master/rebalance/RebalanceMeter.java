@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Measures how much a rebalance has moved, at the earliest since this master started, and its
- * current speed. Safe for use by many threads.
+ * Measures how much a rebalance has moved, and its current speed. Moves from before this master
+ * started are not counted. Safe for use by many threads.
  */
 public final class RebalanceMeter {
   private static final Duration WINDOW = Duration.ofSeconds(30);

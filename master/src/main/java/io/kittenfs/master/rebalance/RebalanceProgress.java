@@ -70,7 +70,10 @@ record RebalanceProgress(ClusterFacts facts) {
     return byLeader;
   }
 
-  /** An estimate from the average size of a slot on each source. */
+  /**
+   * Estimates the bytes that must still move, from the average size of a slot on each source
+   * worker.
+   */
   private long bytesLeft(Map<Integer, List<Move>> bySource) {
     long bytes = 0;
     for (WorkerStatus worker : facts.statuses()) {

@@ -11,8 +11,9 @@ import io.kittenfs.master.membership.MasterTimes;
  */
 public record RebalanceRules(boolean automatic, int maxGroups, MasterTimes times) {
   /**
-   * As {@code maxGroups}, selects the default: one group for three workers, since each has all data
-   * anyway and more groups only split the batches of writes. One for each worker if there are more.
+   * The value of {@code maxGroups} that selects the default number of groups. Three workers get one
+   * group: each of them stores all data anyway, and more groups would only make the batches of
+   * writes smaller. With more workers, there is one group per worker.
    */
   public static final int DEFAULT_GROUPS = 0;
 

@@ -60,8 +60,8 @@ public final class Rebalancer {
   private final RebalanceMeter meter = new RebalanceMeter();
 
   /**
-   * The facts for which the last plan had nothing new; null until there was such a plan. Guarded by
-   * {@link #deciding}.
+   * The facts for which planning last found nothing to change. Planning is skipped while the facts
+   * stay the same. Null until there was such a plan. Guarded by {@link #deciding}.
    */
   private Considered balanced;
 
@@ -152,7 +152,8 @@ public final class Rebalancer {
 
   private void plan(ClusterFacts facts) {
     Instant now = settings.clock().instant();
-    // Disks fill without any change of the registry.
+    // Disks fill up without any change of the registry. So while a disk is close to full, the plan
+    // is also made again every few seconds.
     long period = new Disks(facts).isAnyTight() ? now.getEpochSecond() / REPLAN_SECONDS : 0;
     Considered considered = new Considered(facts.snapshot(), facts.progress(), period);
     if (considered.equals(balanced)) {
@@ -374,7 +375,7 @@ public final class Rebalancer {
   /**
    * What a rebalance would do now.
    *
-   * @throws KittenException CONFLICT as {@link #start} does
+   * @throws KittenException CONFLICT when slots cannot move yet, as in {@link #start}
    */
   public List<Move> dryRun() {
     ClusterFacts facts = directory.facts();

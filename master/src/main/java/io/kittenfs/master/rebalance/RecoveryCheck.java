@@ -89,8 +89,8 @@ public record RecoveryCheck(ClusterFacts facts) {
   }
 
   /**
-   * Whether a copy is from before the last recovery, or from an earlier peer ID of its worker,
-   * whose directory was set back.
+   * Whether a copy belongs to a former member: it dates from before the group's last recovery, or
+   * its worker has a new peer ID because its directory was restored to an earlier state.
    */
   private boolean isFormer(Group group, int worker, ReplicaContents copy) {
     return facts.member(worker).flatMap(MemberFacts::vote).isPresent()

@@ -23,9 +23,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The moves that are due: a pure function of the cluster's facts. Slots are spread by the sizes of
- * the disks when the groups change, or on request. At other times they only leave tight disks, so
- * nothing moves back when space becomes free.
+ * The moves that are due: a pure function of the cluster's facts. When the groups change, or on
+ * request, slots are spread in proportion to the sizes of the disks. At other times slots only
+ * leave disks that are close to full, so nothing moves back when space becomes free.
  *
  * @param moves first the slots that are moving already, because they arrive in any case
  * @param newGroups the members of groups that should be created first
@@ -33,7 +33,10 @@ import java.util.stream.Stream;
  * @param waits whether a plan must wait until the members of groups are settled
  */
 record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom, boolean waits) {
-  /** Relief goes in small steps, so that it ends soon when other files leave the disk. */
+  /**
+   * The most moves in one plan that relieves nearly full disks. Plans are kept small, so that the
+   * moving stops soon if other programs free space on the disk.
+   */
   private static final int RELIEF_MOVES = 32;
 
   /**
@@ -60,7 +63,10 @@ record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom,
     private final SortedSet<Integer> groups;
     private final List<Move> underway = new ArrayList<>();
 
-    /** The owners once the moving slots have arrived; nobody for slots that cannot move. */
+    /**
+     * The slot table as it will be once the moving slots have arrived. Slots that cannot move have
+     * no owner in it, so that the planner ignores them.
+     */
     private SlotTable table;
 
     Decision(ClusterFacts facts, RebalanceRules rules) {
@@ -157,8 +163,9 @@ record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom,
     }
 
     /**
-     * Takes out the groups that must give all their slots away, because no disk can take the place
-     * of a drained member. False if other groups have unknown disks, or will get other members.
+     * Removes from the plan's groups those that must give all their slots away, because no worker
+     * can replace a drained member. Returns false, and removes nothing, if another group has a
+     * member with an unknown disk or is about to change its members.
      */
     private boolean findGroupsWithKnownDisks() {
       SortedSet<Integer> known = new TreeSet<>();
@@ -215,7 +222,10 @@ record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom,
           .toList();
     }
 
-    /** A group to begin with when all others must be emptied: the disks with the most room. */
+    /**
+     * Proposes a new group of the disks with the most room, for the case that all existing groups
+     * must give their slots away. Empty if there are too few suitable disks.
+     */
     private List<List<Integer>> firstGroup() {
       int copies = facts.snapshot().view().copies();
       List<Integer> members =

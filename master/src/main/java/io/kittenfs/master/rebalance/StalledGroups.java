@@ -15,12 +15,16 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Orders an election in a group whose change of members does not finish, although all members are
- * up to date. A new leader has none of its predecessor's state about changes and hand-overs, and
- * begins with a log entry that names the members, which corrects a member that missed one. Safe for
- * use by many threads.
+ * up to date. An election helps in two ways. The new leader starts without its predecessor's state
+ * about changes and hand-overs. And its first log entry lists the members, which corrects any
+ * member that missed a change. Safe for use by many threads.
  */
 public final class StalledGroups {
-  /** A change takes a few heartbeats, and a failed hand-over is repeated after ten seconds. */
+  /**
+   * How long a change of members may stall before an election is ordered. A normal change takes a
+   * few heartbeats, and a failed hand-over is repeated after ten seconds; this leaves time for
+   * both.
+   */
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private static final Logger LOGGER = LoggerFactory.getLogger(StalledGroups.class);
@@ -30,7 +34,10 @@ public final class StalledGroups {
   /** The stalls, by the id of the group. */
   private final Map<Integer, Stall> stalls = new ConcurrentHashMap<>();
 
-  /** A state of a group, and when it was first seen with nothing to wait for. */
+  /**
+   * The state of a group with an unfinished change of members, and the time at which this state was
+   * first seen with all members up to date.
+   */
   private record Stall(Group.Leader led, long configuration, Group.Change change, Instant since) {
     static Stall of(Group group, Instant since) {
       return new Stall(group.led(), group.configuration(), group.change(), since);
@@ -90,7 +97,10 @@ public final class StalledGroups {
             .allMatch(report -> report.hasMembersOf(group));
   }
 
-  /** Whether a future member is away, lags or lacks values, which no election would change. */
+  /**
+   * Whether a worker that will be a member after the change is unavailable, lags behind, or lacks
+   * large values. An election would not help then.
+   */
   private static boolean isWaitingForACopy(
       Group group, IntFunction<Optional<GroupReport>> reports) {
     Optional<GroupReport> leader = reports.apply(group.led().worker());

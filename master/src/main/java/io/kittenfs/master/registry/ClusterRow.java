@@ -23,8 +23,8 @@ import java.util.UUID;
  * @param nextGroup higher than the id of every replicated group that ever existed; omitted before
  *     the first. Kept when the registry is cleared
  * @param replicas the configured number of copies of each value; omitted when it is one
- * @param format as {@link io.kittenfs.wire.cluster.ClusterView#format}. Kept when the registry is
- *     cleared
+ * @param format the version of the data format that the whole cluster has reached; see {@link
+ *     io.kittenfs.wire.cluster.ClusterView#format}. Kept when the registry is cleared
  */
 @RecordBuilder
 public record ClusterRow(
@@ -87,7 +87,10 @@ public record ClusterRow(
     return format == null ? 0 : format;
   }
 
-  /** The row with at least this format; null stands for an unknown one. */
+  /**
+   * Returns this row with its format raised to {@code other}; unchanged if {@code other} is null
+   * (unknown) or not higher.
+   */
   ClusterRow reaching(Integer other) {
     return other == null || other <= reachedFormat() ? this : withFormat(other);
   }

@@ -9,8 +9,10 @@ import io.kittenfs.wire.cluster.Masters;
 import io.kittenfs.wire.cluster.SavedRegistry;
 
 /**
- * Turns changes into decisions of a cluster with several masters. The methods that decide return
- * the registry that this master may then use. See the package io.kittenfs.master.standby.
+ * Saves changes of the registry in a cluster with several masters. Such a change is called a
+ * decision: only the acting master may make it, and it is saved in the registry group, if there is
+ * one. The methods return the new registry, which this master may then install locally. See the
+ * package io.kittenfs.master.standby.
  */
 final class Decisions {
   /**
@@ -20,8 +22,9 @@ final class Decisions {
   private static final long STEP = 1L << 24;
 
   /**
-   * The raise for a decision without a conditional write. It is larger, so that the decision
-   * outranks those of a former master.
+   * The amount by which the version rises for a decision that is not saved in the registry group
+   * with a conditional write, such as a forced takeover. It is far larger than the usual step, so
+   * that this decision outranks any that a former master has made.
    */
   private static final long LEAP = STEP << 16;
 
@@ -54,7 +57,11 @@ final class Decisions {
     return save(before, before.decided(), applied.state()).answer(applied.answer());
   }
 
-  /** Saves a change, if a group keeps the registry and has the expected version of it. */
+  /**
+   * Returns the changed registry with the version of a new decision. If a replicated group keeps
+   * the registry, the result is first saved there, on the condition that the saved registry has the
+   * version {@code expected}.
+   */
   RegistrySnapshot save(RegistrySnapshot before, long expected, RegistrySnapshot changed) {
     boolean keepsGroup = changed.registryGroup().isPresent() && changed.view().copies() > 1;
     Masters masters = changed.masters().orElseThrow();
@@ -81,12 +88,15 @@ final class Decisions {
                 > WireJson.write(before.rules().buckets()).length);
   }
 
-  /** Changes the masters without asking any group. */
+  /**
+   * Returns the registry with the given masters and a version that outranks all ordinary decisions.
+   * Nothing is saved in the registry group, so this works while that group is unavailable.
+   */
   static RegistrySnapshot impose(RegistrySnapshot before, Masters masters) {
     return raised(before.with(masters), LEAP);
   }
 
-  /** Whether a group could keep this registry. */
+  /** Whether the encoded registry is small enough to be saved in a replicated group. */
   static boolean fitsInGroup(RegistrySnapshot now) {
     return RegistryCodec.encode(now).length <= MAX_BYTES_FOR_USERS;
   }

@@ -67,7 +67,9 @@ public record GroupRow(Group group, SortedSet<Integer> reportedBy) {
   }
 
   /**
-   * Whether this worker should create its copy, given the voting id that it reports; null for none.
+   * Whether this worker should create its copy of the group: it is a member under the voting id
+   * {@code vote}, and has never reported a copy. {@code vote} is null if the worker reports no
+   * voting id.
    */
   public boolean isToBegin(int worker, PeerId vote) {
     return !reportedBy.contains(worker) && isVoteOf(worker, vote);
@@ -78,9 +80,9 @@ public record GroupRow(Group group, SortedSet<Integer> reportedBy) {
   }
 
   /**
-   * Whether a worker that votes reports that it leads in the highest known term. Of two workers
-   * that claim the same term, the later claim wins: a deposed leader may briefly report its
-   * successor's term as its own.
+   * Whether the report comes from a member, under its current voting id, that leads the group in
+   * the highest known term. Of two workers that claim the same term, the later claim wins, because
+   * a deposed leader may briefly report its successor's term as its own.
    */
   boolean isNewestLeader(int worker, PeerId vote, GroupReport report) {
     return report.isOf(group)
@@ -119,8 +121,8 @@ public record GroupRow(Group group, SortedSet<Integer> reportedBy) {
   }
 
   /**
-   * The row with the group's new members. These have a copy already, and must not create another
-   * one.
+   * Returns the row with the group's new list of members. Newly added members are recorded as
+   * having a copy, because they received one when they joined and must not create another.
    */
   private GroupRow withMembers(Group now) {
     List<Integer> come =

@@ -28,7 +28,8 @@ import java.util.UUID;
  * @param zone the zone that the worker reported; omitted when it is its host
  * @param replaced whether a new worker has taken its address since it last registered; omitted if
  *     not
- * @param encrypted as {@link Member#encrypted}
+ * @param encrypted the value of {@link Member#encrypted}, as the worker last reported it for its
+ *     disk
  * @param format the newest format that the worker has reported to read; 0, and omitted, if that is
  *     unknown
  */
@@ -96,8 +97,8 @@ public record MemberRecord(
   }
 
   /**
-   * The vote of a worker. One that reports none, because it is starting or stopping, keeps the last
-   * one.
+   * Returns the voting id and Raft port to record for a worker. A worker that reports none, because
+   * it is starting or stopping, keeps its previous one.
    */
   private static Member.Vote voteOf(int index, Heartbeat by, MemberRecord before) {
     if (by.vote() != null && by.vote().peer().worker() == index) {

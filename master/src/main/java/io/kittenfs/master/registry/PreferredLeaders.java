@@ -6,8 +6,8 @@ import java.util.List;
 
 /**
  * Chooses the preferred leaders of replicated groups, so that each worker leads about the same
- * number. The choice is made when members change, but not while there is one too many, which may be
- * the next to leave.
+ * number of groups. The choice is made when a group's members change. It is not made while the
+ * group has one member too many, because the chosen member might be the next to leave.
  */
 final class PreferredLeaders {
   private PreferredLeaders() {}

@@ -90,7 +90,10 @@ public record Register(
     }
   }
 
-  /** Marks the members of replicated groups whose address or place this new worker has. */
+  /**
+   * Marks as replaced each voting worker whose address this new worker now has, or whose disk it
+   * reports as replaced.
+   */
   private RegistrySnapshot markReplaced(RegistrySnapshot now) {
     RegistrySnapshot after = now;
     for (Member worker : now.workers()) {
@@ -111,7 +114,9 @@ public record Register(
                         && Objects.equals(fault.worker(), worker.index()));
   }
 
-  /** A registration is a decision only if it gives the worker an index. */
+  /**
+   * A registration needs the acting master only if it gives the worker a new or different index.
+   */
   @Override
   public boolean isDecision(RegistrySnapshot now) {
     MemberRecord known = ViewAdoption.adopt(now, heartbeat.view()).memberOf(heartbeat.uuid());
@@ -123,8 +128,8 @@ public record Register(
   }
 
   /**
-   * Whether the worker's directory lacks the last start that the registry knows. It is then an
-   * older copy, although it was started more often.
+   * Whether the start history in the worker's directory lacks the last start that the registry
+   * knows. The directory is then an older copy, even if it has a higher count of starts.
    */
   private boolean hasMissed(MemberRecord known) {
     return heartbeat.starts() != null
@@ -202,7 +207,10 @@ public record Register(
     return after;
   }
 
-  /** Takes over the worker's map, and its claims for groups that it leads. */
+  /**
+   * Merges the worker's slot table into the registry, and records the slots that it claims for the
+   * groups that it leads.
+   */
   private RegistrySnapshot takeClaims(RegistrySnapshot now, int index) {
     SlotAssignments slots = now.slots().mergedWith(heartbeat.view().slots());
     for (var report : now.countingReports(index, heartbeat).entrySet()) {

@@ -24,8 +24,9 @@ import java.util.function.Function;
  */
 public final class Registry {
   /**
-   * The free bytes that changes need. Changes are small, and they are the way out of a full disk,
-   * so they may use the space that {@code --min-free} keeps from values.
+   * The free bytes that the disk must have for a change of the registry. Such changes are small and
+   * are needed to recover from a full disk, so they may use the space that {@code --min-free} keeps
+   * free of values.
    */
   public static final long MIN_FREE = 4 << 20;
 
@@ -78,8 +79,8 @@ public final class Registry {
   }
 
   /**
-   * Renews the snapshot if a row has changed. Until then, the database returns the same map of
-   * rows.
+   * Rebuilds the snapshot if a row has changed. The database returns the same map object as long as
+   * no row changes, so comparing references is enough.
    */
   private void read() {
     Map<byte[], byte[]> now = database.residentRows();
@@ -167,23 +168,33 @@ public final class Registry {
     return !log.role().leads();
   }
 
-  /** Whether the registry is small enough for a group to keep it. */
+  /**
+   * Whether the registry is small enough to be saved in a replicated group, which standby masters
+   * need for an automatic takeover.
+   */
   public boolean fitsInGroup() {
     return Decisions.fitsInGroup(snapshot);
   }
 
-  /** Calls a function of the registry, which nobody else changes meanwhile. */
+  /**
+   * Calls a function with the current snapshot while holding the registry's lock, so that no other
+   * thread changes the registry meanwhile.
+   */
   public <R> R exclusively(Function<RegistrySnapshot, R> steps) {
     return changing.call(() -> steps.apply(snapshot));
   }
 
-  /** As {@link #exclusively}, for steps without a result. */
+  /**
+   * Runs an action with the current snapshot while no other thread can change the registry. This is
+   * {@link #exclusively} without a result.
+   */
   public void runExclusively(Consumer<RegistrySnapshot> steps) {
     changing.run(() -> steps.accept(snapshot));
   }
 
   /**
-   * Saves these masters as a decision, with what heartbeats have changed, unless nothing is new.
+   * Sets the list of masters, and saves the registry as a new decision, including what heartbeats
+   * have changed since the previous one. Does nothing if nothing has changed.
    */
   public void saveWith(Masters masters) {
     changing.run(
@@ -195,7 +206,10 @@ public final class Registry {
         });
   }
 
-  /** Makes a master the acting one, if the group has the expected version of the registry. */
+  /**
+   * Makes the given master the acting one. The change is saved in the registry group, on the
+   * condition that the registry saved there has the version {@code expected}.
+   */
   public void takeOver(String master, long expected) {
     changing.run(
         () ->
@@ -207,7 +221,9 @@ public final class Registry {
   }
 
   /**
-   * Changes the masters without asking any group. Other masters follow as soon as they learn of it.
+   * Sets the list of masters in this registry only, without saving it in the registry group. The
+   * new version outranks all ordinary decisions, so other masters adopt it as soon as they learn of
+   * it.
    */
   public void impose(Masters masters) {
     changing.run(() -> install(Decisions.impose(snapshot, masters)));
@@ -218,7 +234,10 @@ public final class Registry {
     changing.run(() -> install(other));
   }
 
-  /** Saves figures, also while the disk is nearly full; no snapshot shows them. */
+  /**
+   * Saves the workers' figures (numbers of keys and bytes), even while the disk is nearly full.
+   * They are not part of any snapshot.
+   */
   public void save(Map<Integer, SavedFigures> figures) {
     submit(new RecordFigures(figures));
   }

@@ -45,7 +45,10 @@ public final class RegistrySnapshot {
   private final MastersRow masters;
   private final ClusterSettings rules;
 
-  /** Calculated when first used, because most snapshots are only steps of a command. */
+  /**
+   * The view and other data derived from the rows. Calculated when first used, because most
+   * snapshots are only intermediate steps of a command.
+   */
   private final Supplier<Derived> derived = Suppliers.memoize(this::derive);
 
   private final Supplier<Map<UUID, MemberRecord>> byId = Suppliers.memoize(this::membersById);
@@ -101,7 +104,7 @@ public final class RegistrySnapshot {
     return new RegistryCommand.Applied<>(this, answer);
   }
 
-  /** Changes the facts about the cluster. */
+  /** Returns a snapshot with these properties of the cluster, such as its id and version. */
   public RegistrySnapshot with(ClusterRow row) {
     return row.equals(cluster)
         ? this
@@ -154,7 +157,10 @@ public final class RegistrySnapshot {
         cluster.withHighestEpoch(highest), members, groups, row, rebalance, tokens, masters, rules);
   }
 
-  /** Assigns slots to some of these groups, empty: their keys are lost. */
+  /**
+   * Returns a snapshot in which the lost slots are spread over the successor groups. The slots
+   * start empty there; their keys are lost.
+   */
   public RegistrySnapshot reassigned(List<Integer> lost, SortedSet<Integer> successors) {
     return with(
         slots.reassigned(Planner.spread(slots.table(), lost, successors), cluster.highestEpoch()));
@@ -181,7 +187,10 @@ public final class RegistrySnapshot {
     return new RegistrySnapshot(after, members, groups, slots, rebalance, row, masters, rules);
   }
 
-  /** Replaces the rules for prefixes, if these are later ones. */
+  /**
+   * Returns a snapshot with these cluster settings, unless the present ones have the same or a
+   * higher version.
+   */
   public RegistrySnapshot with(ClusterSettings row) {
     if (row.version() <= rules.version()) {
       return this;
@@ -191,8 +200,9 @@ public final class RegistrySnapshot {
   }
 
   /**
-   * A view that lacks a change of tokens or rules must never be the newer one. With several masters
-   * {@link Decisions} ensures that; a single master raises the version in the same way here.
+   * Returns the cluster row with the version that follows a change of tokens or settings. The
+   * version makes a large jump, so that a view without this change can never appear to be newer.
+   * With several masters {@link Decisions} makes that jump; a single master makes it here.
    */
   private ClusterRow afterChangeOfAccess() {
     if (!cluster.settled()) {
@@ -232,7 +242,10 @@ public final class RegistrySnapshot {
     return Optional.ofNullable(masters.masters());
   }
 
-  /** Orders the registries of different masters: the higher one has all decisions of the lower. */
+  /**
+   * The version of the last decision that this registry contains. Of two masters' registries, the
+   * one with the higher value has all decisions of the other.
+   */
   public long decided() {
     return masters.decided();
   }
@@ -445,9 +458,9 @@ public final class RegistrySnapshot {
   }
 
   /**
-   * The valid reports of slots in a heartbeat, by the id of the group: those for groups that the
-   * sender leads, as far as this snapshot shows. Otherwise a member that lags behind would be
-   * ordered to drop slots that the group still owns.
+   * Returns the slot reports in a heartbeat that the master trusts, by the id of the group. Only
+   * reports for groups that the sender leads, according to this snapshot, are included. Otherwise a
+   * follower that lags behind would be ordered to drop slots that the group still owns.
    *
    * @param sender the index of the worker that sent it
    */

@@ -4,11 +4,15 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.wire.cluster.SavedRegistry;
 
 /**
- * The registry as all masters share it, in {@link RegistrySnapshot#registryGroup}. Each method
- * throws a {@link KittenException} with UNAVAILABLE if it has changed nothing.
+ * The copy of the registry that all masters share, stored in the replicated group {@link
+ * RegistrySnapshot#registryGroup}. If a method throws a {@link KittenException} with UNAVAILABLE,
+ * it has changed nothing.
  */
 public interface SharedRegistry {
-  /** Throws unless this master acts, as far as it knows. Does not wait. */
+  /**
+   * Throws unless this master is the acting master, as far as it knows locally. Does not wait for
+   * other nodes.
+   */
   void requireActing(RegistrySnapshot now);
 
   /** Throws if another master may have saved a later decision. */

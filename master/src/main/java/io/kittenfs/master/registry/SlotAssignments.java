@@ -63,7 +63,8 @@ public record SlotAssignments(SlotTable table, @JsonProperty("standings") ClaimS
   }
 
   /**
-   * The claims of a group that are void, with the epoch since which another group owns the slot.
+   * Returns the slots that a group claims but must drop, because the registry knows a higher epoch
+   * for them. Each result has the epoch since which another group owns the slot.
    */
   public List<SlotRange> revoked(int group, Collection<SlotRange> claims) {
     List<SlotRange> revoked = new ArrayList<>();
@@ -73,7 +74,8 @@ public record SlotAssignments(SlotTable table, @JsonProperty("standings") ClaimS
           if (table.group(slot) != group) {
             revoked.add(new SlotRange(slot, slot, table.epoch(slot)));
           } else if (isAssigned(slot)) {
-            // The group's data are older than what was lost, and the slot starts again, empty.
+            // The slot was declared lost and assigned to this group again, empty. The data that
+            // the group still has is from before that, and must be dropped.
             revoked.add(new SlotRange(slot, slot, table.epoch(slot) - 1));
           }
         }
@@ -83,8 +85,9 @@ public record SlotAssignments(SlotTable table, @JsonProperty("standings") ClaimS
   }
 
   /**
-   * The claims of a group that are older than what is known of its own slots, each with a later
-   * epoch. Later changes of these slots are lost, and the group may continue with its older data.
+   * Returns the slots that a group claims with an older epoch than the registry has recorded for
+   * that same group, as after a restore from a backup. Each result has a new, higher epoch under
+   * which the group may continue with its older data; the later changes of these slots are lost.
    */
   public List<SlotRange> outdated(int group, Collection<SlotRange> claims) {
     return SlotRange.joined(
@@ -173,7 +176,7 @@ public record SlotAssignments(SlotTable table, @JsonProperty("standings") ClaimS
   }
 
   /**
-   * Assigns slots to other groups, empty: their keys are lost.
+   * Assigns slots to other groups, where they start empty; their keys are lost.
    *
    * @param groups group by slot
    * @param highestEpochEver the highest epoch of any slot, including forgotten ones

@@ -112,8 +112,8 @@ public record TokenRow(
   }
 
   /**
-   * Adding a token forgets only tokens that were created at or before this time. No other change
-   * forgets a token.
+   * Returns the cutoff time for purging when this token is added: only tokens that were created at
+   * or before it may be purged from the list. No other change purges a token.
    */
   private static Instant horizonOf(Credential added) {
     return added.createdAt().minus(KEPT);
@@ -140,8 +140,9 @@ public record TokenRow(
   }
 
   /**
-   * As {@link #without}, but a person's tombstone also records the time, so that older logins are
-   * refused.
+   * Deletes a token and its children like {@link #without}. If the token is a person from single
+   * sign-on, its tombstone also records the time of the removal, so that logins from before that
+   * time are refused.
    */
   public TokenRow removing(String id, Instant now) {
     Map<String, Credential> all = byId();
@@ -165,12 +166,15 @@ public record TokenRow(
     return tokens.stream().filter(it -> id.equals(it.account().parent())).toList();
   }
 
-  /** A token that is not deleted. */
+  /** Returns any token that matches the predicate and is not deleted. */
   public Optional<Credential> find(Predicate<Credential> wanted) {
     return tokens.stream().filter(it -> !it.wasDeleted() && wanted.test(it)).findAny();
   }
 
-  /** Whether only the last quarter of the room is left, which is for admins. */
+  /**
+   * Whether three quarters of either limit on the number of tokens are used. The last quarter is
+   * reserved for tokens that admins create.
+   */
   public boolean isCrowded(Instant now) {
     return tokens.size() >= MAX_ROWS / 4 * 3 || living(tokens, now) >= MAX_TOKENS / 4 * 3;
   }
@@ -199,8 +203,9 @@ public record TokenRow(
   }
 
   /**
-   * Returns the row without the tokens that a later row lacks and may have forgotten. Younger
-   * tokens stay: the later row cannot have forgotten them, so it never had them.
+   * Returns this row without the tokens that a newer row lacks and that are old enough to have been
+   * purged from it. Younger tokens stay: the newer row cannot have purged them, so it never had
+   * them.
    */
   TokenRow withoutForgottenBy(TokenRow later) {
     if (tokens.isEmpty() || later.tokens.isEmpty()) {

@@ -39,11 +39,12 @@ final class ViewAdoption {
   }
 
   /**
-   * The newer side decides which tokens exist, so a node that was away brings no token back. The
-   * older side adds only its deletions, its later revisions, and tokens that the newer side cannot
-   * have forgotten. The older side has such changes if a master has made changes before it learned
-   * the newest state. Policies and public folders need no such rule, because the later {@link
-   * io.kittenfs.model.bucket.ClusterSettings} replace the earlier ones completely.
+   * Merges the tokens of the registry with those of a worker's view. The side with the newer
+   * version decides which tokens exist, so a node that was offline cannot bring a purged token
+   * back. The older side contributes only its deletions, its later revisions, and tokens that are
+   * too young to have been purged by the newer side. It can have such changes if a master made them
+   * before it learned the newest state. Policies and public folders need no such rule, because the
+   * later {@link io.kittenfs.model.bucket.ClusterSettings} replace the earlier ones completely.
    */
   private static TokenRow tokensAfter(RegistrySnapshot now, ClusterView view, boolean newer) {
     TokenRow ours = now.tokens();

@@ -118,8 +118,8 @@ public final class AdminRoutes {
   }
 
   /**
-   * The figures for {@code GET /metrics}. While the store is closed, they consist of that one
-   * problem.
+   * Returns the figures for {@code GET /metrics}. While the master's store is closed, they contain
+   * only the problem that it is closed.
    */
   private Object clusterFigures() {
     try {
@@ -190,7 +190,9 @@ public final class AdminRoutes {
   }
 
   private void markImportCompared(Exchange exchange) throws IOException {
-    // MinIO's files may be the only right copy of a locked version.
+    // Marking the import as compared ends its problem for good, after which an operator may delete
+    // MinIO's files. They may be the only correct copy of a locked version, so a store with object
+    // locks requires the secret.
     control.requireSecretBesideLocks(exchange);
     importing.markCompared();
     exchange.status(204);
@@ -274,7 +276,8 @@ public final class AdminRoutes {
    * @param copiesMissing whether a value has fewer copies than configured
    * @param slotsToMove how many slots the current rebalance still has to move
    * @param workers the figures of each worker
-   * @param problems as {@link ProblemList#figures}
+   * @param problems the current problems by type, in the form that {@link ProblemList#figures}
+   *     returns
    */
   record Figures(
       boolean masterActs,

@@ -54,7 +54,10 @@ public final class GroupRoutes {
         .command("/groups/{group}/recover", this::recover, "worker", "accept_loss");
   }
 
-  /** The leader compares the copies and reports the result in its heartbeats. */
+  /**
+   * Asks the group's leader to compare the copies, and answers 202 without waiting. The leader
+   * reports the result in its heartbeats.
+   */
   private void scrub(Exchange exchange) throws IOException {
     int id = NamedIds.groupInPath(exchange);
     ClusterFacts now = node.use(MasterStore::facts);
@@ -103,8 +106,9 @@ public final class GroupRoutes {
   }
 
   /**
-   * The recovery of the group that keeps the registry cannot be saved in that group, so this master
-   * then acts alone. Any other recovery needs an acting master.
+   * Makes sure that this master may decide a recovery. If the group to recover is the one that
+   * stores the masters' shared registry, the decision cannot be saved there, so this master takes
+   * over alone. For any other group, this master must already be the acting one.
    */
   private static void prepareRecovery(Election election, int keeper, int group) {
     if (group == keeper) {

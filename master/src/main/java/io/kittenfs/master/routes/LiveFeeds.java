@@ -90,7 +90,7 @@ public final class LiveFeeds implements Closeable {
   /** Sends events until the source has no more, or this is closed. */
   void run(Exchange exchange, Source source) throws IOException {
     exchange.begin(200, TYPE);
-    // nginx would keep events until its buffer is full.
+    // Without this header, an nginx proxy would hold the events back until its buffer is full.
     exchange.header("X-Accel-Buffering", "no");
     if (exchange.method().equals("HEAD")) {
       // No event would be sent, so a client that is gone would never be detected.

@@ -39,7 +39,7 @@ import org.eclipse.jetty.client.Request;
  * credentials. A change is never sent twice. Thread-safe.
  */
 public final class MasterProxy implements Closeable {
-  /** How often a request was forwarded. */
+  /** The header that counts how many times masters have forwarded a request. */
   private static final String HOPS = "Kitten-Hops";
 
   private static final List<String> REQUEST_FIELDS =
@@ -83,8 +83,9 @@ public final class MasterProxy implements Closeable {
   }
 
   /**
-   * As {@link #toActing}, but requests do not wait for a takeover, because the takeover may need
-   * them.
+   * Wraps a route so that a standby forwards its requests. Unlike with {@link #toActing}, the
+   * requests do not wait for a takeover that is in progress, because the takeover may depend on
+   * them, as it does on heartbeats.
    */
   public Route atOnce(Route route) {
     return exchange -> answer(exchange, route, false);
@@ -182,7 +183,8 @@ public final class MasterProxy implements Closeable {
     request.headers(
         fields -> {
           fields.put(NodeIdentity.FORWARDER, fields.get("Authorization"));
-          // Without a value, this removes the field, and with it the credentials of this node.
+          // If the client did not send a header, the null value removes it. In particular, this
+          // node's own credentials never stand in for the client's in Authorization.
           REQUEST_FIELDS.forEach(name -> fields.put(name, exchange.header(name).orElse(null)));
           fields.put(RequestId.HEADER, exchange.requestId());
           fields.put(HOPS, hops.isEmpty() ? "1" : "2");
@@ -229,7 +231,9 @@ public final class MasterProxy implements Closeable {
   }
 
   /**
-   * The JSON at a path of the master to which this one forwards. Throws as {@link NodeHttp#call}.
+   * Sends a GET request for this path to the master to which this one forwards, and returns the
+   * parsed JSON. Throws UNAVAILABLE if there is no such master, and otherwise what {@link
+   * NodeHttp#call} throws.
    */
   public Object fetch(String path) {
     String target = node.use(MasterStore::election).role().target();
@@ -242,7 +246,10 @@ public final class MasterProxy implements Closeable {
         Object.class);
   }
 
-  /** Changes rules at another master, and gives up when this one's role changes. */
+  /**
+   * Returns a client that sends changes of settings to the master at this URL. Its requests are
+   * aborted when this master stops forwarding to that one.
+   */
   RemoteRules rulesOfMaster(String target) {
     return new RemoteRules(
         http,

@@ -20,7 +20,10 @@ import io.kittenfs.wire.cluster.WorkerStatus;
 import java.io.IOException;
 import java.time.Duration;
 
-/** The routes that drain and remove workers, and that adopt their node-local keys. */
+/**
+ * The routes that drain and remove workers, and the route that adopts a worker's node-local keys,
+ * which turns them into ordinary keys of the cluster.
+ */
 public final class MembershipRoutes {
   private static final Duration ADOPTION_DEADLINE = Duration.ofHours(1);
 
@@ -98,7 +101,10 @@ public final class MembershipRoutes {
             + " worker and its data.");
   }
 
-  /** The part of a worker's answer that the event reports. */
+  /**
+   * The numbers of adopted keys and bytes in a worker's answer, which are needed for the cluster
+   * event.
+   */
   private record Adopted(long adopted, @JsonSetter(nulls = Nulls.AS_EMPTY) long bytes) {}
 
   private void adopt(Exchange exchange) throws IOException {

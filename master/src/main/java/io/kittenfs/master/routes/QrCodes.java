@@ -12,11 +12,14 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Draws QR codes of the links that the console shares. A link is a credential, so it travels in the
- * body.
+ * Draws QR codes of the links that the console shares. Such a link is a credential, so it is sent
+ * in the request body and not in the URL.
  */
 final class QrCodes {
-  /** Phones do not read denser codes from a screen. */
+  /**
+   * The longest link, in bytes. A longer one would give a QR code that is too dense for phones to
+   * read from a screen.
+   */
   private static final int MAX_BYTES = 1_000;
 
   private static final String EXPLANATION = "Send a link of 1 to " + MAX_BYTES + " bytes.";

@@ -18,7 +18,8 @@ public record RuleConfirmation(MasterNode node, ClusterKeys keys, Scheduler sche
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   /**
-   * Returns once every later write obeys the rules; a slot takes them along when it moves.
+   * Waits until the owners of all slots have the current rules, so that every later write obeys
+   * them. A slot that moves afterwards takes the rules to its new owner.
    *
    * @param needsCount whether the rules have a new quota, which needs the usage of its bucket
    * @throws KittenException OUTCOME_UNKNOWN if that takes long; the groups still get the rules

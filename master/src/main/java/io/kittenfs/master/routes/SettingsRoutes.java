@@ -91,7 +91,8 @@ public record SettingsRoutes(
             secret.map(it -> it.seal(tokens, random)).orElse(null),
             view.settings().publicPrefixes(),
             view.settings().expiries(),
-            // The gaps are left out, because a backup stores them with its history.
+            // The gaps in the bucket's history are left out here, because a backup stores them
+            // together with that history.
             Maps.transformValues(
                 view.settings().newerSettings(),
                 bucket -> bucket.with(Setting.RESTORED_GAPS, List.of()))));

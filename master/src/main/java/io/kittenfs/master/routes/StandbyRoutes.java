@@ -15,7 +15,10 @@ import io.kittenfs.master.standby.MasterReport;
 import io.kittenfs.transport.Endpoints;
 import java.io.IOException;
 
-/** The routes by which masters find each other, and by which an operator makes one act. */
+/**
+ * The routes by which masters find each other and copy the registry, and by which an operator
+ * forces a takeover.
+ */
 public final class StandbyRoutes {
   private final MasterNode node;
   private final StatsHistory history;

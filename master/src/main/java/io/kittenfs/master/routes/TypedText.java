@@ -17,12 +17,12 @@ import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 
 /**
- * Reads what somebody has typed into the console, as the commands would: {@code GET
- * /ui/read?kind=&text=&zone=}.
+ * Parses a size, a duration or a time that a user has typed into the console, with the same syntax
+ * as the command line: {@code GET /ui/read?kind=&text=&zone=}.
  */
 record TypedText(InstantSource clock) {
   /**
-   * @param value as the routes take it
+   * @param value the parsed value in the form that the HTTP API accepts
    * @param understood the value in words, which the console shows below the field
    */
   record Reading(String value, String understood) {}

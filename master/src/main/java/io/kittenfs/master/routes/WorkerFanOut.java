@@ -35,7 +35,7 @@ public final class WorkerFanOut {
   record Deletion(List<Integer> deletedFrom, List<Integer> unreachable) {}
 
   /**
-   * Asks through this client.
+   * Creates a fan-out that sends its requests through {@code client}.
    *
    * @param executor runs one blocking call per task; the deadline of a call starts when it gets a
    *     thread

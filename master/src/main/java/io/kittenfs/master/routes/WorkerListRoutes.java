@@ -95,8 +95,10 @@ public final class WorkerListRoutes {
   }
 
   /**
-   * As {@link LocalWorkers.Master#answer}. After a refusal, the worker repeats the heartbeat over
-   * HTTP and gets the reason there.
+   * Answers the heartbeat of a worker in the same process without HTTP; see {@link
+   * LocalWorkers.Master#answer}. Empty if this master is not the acting one, if the worker does not
+   * know its current session, or if the heartbeat is refused. The worker then repeats the heartbeat
+   * over HTTP, and gets any reason there.
    */
   public Optional<HeartbeatReply> answerLocally(Heartbeat heartbeat) {
     try {
@@ -133,7 +135,10 @@ public final class WorkerListRoutes {
     Json.write(exchange, 200, new Reserved(reserve(url), url));
   }
 
-  /** Tries until new indices are assigned. The store can be closed between two attempts. */
+  /**
+   * Reserves an index for the worker at this URL, and retries until the master's grace period is
+   * over. The store is not held between two attempts, so it can be closed meanwhile.
+   */
   private int reserve(String url) {
     while (true) {
       Optional<Integer> index = node.use(store -> store.registrar().reserve(url));

@@ -44,13 +44,16 @@ public final class Election implements AutoCloseable {
   private volatile Role role;
   private volatile long lastReachedActing;
 
-  /** Whether this process has had a registry as new as that of another node. */
+  /**
+   * Whether this process has compared its registry with that of another running master at least
+   * once, and has copied that one if it was newer.
+   */
   private volatile boolean hasCompared;
 
   // Guarded by stepping.
   private boolean hasFollowed;
 
-  /** The rest of this master. */
+  /** The callbacks through which the election uses the other parts of this master. */
   public interface Master {
     /** The present facts. */
     ClusterFacts facts();
@@ -68,7 +71,10 @@ public final class Election implements AutoCloseable {
     void entered(Role before, Role now);
   }
 
-  /** A master without others acts at once. */
+  /**
+   * Creates the election. A master that knows no other masters is the acting master at once; any
+   * other begins by looking for them.
+   */
   public Election(
       Seeds seeds, Registry registry, RegistryGroup group, NodeHttp http, Master master) {
     this.seeds = seeds;
@@ -129,8 +135,9 @@ public final class Election implements AutoCloseable {
   }
 
   /**
-   * Whether this master can tell if the directory of a starting worker is from a backup. The
-   * directory of a worker on this master's host may have been restored together with the registry.
+   * Whether this master can detect that the directory of the starting worker at this URL was
+   * restored from a backup. It cannot if the worker is on its own host and it has not yet compared
+   * its registry with another master's, because both directories may have been restored together.
    */
   public boolean canCheckStartOf(String worker) {
     return hasCompared
@@ -161,7 +168,8 @@ public final class Election implements AutoCloseable {
   }
 
   /**
-   * Acts alone from now on, with the registry as it is here, because an operator has ordered it.
+   * Makes this master the acting one on an operator's order. It continues with its local registry,
+   * and no longer saves decisions in the registry group.
    *
    * @throws KittenException CONFLICT if this master has no registry, or knows that another one acts
    */
@@ -283,13 +291,16 @@ public final class Election implements AutoCloseable {
                     .findFirst());
   }
 
-  /** Renews the lease, or takes over. */
+  /**
+   * Determines the role when a replicated group stores the shared registry. Asks that group for the
+   * lease of the acting master, in order to renew it or to take over.
+   */
   private Role withGroup(RegistrySnapshot now) {
     if (!registry.isWritable()) {
       group.lost();
       String reason = "The disk of the master at " + self() + " is full, or has failed.";
-      // This master could not save the starts of workers, so it lets another waiting master answer
-      // them.
+      // With a full or failed disk, this master cannot record that workers have started. So it
+      // leaves their heartbeats to another waiting master, if there is one.
       return peers.live().stream().anyMatch(peer -> peer.report().role() == Role.Kind.WAITING)
           ? new Role(Role.Kind.DETACHED, null, reason)
           : waiting(reason);
@@ -303,7 +314,8 @@ public final class Election implements AutoCloseable {
     }
     if (role.kind() != Role.Kind.ACTING
         && (role.reachesActing() || role.kind() == Role.Kind.STARTING)) {
-      // Workers may need an answer before the group can have a leader.
+      // Begin to answer heartbeats now: the workers may need a reply before the registry group can
+      // elect a leader.
       enter(waiting("One is taking over."));
     }
     if (role.kind() != Role.Kind.ACTING && mayBeCutOff()) {
@@ -337,9 +349,10 @@ public final class Election implements AutoCloseable {
   }
 
   /**
-   * Whether, early in a takeover, some master can call all others but this one. Standbys call each
-   * other only during a takeover, so they need seconds to confirm that this one is cut off. A
-   * second takeover would cost more than that wait.
+   * Whether a takeover has just begun, and some master reports that it reaches all others but not
+   * this one. This master then holds back. Standbys call each other only during a takeover, so they
+   * need some seconds to confirm that it is cut off, and that wait costs less than a second
+   * takeover would.
    */
   private boolean mayBeCutOff() {
     return scheduler.nanoTime() - lastReachedActing < SETTLING.toNanos()
@@ -358,8 +371,8 @@ public final class Election implements AutoCloseable {
   }
 
   /**
-   * Makes the saved registry name this master, unless it does already. Returns whether this master
-   * acts.
+   * Records this master as the acting one in the registry group's saved registry, unless that is
+   * already so, and renews the lease. Returns whether this master is now the acting one.
    *
    * @param before the version of the registry here before the group reported the saved one
    */
@@ -374,7 +387,11 @@ public final class Election implements AutoCloseable {
     return true;
   }
 
-  /** Without a group, only the way in which a master is started can change which one acts. */
+  /**
+   * Determines the role when no replicated group stores the registry. There is no automatic
+   * takeover then: which master acts follows from the registry and from how this master was
+   * started, with or without {@code --join}.
+   */
   private Role withoutGroup(RegistrySnapshot now, boolean areAllAsked) {
     if (seeds.isNamedIn(now)) {
       return Role.ACTING;
@@ -411,7 +428,11 @@ public final class Election implements AutoCloseable {
     return new Role(Role.Kind.WAITING, first, reason);
   }
 
-  /** Saves what has changed, and hands the registry to a group once that is possible. */
+  /**
+   * Saves the current list of masters together with other unsaved changes. If there are several
+   * masters and no registry group yet, begins to store the registry in a replicated group as soon
+   * as one is ready.
+   */
   private void updateMasters(RegistrySnapshot now) {
     Optional<Masters> planned =
         MasterPlan.masters(seeds, now, peers).filter(masters -> group.acts(now));

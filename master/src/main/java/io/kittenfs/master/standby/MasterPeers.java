@@ -239,8 +239,9 @@ public final class MasterPeers implements AutoCloseable {
   }
 
   /**
-   * Whether a master on a host without workers is gone: it is silent, and either the workers there
-   * were removed or have moved, or it has been silent for long.
+   * Whether a master whose host has no workers should be forgotten. That is so if it does not
+   * answer, and either its host once had workers, which were removed or have moved, or it has not
+   * answered for a long time.
    */
   synchronized boolean isGone(String url) {
     return failures().containsKey(url)

@@ -11,7 +11,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Decides which masters the registry lists, and when a group begins to keep it. */
+/**
+ * Decides which masters the registry lists, and when a replicated group begins to store the
+ * registry for all masters.
+ */
 final class MasterPlan {
   private MasterPlan() {}
 
@@ -43,7 +46,10 @@ final class MasterPlan {
     return NodeUrl.parse(url).host();
   }
 
-  /** The group that can begin to keep the registry: the first one, once it is complete. */
+  /**
+   * Returns the group that can begin to store the shared registry: the replicated group with the
+   * lowest id, once it has all its members and all of them take part. Empty until then.
+   */
   static Optional<Group> group(ClusterFacts facts) {
     return facts.replicatedGroups().stream()
         .findFirst()

@@ -15,9 +15,11 @@ import java.util.Objects;
  * /local/masters}.
  *
  * @param hasCluster whether the master knows a cluster, or has founded one
- * @param decided as {@link RegistrySnapshot#decided}
+ * @param decided the version of the last decision in its registry; see {@link
+ *     RegistrySnapshot#decided}
  * @param version the version of its view
- * @param founder as {@link Seeds#founder}
+ * @param founder the URL of the master that it expects to found a new cluster, or null; see {@link
+ *     Seeds#founder}
  * @param unreachable the URLs of the masters that do not answer it
  */
 public record MasterReport(
@@ -52,7 +54,7 @@ public record MasterReport(
       Map<Integer, Instant> down,
       Traffic traffic,
       List<CertificateEnd> endingCertificates) {
-    /** Accepts the reports of 1.2.0. */
+    /** Fills in empty values for the fields that a master of version 1.2.0 does not send. */
     public Details {
       flags = Objects.requireNonNullElse(flags, "");
       settings = settings == null ? Map.of() : ImmutableMap.copyOf(settings);

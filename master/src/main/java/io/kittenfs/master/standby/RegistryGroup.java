@@ -18,10 +18,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 
-/** The client of the group that keeps the registry, and this master's lease there. Thread-safe. */
+/**
+ * The client for the replicated group that stores the masters' shared registry. It also tracks this
+ * master's lease in that group, which entitles it to be the acting master. Thread-safe.
+ */
 public final class RegistryGroup implements SharedRegistry {
   /**
-   * A master stops acting when it could not renew its lease for this long. Longer than an election.
+   * A master stops acting when it could not renew its lease for this long. The time is longer than
+   * the group needs to elect a leader, so an election there causes no takeover.
    */
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
@@ -55,7 +59,7 @@ public final class RegistryGroup implements SharedRegistry {
     leaseEnd = scheduler.nanoTime() + TIMEOUT.toNanos();
   }
 
-  /** Notes that another master may act. */
+  /** Ends this master's lease now, because another master may have become the acting one. */
   void lost() {
     leaseEnd = scheduler.nanoTime();
   }
@@ -93,8 +97,9 @@ public final class RegistryGroup implements SharedRegistry {
                             "Group %d on the workers %s, which keeps the registry, has no leader that answers."
                                 .formatted(group.id(), group.members()))));
     Grant grant = CommandLog.await(scheduler, granted);
-    // A new leader may grant a late request of a master that no longer wants the lease. So another
-    // holder deposes this master only by writing the registry.
+    // A new leader of the group may grant the lease to a delayed request of a master that no
+    // longer wants it. So this master ignores another lease holder and keeps acting until that one
+    // has written a newer registry.
     return acts(now) && grant.version() == now.decided()
         ? new Grant(grant.leader(), seeds.self(), grant.version())
         : grant;

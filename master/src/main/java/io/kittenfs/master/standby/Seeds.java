@@ -14,7 +14,10 @@ public record Seeds(String self, List<String> urls) {
     return urls.contains(self) ? urls.get(0) : null;
   }
 
-  /** Whether this master acts on a registry that names no masters. */
+  /**
+   * Whether this master should be the acting one when the registry lists no masters: it was started
+   * without {@code --join}, or it is in its own list and already knows a cluster.
+   */
   boolean actsAlone(RegistrySnapshot now) {
     return urls.isEmpty() || (founder() != null && now.view().cluster() != null);
   }

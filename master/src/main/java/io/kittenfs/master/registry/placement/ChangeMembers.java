@@ -35,7 +35,8 @@ public record ChangeMembers(int group, Group.Change before, Group.Change after)
   }
 
   /**
-   * Whether the member can leave. A planned change never leaves a group with two members too few.
+   * Whether the member can leave. The group must have at least its full number of members, so that
+   * a planned change never leaves it two members short.
    */
   private boolean canGo(Group known) {
     return known.peers().contains(after.remove()) && known.peers().size() >= known.copies();

@@ -120,7 +120,9 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
   }
 
   /**
-   * Checks a new person. If room is short, forgets an idle person who has no key and no session.
+   * Prepares the tokens for a person's first login with single sign-on. Refuses if the person
+   * exists already, or was removed after this login was issued. If the limit on tokens is near,
+   * deletes one idle person who has no valid key and no session.
    */
   private TokenRow readyFor(Person person, Credential token, TokenRow row) {
     if (row.find(person::owns).isPresent()) {

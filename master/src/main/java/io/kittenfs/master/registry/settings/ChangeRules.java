@@ -35,7 +35,10 @@ public record ChangeRules(SettingsChange change, Instant time, Duration keepDele
    */
   private static final int MAX_WITH_WRITE_RULES = 2_000;
 
-  /** The limit for the filters for events, which share a log entry with the rules for writes. */
+  /**
+   * The limit in bytes for the event filters of all buckets. They must fit into one log entry
+   * together with the rules for writes.
+   */
   private static final int MAX_EVENT_BYTES = 200_000;
 
   @Override
@@ -66,7 +69,11 @@ public record ChangeRules(SettingsChange change, Instant time, Duration keepDele
     return WireJson.write(rules).length - WireJson.write(rules.changes()).length;
   }
 
-  /** Writers leave a quarter of the room to admins. Settings may always shrink. */
+  /**
+   * Refuses settings that grow beyond a size limit in bytes. A change by a token without the admin
+   * right may use only three quarters of the limit, so that admins always have room. Settings that
+   * do not grow are always allowed.
+   */
   private static void requireRoom(
       String what, int before, int after, int limit, boolean isByWriter) {
     if (after > before && after > (isByWriter ? limit / 4 * 3 : limit)) {

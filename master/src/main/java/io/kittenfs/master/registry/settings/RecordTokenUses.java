@@ -16,8 +16,8 @@ public record RecordTokenUses(Map<String, LocalDate> days, LocalDate today)
     implements RegistryCommand<Boolean> {
 
   /**
-   * Whether this command would change the registry. Of the nodes that report a day, only the first
-   * changes it.
+   * Whether this command would change the registry. When several nodes report the same day for a
+   * token, only the first report does.
    */
   public boolean changes(RegistrySnapshot now) {
     return applyTo(now).answer();

@@ -31,10 +31,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Adds the tokens and rules of a backup. What the cluster has stays, and a token that either the
- * cluster or the backup knows as deleted is deleted.
+ * Adds the tokens and bucket settings of a backup to the registry. Existing tokens and settings are
+ * kept, except that a token that is deleted in either the cluster or the backup ends up deleted.
  *
- * @param buckets as {@link ClusterSettings#newerSettings}
+ * @param buckets the saved settings of each bucket, by name, in the form that {@link
+ *     ClusterSettings#newerSettings} returns
  * @param mayChange whether changes are allowed: the cluster has no keys, or the restore is forced
  * @param isForced whether rules are also restored in a cluster that has had rules
  */
@@ -91,8 +92,8 @@ public record RestoreSettings(
     if (mayChange) {
       after = after.with(row);
     }
-    // Changed rules need force even in a cluster without keys, because an operator may have closed
-    // these folders.
+    // If the cluster has ever had bucket settings, restoring them needs force even when it has no
+    // keys, because an operator may have made the backup's public folders private since.
     boolean mayChangeRules = mayChange && (isForced || now.rules().version() == 0);
     (mayChangeRules ? restored : needsForce).addAll(ofRules);
     if (mayChangeRules) {
@@ -132,7 +133,8 @@ public record RestoreSettings(
   }
 
   /**
-   * Whether a saved token would get other rights than it had, by the name of a policy or a group.
+   * Whether a saved token refers to a policy or group whose name exists in this cluster with other
+   * content. The restored token would then get other rights than it had.
    */
   private boolean hasNameClash(Account account, ClusterSettings own) {
     Stream<String> ofGroups =
@@ -185,7 +187,10 @@ public record RestoreSettings(
     return row;
   }
 
-  /** Whether this cluster once had the saved tokens, and their tombstones may be gone. */
+  /**
+   * Whether this cluster may have deleted some of the saved tokens without remembering it: the
+   * backup shares the cluster's id or one of its tokens, and is older than tombstones are kept.
+   */
   private boolean mayHaveForgotten(RegistrySnapshot now, Set<String> known) {
     return tokens.savedAt().plus(TokenRow.TOMBSTONE).isBefore(time)
         && (Objects.equals(tokens.cluster(), now.view().cluster())
