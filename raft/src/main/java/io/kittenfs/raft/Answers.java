@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * The results for callers of one step. They are delivered after the lock of the step is released,
- * because the callers' continuations must not run under it. Not thread-safe.
+ * The results that one step of the proposer has produced for waiting callers. They are collected
+ * while the step holds its lock, and delivered after the lock is released, because the callers'
+ * continuations must not run under it. Not thread-safe.
  */
 final class Answers {
   private final List<Runnable> answers = new ArrayList<>();

@@ -16,7 +16,7 @@ final class BatchDelay {
   private boolean isTimed;
 
   /**
-   * An entry with commands was committed.
+   * Starts a new wait for more commands, because an entry with commands was committed.
    *
    * @param unanswered the number of its commands, and of all others without a result
    * @param proposed when the entry was proposed, on the same clock as {@code now}

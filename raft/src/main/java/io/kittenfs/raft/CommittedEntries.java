@@ -25,8 +25,8 @@ final class CommittedEntries implements Consensus.Events {
   private volatile LogPosition heard;
 
   /**
-   * Set before the database changes, because readers may see an entry before {@link #heard} records
-   * it.
+   * The latest term of any entry in the database. It is set before the database changes, because
+   * readers may see an entry before {@link #heard} records it.
    */
   private volatile long latestTerm;
 
@@ -97,7 +97,8 @@ final class CommittedEntries implements Consensus.Events {
   }
 
   /**
-   * If the database has entries that were not delivered here, it was replaced with another copy.
+   * Notifies the proposer if the database was replaced with another copy. That is the case when the
+   * database has entries that were never delivered to this object.
    */
   private void noticeReplacement() {
     if (applier.position().index() > heard.index()) {
@@ -114,8 +115,9 @@ final class CommittedEntries implements Consensus.Events {
   }
 
   /**
-   * Terms never fall within a log. So if the order of two entries by index contradicts their order
-   * by term, no log can have both.
+   * Whether this entry of a leader and the last applied entry cannot be in the same log; the copy
+   * is then marked as diverged. Terms never fall within a log, so no log can have two entries whose
+   * order by index contradicts their order by term.
    */
   @Override
   public boolean isContradictedBy(long leaderTerm, LogPosition entry) {

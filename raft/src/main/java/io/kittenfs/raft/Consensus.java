@@ -22,7 +22,8 @@ public interface Consensus extends Closeable {
   int MAX_ENTRY_BYTES = 528 << 10;
 
   /**
-   * Begins to take part. Call once; events may arrive before this returns.
+   * Starts this member, so that it takes part in the group's elections and replication. Call once;
+   * events may arrive before this returns.
    *
    * @throws IOException when this member's data of the log cannot be used; it then takes no part
    */
@@ -53,8 +54,8 @@ public interface Consensus extends Closeable {
   long logBytes();
 
   /**
-   * Transfers the leadership to this member soon, if it takes part and is not far behind. Ignored
-   * unless this member leads.
+   * Soon transfers the leadership to the member on the given worker, if that member is running and
+   * not far behind. Ignored unless the local member leads.
    */
   void transferLeadership(int worker);
 
@@ -100,7 +101,10 @@ public interface Consensus extends Closeable {
       String failure,
       Configuration configuration,
       boolean hasAgreed) {
-    /** The voting members of the group, once they cannot be undone. */
+    /**
+     * The voting members of the group; empty while the log entry that names them is not yet
+     * committed, final and applied.
+     */
     public Optional<Configuration> agreed() {
       return hasAgreed ? Optional.of(configuration) : Optional.empty();
     }
@@ -121,11 +125,15 @@ public interface Consensus extends Closeable {
     /**
      * An entry is committed. It must be in the database, durably, when this returns.
      *
-     * @param position a copy of the log may deliver it again after a restart
+     * @param position the position of the entry; the same entry may be delivered again after a
+     *     restart
      */
     void committed(LogPosition position, byte[] entry);
 
-    /** An entry that no member proposed is committed, such as the first of a new leader. */
+    /**
+     * Called when an entry is committed that Raft itself created, such as the first entry of a new
+     * leader. Such an entry has no commands.
+     */
     void committed(LogPosition position);
 
     /**
@@ -159,7 +167,7 @@ public interface Consensus extends Closeable {
     /** This member leads in this term, and has applied all entries of earlier terms. */
     void leading(long term);
 
-    /** This member does not lead. */
+    /** Called when this member has stopped leading the group. */
     void following();
   }
 }

@@ -17,7 +17,8 @@ public interface ConsensusNode extends Closeable {
   int port();
 
   /**
-   * This node's part in a group of which it is, or will be, a member; not started.
+   * Creates this node's member of a group to which it belongs, or will belong. The member is not
+   * started yet.
    *
    * @param group the last members that this node knows, which are valid until the log has others.
    *     If this node is not among them, it has no vote until the group has agreed to add it
@@ -45,7 +46,10 @@ public interface ConsensusNode extends Closeable {
   /** The directory with the log of a group and this node's vote in it. */
   Path directoryOf(UUID group);
 
-  /** Makes peers known to this node before a log names them. */
+  /**
+   * Registers these peers, so that this node can connect to them. Call this before an entry of a
+   * log names them as members.
+   */
   void introduce(Collection<PeerId> peers);
 
   /**

@@ -27,12 +27,18 @@ class EntryApplier {
     this.codec = codec;
   }
 
-  /** As {@link BatchApplier#position}. */
+  /**
+   * The position up to which the database has every entry of the log ({@link
+   * BatchApplier#position}).
+   */
   LogPosition position() {
     return batches.position();
   }
 
-  /** As {@link BatchApplier#index()}. */
+  /**
+   * The number of written commands that changed something ({@link BatchApplier#index()}). It is the
+   * same on every copy, and is not an index of the Raft log.
+   */
   long index() {
     return batches.index();
   }

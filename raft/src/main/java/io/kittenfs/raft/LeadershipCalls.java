@@ -27,7 +27,10 @@ final class LeadershipCalls {
   /** The term in which this node leads. */
   private long led = NONE;
 
-  /** The last term that was announced to the listener, until its end is announced as well. */
+  /**
+   * The term for which the listener was last notified that this node leads; {@code NONE} once it
+   * was notified that this leadership has ended.
+   */
   private long announcedTerm = NONE;
 
   private boolean succeeded;
@@ -45,13 +48,13 @@ final class LeadershipCalls {
     proceed();
   }
 
-  /** This node leads in this term. */
+  /** Records that this node leads in the given term; the listener is notified on another thread. */
   synchronized void lead(long term) {
     led = term;
     proceed();
   }
 
-  /** This node has stopped leading. */
+  /** Records that this node has stopped leading; the listener is notified on another thread. */
   synchronized void follow() {
     led = NONE;
     proceed();

@@ -42,7 +42,7 @@ final class Proposals {
     return readers.size() < RaftLimits.WAITING && readers.add(reader);
   }
 
-  /** Requests an entry even if nothing waits for one. */
+  /** Requests an entry that renews the lease, even if no command or read waits for an entry. */
   void addRenewal() {
     renewal = true;
   }
@@ -96,15 +96,15 @@ final class Proposals {
   }
 
   /**
-   * Removes and returns the flight with this number; empty if there is none.
+   * Removes and returns the in-flight entry with this number; empty if there is none.
    *
-   * @param number the number of its entry
+   * @param number the number that the proposer gave the entry
    */
   List<InFlightEntry> land(long number) {
     return removeFlights(flight -> flight.entry().number() == number);
   }
 
-  /** Removes and returns the flights that match this condition. */
+  /** Removes and returns the in-flight entries that match this condition. */
   List<InFlightEntry> removeFlights(Predicate<InFlightEntry> which) {
     List<InFlightEntry> removed = flights.stream().filter(which).toList();
     flights.removeAll(removed);

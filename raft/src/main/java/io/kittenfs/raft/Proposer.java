@@ -43,7 +43,10 @@ final class Proposer {
 
   private final CommitObserver commits;
 
-  /** Distinguishes the entries of this process from those of others. */
+  /**
+   * A random id that is written into each proposed entry, to distinguish the entries of this
+   * process from those of other processes.
+   */
   private final long writer;
 
   private final Object lock = new Object();
@@ -115,7 +118,11 @@ final class Proposer {
         });
   }
 
-  /** Proposes no commands while this runs, unless they fill an entry or a read waits. */
+  /**
+   * Runs {@code submitting}, and holds back commands meanwhile so that they share one log entry.
+   * Commands are proposed earlier only if they fill an entry, a read waits, or the lease needs
+   * renewal.
+   */
   <T> T submitTogether(Supplier<T> submitting) {
     synchronized (lock) {
       submitters++;
@@ -127,7 +134,10 @@ final class Proposer {
     }
   }
 
-  /** Completes a read once an entry is applied that was proposed after this, or fails it. */
+  /**
+   * Lets a waiting read proceed once an entry that was proposed after this call has been applied,
+   * which proves that this node still leads. The read fails if that does not happen.
+   */
   void read(WaitingCaller<Void> reader) {
     act(
         answers -> {
@@ -161,7 +171,10 @@ final class Proposer {
         });
   }
 
-  /** This node leads in this term, and has applied all committed entries of earlier terms. */
+  /**
+   * Called when this node has become the leader in this term, and has applied all committed entries
+   * of earlier terms. It serves requests only after the previous leader's lease is over.
+   */
   void leading(long newTerm) {
     act(
         answers -> {
@@ -209,7 +222,8 @@ final class Proposer {
   }
 
   /**
-   * An entry is committed and applied.
+   * Called after an entry was committed and applied. Completes the callers of that entry, and fails
+   * those of in-flight entries that now can never be committed.
    *
    * @param entry null for an entry that no member proposed
    * @param outcomes the outcomes of its commands
@@ -250,7 +264,10 @@ final class Proposer {
     answers.fail(flight.readers(), notLeader);
   }
 
-  /** The database was replaced with one that has entries which were not delivered here. */
+  /**
+   * Called when the database was replaced with a copy that has entries which were never delivered
+   * to this member. The commands of all in-flight entries fail with an unknown outcome.
+   */
   void replaced() {
     act(
         answers ->
@@ -363,7 +380,8 @@ final class Proposer {
             answers.fail(Proposals.overdue(flight.commands(), now), RaftFailures::unknown);
             answers.fail(Proposals.overdue(flight.readers(), now), RaftFailures::noMajority);
           }
-          // All callers that waited for such a flight have their results.
+          // An entry that has been in flight for this long can be forgotten: all its callers have
+          // timed out.
           proposals.removeFlights(flight -> flight.proposed() + RaftLimits.ANSWER_NANOS <= now);
         });
   }

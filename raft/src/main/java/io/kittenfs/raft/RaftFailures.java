@@ -29,7 +29,10 @@ final class RaftFailures {
         ErrorCode.INTERNAL, "This command is too large for the log; nothing was stored.");
   }
 
-  /** An entry of a higher term is committed, so this one never will be. */
+  /**
+   * The error for a command whose entry will never be committed, because a later entry was
+   * committed in its place, such as one of a higher term.
+   */
   static KittenException lost() {
     return new KittenException(
         ErrorCode.UNAVAILABLE,
@@ -48,7 +51,10 @@ final class RaftFailures {
         "No majority of the copies confirmed this write in time. It may or may not have been stored.");
   }
 
-  /** This node failed while applying an entry that other copies may have, or one before it. */
+  /**
+   * The error for a command that was in flight when this node's copy failed. Other copies may still
+   * commit its entry, so the outcome is unknown.
+   */
   static KittenException failedMeanwhile() {
     return new KittenException(
         ErrorCode.OUTCOME_UNKNOWN,

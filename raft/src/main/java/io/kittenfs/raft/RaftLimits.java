@@ -8,7 +8,8 @@ final class RaftLimits {
   static final int ENTRY_COMMANDS = 1024;
 
   /**
-   * The maximum weight of the commands in an entry; the rest is for their lengths and the header.
+   * The maximum total size of the commands in an entry, in bytes. The 16 KiB that remain of an
+   * entry are for the commands' lengths and the header.
    */
   static final int ENTRY_BYTES = Consensus.MAX_ENTRY_BYTES - (16 << 10);
 
@@ -24,7 +25,7 @@ final class RaftLimits {
   /** The maximum number of waiting commands, and of waiting reads. */
   static final int WAITING = 1 << 16;
 
-  /** The maximum weight of the waiting commands. */
+  /** The maximum total size of the commands that wait to be proposed, in bytes. */
   static final long WAITING_BYTES = 64 << 20;
 
   /** The time after which a caller learns that the outcome is unknown. */
@@ -45,7 +46,10 @@ final class RaftLimits {
   /** The least time between two entries that only renew the lease for reads. */
   static final long RENEWAL_NANOS = Duration.ofMillis(50).toNanos();
 
-  /** The pause before a new leader's first steps are tried again after a failure. */
+  /**
+   * The pause before the leadership listener is called again, if it failed when this node began to
+   * lead.
+   */
   static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
 
   private RaftLimits() {}

@@ -68,7 +68,7 @@ public final class RaftLog implements CommandLog {
   }
 
   /**
-   * Begins to take part in a group.
+   * Opens the log of a group, and starts this node as a member of that group.
    *
    * @param group its id
    * @param database the database of this member, which stays open as long as the log; nothing else
@@ -216,15 +216,18 @@ public final class RaftLog implements CommandLog {
     }
   }
 
-  /** Does not ask the consensus, so it may be slightly outdated. */
+  /**
+   * Returns the role that Raft last reported, without querying Raft, so the result may be slightly
+   * outdated.
+   */
   @Override
   public Role role() {
     return proposer.role();
   }
 
   /**
-   * A leader that was replaced learns of it late. So if a later term is known, this node is not
-   * shown as the leader.
+   * Returns the status of this member. A leader that was replaced is notified late, so this node is
+   * reported as a follower as soon as it knows a later term than the one in which it led.
    */
   @Override
   public LogStatus status() {
@@ -271,7 +274,10 @@ public final class RaftLog implements CommandLog {
     leadership.listen(listener);
   }
 
-  /** Every submitted command gets a result within five seconds. */
+  /**
+   * Refuses new commands, waits until every submitted command has a result (about five seconds at
+   * most), and then stops this member.
+   */
   @Override
   public void close() {
     scheduler.join(proposer.drain());

@@ -92,7 +92,10 @@ final class Adoption {
     return adopted;
   }
 
-  /** A key that cannot be adopted does not stop the others. */
+  /**
+   * Moves one key into the cluster, and adds the result to the report. A refusal of this key is
+   * only recorded, so that the adoption continues with the other keys.
+   */
   private void adopt(Store store, Metadata entry, AdoptionReport.Builder report) {
     try {
       if (moveToCluster(store, entry.key())) {
@@ -135,7 +138,10 @@ final class Adoption {
     }
   }
 
-  /** Whether the key was new to the cluster. */
+  /**
+   * Stores the value in the cluster unless its key already exists there; returns whether it was
+   * stored.
+   */
   private boolean create(OpenValue value) throws KeyRefusedException {
     Metadata metadata = value.metadata();
     RepresentationFields fields =
@@ -157,7 +163,7 @@ final class Adoption {
   }
 
   /**
-   * Returns the refusal of this key.
+   * Converts a failure of the cluster into an exception that skips only this key.
    *
    * @throws KittenException when the failure concerns the cluster, so that other keys would fail,
    *     too
@@ -204,7 +210,7 @@ final class Adoption {
     return nodeLocal.expires().filter(mine -> end.isAfter(mine.minus(SAME_TIME))).isPresent();
   }
 
-  /** This key cannot be adopted; others may be. */
+  /** Thrown when one key cannot be adopted, for a reason that does not affect other keys. */
   private static final class KeyRefusedException extends Exception {
     private static final long serialVersionUID = 1L;
 

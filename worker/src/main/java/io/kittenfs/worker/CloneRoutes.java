@@ -86,7 +86,10 @@ final class CloneRoutes {
     }
   }
 
-  /** Workers of the first release answer 409 unless the URL names them. */
+  /**
+   * Opens the export stream of the source worker. After a 409 it tries again with the source's id
+   * in the URL, because workers of the first release require that parameter.
+   */
   private NodeStream open(NodeAddress source) {
     try {
       return client.open(source, "/export", IDLE_TIMEOUT);

@@ -79,7 +79,10 @@ final class ClusterParts implements Closeable {
   /** How long another node waits for this disk after it has sent a body. */
   private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(30);
 
-  /** A member may copy a whole file on its machine after a short request. */
+  /**
+   * How long another member waits for a request about a large value. The time is long because a
+   * short request can make this worker copy a whole file on its own machine.
+   */
   private static final Duration LOCAL_COPY_TIMEOUT = Duration.ofHours(1);
 
   private final WorkerIdentity identity;
@@ -256,14 +259,20 @@ final class ClusterParts implements Closeable {
     return identity;
   }
 
-  /** Moves from a drained worker do not wait for requests, because it should be empty soon. */
+  /**
+   * The number of requests for keys so far; moves of slots pause while it rises. It is always 0 on
+   * a worker that is being drained, because that worker should be empty soon.
+   */
   private long requestsThatSlowMoves() {
     boolean isDraining =
         identity.index().flatMap(identity.view()::member).filter(Member::draining).isPresent();
     return isDraining ? 0 : keys.requests().sum();
   }
 
-  /** As {@link HandOvers#resignAll}. */
+  /**
+   * Transfers the leadership of all groups that this worker leads to other members ({@link
+   * HandOvers#resignAll}).
+   */
   void resignAll() {
     handOvers.resignAll();
   }
@@ -273,8 +282,9 @@ final class ClusterParts implements Closeable {
   }
 
   /**
-   * Whether this worker's copy takes part in a group, and the master would leave the leadership
-   * here.
+   * Whether this worker is fit to lead the group: its copy is open and knows a leader, its disk is
+   * neither full nor failed, it is not leaving the group, and its clock skew is small enough.
+   * Otherwise the master would move the leadership away.
    */
   private boolean mayLead(Group group, WorkerClock own) {
     boolean leads = leads(group.id());
@@ -352,7 +362,7 @@ final class ClusterParts implements Closeable {
     return keys;
   }
 
-  /** The figures of all that this worker stores. */
+  /** The statistics of all stores on this worker. */
   StoredData stored() {
     return stored;
   }

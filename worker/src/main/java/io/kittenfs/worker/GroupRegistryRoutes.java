@@ -54,8 +54,9 @@ final class GroupRegistryRoutes {
   }
 
   /**
-   * Grants the lease unless another master has it. That only keeps masters that cannot reach each
-   * other from taking turns; safety rests on {@link #replace}.
+   * Grants the calling master the lease on the registry, unless another master holds it. The lease
+   * only keeps masters that cannot reach each other from taking over in turns. Conflicting writes
+   * are prevented by the version check in {@link #replace}.
    */
   private void lease(Exchange exchange) throws IOException {
     String master = NodeUrl.parse(exchange.query().get("master").orElse(null)).toString();

@@ -88,7 +88,11 @@ record KeysOfWorker(
                 .map(file -> NonBlockingChannel.of(file.read(part.first(), part.length()))));
   }
 
-  /** Keeps nothing on a stalled disk, which would delay the upload. */
+  /**
+   * Lets this worker's copy keep the body of an upload while it is forwarded to the leader. Empty
+   * if there is no open replicated copy of the key's slot here, or if the disk has stalled, because
+   * that would delay the upload.
+   */
   @Override
   public Optional<RelayedBody> relay(Key key, PutOptions options, ReplayableBody body) {
     try {
@@ -118,7 +122,10 @@ record KeysOfWorker(
         .map(file -> range(file, source));
   }
 
-  /** Checks the range first, because a read beyond the end would be reported as damage. */
+  /**
+   * Opens the range of the file that {@code source} names. The range is checked first, because a
+   * read beyond the end of the file would be reported as damage.
+   */
   private static InputStream range(OpenValue file, ValueSource.Copied source) {
     if (source.length() > file.metadata().size() - source.offset()) {
       file.close();

@@ -98,7 +98,8 @@ public final class Main implements Callable<Integer> {
             WorkerMachine.ofSystem(observer),
             reason -> {
               logger.error("This worker must stop: {}", reason);
-              // Uses the exit code for wrong flags, because a restart would not help either.
+              // Exits with the same code as for wrong flags, because in both cases a restart would
+              // not help.
               end.complete(ExitCode.USAGE);
             });
     server.start(/* checksPeers= */ true);

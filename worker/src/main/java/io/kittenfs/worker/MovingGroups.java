@@ -43,7 +43,10 @@ record MovingGroups(
     return identity.view().slots();
   }
 
-  /** A solo group is removed with its worker, a replicated one when it is dissolved. */
+  /**
+   * Whether a group no longer exists: a solo group whose worker was removed, or a replicated group
+   * that was dissolved.
+   */
   @Override
   public boolean isRemoved(int group) {
     ClusterView view = identity.view();

@@ -29,7 +29,7 @@ final class NodeLocalEntries {
   }
 
   /**
-   * Adds a store of cluster keys to the figures of a worker.
+   * Adds the sizes of one store of cluster keys to the usage statistics of a worker.
    *
    * @param leads whether the worker leads the group of these keys; otherwise only the leader counts
    *     them

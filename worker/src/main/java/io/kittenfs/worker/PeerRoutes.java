@@ -291,7 +291,8 @@ final class PeerRoutes {
   }
 
   /**
-   * Not limited by {@link #pages}, because writes wait for the usage, and must not wait for lists.
+   * Returns the usage of buckets in one group. Unlike listings, this route is not limited by {@link
+   * #pages}: writes wait for the usage, and must not queue behind listings.
    */
   private void usage(Exchange exchange) throws IOException {
     String from = exchange.query().get("from").orElse("");

@@ -42,8 +42,8 @@ public final class PurgeOrders implements Closeable {
   }
 
   /**
-   * Starts to watch for orders. An order from before this start is dropped, since its command may
-   * have ended long ago.
+   * Starts to watch for orders. An order from before this start is dropped, because the {@code
+   * kittenfs purge-token} process that wrote it may have ended long ago.
    */
   void start() throws IOException {
     Files.deleteIfExists(data.resolve(ORDER));

@@ -144,7 +144,10 @@ final class StoredData {
         housekeeping(own));
   }
 
-  /** A store that is closed counts as not verified. */
+  /**
+   * Combines the state of background maintenance of all stores with the recent jumps of the clock,
+   * for a heartbeat. A store that is closed counts as not verified.
+   */
   private Housekeeping housekeeping(OpenableStore own) {
     Instant old = clock.instant().minus(JUMP_IS_NEWS);
     Housekeeping all =

@@ -38,8 +38,9 @@ public record TokenPurge(ClusterKeys keys) {
   /**
    * What was removed, or would be.
    *
-   * @param tokens the tokens that match, as histories name them
-   * @param present how many of the entries are present objects
+   * @param tokens the tokens that match the order, in the form in which the histories of keys
+   *     record them
+   * @param present how many of the entries are the current values of their keys
    * @param failure why the purge stopped early; null if it is complete
    */
   public record Result(
@@ -88,7 +89,11 @@ public record TokenPurge(ClusterKeys keys) {
     }
   }
 
-  /** A value that the token has only brought back with undo was there before, and stays. */
+  /**
+   * Whether the order covers this history entry: the named token stored it at or after the given
+   * time. A value that existed before that time, and that the token only restored with undo, is not
+   * covered.
+   */
   private static boolean isMeant(Order order, Origin.Added sent, VersionListing.Item item) {
     long since = order.since().toEpochMilli();
     boolean wasThere =

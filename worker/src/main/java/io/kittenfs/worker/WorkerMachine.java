@@ -9,7 +9,8 @@ import io.kittenfs.worker.links.PeerLinks;
 import io.kittenfs.worker.moves.MoveObserver;
 
 /**
- * The machine of a worker, with what only workers need of it. Tests replace its parts.
+ * The environment in which a worker runs: the machine that every node has, and the services that
+ * only workers need, such as Raft. Tests replace these parts.
  *
  * @param observer receives the steps of moves from this worker
  * @param local the workers in its process, to which it adds itself
@@ -21,7 +22,7 @@ public record WorkerMachine(
     MoveObserver observer,
     LocalWorkers local,
     PeerLinks links) {
-  /** A machine without workers yet. */
+  /** Creates the environment with a new, empty record of the links to other workers. */
   public WorkerMachine(
       Machine base,
       ConsensusLibrary consensus,

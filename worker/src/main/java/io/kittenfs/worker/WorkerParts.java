@@ -36,11 +36,14 @@ final class WorkerParts {
   final WorkerDisk disk;
   final StoreOpener stores;
 
-  /** How stores learn the usage of a bucket. Set before a store of cluster keys opens. */
+  /**
+   * The client through which stores ask the cluster for the usage of a bucket. Set before a store
+   * of cluster keys opens.
+   */
   volatile ClusterClient keys;
 
   /**
-   * Takes the port and the directory.
+   * Binds the worker's port, locks its data directory, and creates the components.
    *
    * @param opened receives all that must be closed
    */
@@ -74,8 +77,9 @@ final class WorkerParts {
     clock = new WorkerClock(wall, scheduler::nanoTime);
     identity = WorkerIdentity.start(data, engine.name(), clock, machine.base()::newUuid);
     if (settings.masters().isEmpty() || identity.index().isEmpty()) {
-      // Without a master, nobody compares this clock. Without an index, the worker gets its first
-      // slots only from a master that has compared it.
+      // The worker need not wait until a master has compared its clock with the others. Without a
+      // master, that never happens. Without an index, the worker has no slots, and gets its first
+      // ones only from a master that has made the comparison.
       clock.stopWaiting();
     }
     client =
@@ -95,7 +99,8 @@ final class WorkerParts {
             settings.capacity(),
             settings.minFree(),
             supervision.health());
-    // An overlay must not fill the disk that it lies on.
+    // If the worker writes to an overlay directory instead of its own disk, the free space is the
+    // smaller of the two, so that the overlay does not fill the disk that holds it.
     SpaceGuard space =
         new SpaceGuard(
             onDisk.equals(data)

@@ -64,7 +64,8 @@ public final class WorkerServer implements Closeable {
     opened.register(parts.machine.local().add(cluster.keys()));
     registration = newRegistration(mustStop);
     http = opened.register(serve());
-    // Closed first, so that others lead while the requests in flight finish.
+    // Registered after the server, so it runs before the server closes: other workers take over
+    // the leadership while the requests in flight finish.
     opened.register(cluster::resignAll);
     LoggerFactory.getLogger(WorkerServer.class)
         .info(
@@ -182,7 +183,7 @@ public final class WorkerServer implements Closeable {
   }
 
   /**
-   * What a {@link WorkerSupervisor} adds to a start.
+   * The additional settings and callbacks with which a {@link WorkerSupervisor} starts a worker.
    *
    * @param original the directory on the worker's disk, if the worker runs in an overlay
    * @param checksPeers false if {@link #requireSupportedPeers} was called before
@@ -251,7 +252,10 @@ public final class WorkerServer implements Closeable {
     return cluster.identity();
   }
 
-  /** As {@link StoredData#hasFailed}. */
+  /**
+   * Whether a store without other copies refuses writes because its disk failed ({@link
+   * StoredData#hasFailed}).
+   */
   boolean hasFailed() {
     return cluster.stored().hasFailed(nodeLocal);
   }

@@ -59,7 +59,9 @@ public final class WorkerSupervisor implements Closeable {
   private final TaskQueue queue;
   private final Job job;
 
-  /** The room that ends a fault. */
+  /**
+   * The number of bytes that a trial write must store before a faulty disk counts as working again.
+   */
   private final int openingBytes;
 
   private final AtomicReference<WorkerServer> running = new AtomicReference<>();
@@ -81,12 +83,16 @@ public final class WorkerSupervisor implements Closeable {
   private Duration pause = INTERVAL;
   private boolean isRefused;
 
-  /** Whether the running worker has met a fault, which explains a failed store. */
+  /**
+   * Whether the disk has had a fault since the worker started. If so, that fault explains a failed
+   * store, and the worker is restarted as soon as the disk works again.
+   */
   private boolean hadFault;
 
   /**
-   * A store that has failed without a fault of the disk is opened again after a minute, and then
-   * less and less often.
+   * How many checks, one per second, must find a failed store before the worker is restarted
+   * although the disk has no fault. That takes a minute at first, and the limit triples with each
+   * such restart.
    */
   private long roundsUntilRestart = RETRY_ROUNDS;
 
@@ -95,10 +101,13 @@ public final class WorkerSupervisor implements Closeable {
 
   /** Receives what happens to the worker, on any thread. */
   public interface Listener {
-    /** A master has refused the worker for good. */
+    /** Called when a master has refused the worker permanently, so that the worker must stop. */
     void mustStop(String reason);
 
-    /** The worker's disk has another fault than before, or none. */
+    /**
+     * Called when the fault of the worker's disk has changed; {@code fault} is empty if the disk
+     * works again.
+     */
     default void changed(Path directory, Optional<DiskFault> fault) {
       fault.ifPresentOrElse(
           it -> LOGGER.warn("{} {}", it.text(), it.remedy()),
@@ -107,7 +116,7 @@ public final class WorkerSupervisor implements Closeable {
   }
 
   /**
-   * Starts nothing yet.
+   * Creates the supervisor without starting the worker.
    *
    * @param disk empty unless the worker's server has several disks
    */
@@ -156,7 +165,9 @@ public final class WorkerSupervisor implements Closeable {
     job.start();
   }
 
-  /** The outcome of the first attempt. */
+  /**
+   * Completes when the first attempt to start the worker has ended; fails if that attempt failed.
+   */
   public CompletableFuture<Void> firstStart() {
     return firstStart;
   }
@@ -438,8 +449,8 @@ public final class WorkerSupervisor implements Closeable {
   }
 
   /**
-   * Starts the worker no more, and tells the master that it stops. Its stores stay open until
-   * {@link #close}.
+   * Stops restarting the worker, and notifies the master that the worker is stopping. Its stores
+   * stay open until {@link #close}.
    */
   public void deregister() {
     queue.stop();

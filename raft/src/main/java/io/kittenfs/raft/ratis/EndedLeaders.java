@@ -51,8 +51,8 @@ final class EndedLeaders extends ServerTransportFilter implements Closeable {
   }
 
   /**
-   * A connection from another member has ended. The connection of a probe has no attributes, and is
-   * ignored.
+   * Starts probing the leaders' ports, because a connection from another member has closed. A
+   * connection that was itself only a port probe has no attributes, and is ignored.
    */
   @Override
   public void transportTerminated(Attributes attributes) {
@@ -92,7 +92,10 @@ final class EndedLeaders extends ServerTransportFilter implements Closeable {
     }
   }
 
-  /** Stops starting elections; one that has begun still ends soon. */
+  /**
+   * Stops watching for ended leaders. An attempt to start an election that is already running
+   * finishes soon.
+   */
   @Override
   public void close() {
     queue.stop();

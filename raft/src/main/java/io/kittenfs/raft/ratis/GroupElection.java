@@ -41,7 +41,8 @@ final class GroupElection {
   private final Supplier<Optional<RaftServer.Division>> division;
 
   /**
-   * @param division Ratis' part of the group; empty while this member takes no part
+   * @param division returns Ratis' object for this node's member of the group; empty while that
+   *     member is not running
    */
   GroupElection(
       RaftServer server, RaftGroupId group, Supplier<Optional<RaftServer.Division>> division) {
@@ -168,7 +169,7 @@ final class GroupElection {
     }
   }
 
-  /** The head of a request in this group. */
+  /** Builds the header of a Raft request in this group, with its sender and its receiver. */
   RaftRpcRequestProto request(RaftPeerId from, RaftPeerId to) {
     return RaftRpcRequestProto.newBuilder()
         .setRequestorId(from.toByteString())

@@ -56,14 +56,14 @@ final class GroupServer {
   private final Scheduler scheduler;
 
   /**
-   * The members that the change in progress will lead to, if this member requested it; else null.
-   * Later requests do not replace them.
+   * The target members of the membership change in progress, if this member requested that change;
+   * otherwise null. Later requests do not replace the value.
    */
   private final AtomicReference<Set<RaftPeer>> coming = new AtomicReference<>();
 
   /**
-   * Allows one transfer at a time, so that the next transfer is not mistaken for one that does not
-   * end.
+   * Whether a transfer of the leadership is running. Only one may run at a time; otherwise the
+   * check for a stuck transfer could mistake the next transfer for the stuck one.
    */
   private final AtomicBoolean transferring = new AtomicBoolean();
 
@@ -93,13 +93,13 @@ final class GroupServer {
     return RaftPeer.newBuilder().setId(id.toString()).setAddress(name).build();
   }
 
-  /** Begins to take part; creates a log if there is none. */
+  /** Starts this node's member of the group; creates a log if there is none. */
   void open(List<RaftPeer> peers) throws IOException {
     RaftGroup members = RaftGroup.valueOf(group, peers);
     ask(GroupManagementRequest.newAdd(client, server.getId(), callIds.getAsLong(), members, false));
   }
 
-  /** Stops taking part; the log stays. */
+  /** Stops this node's member of the group; its log stays on the disk. */
   void close() throws IOException {
     Optional<RaftServer.Division> division = division();
     if (division.isEmpty()) {
@@ -151,8 +151,9 @@ final class GroupServer {
   }
 
   /**
-   * Calls the division directly: the server would use another thread, and block this one until that
-   * has finished.
+   * Submits a request directly to Ratis' object for this group (its division). Going through the
+   * server would hand the request to another thread, and block the caller until that thread has
+   * finished.
    */
   private CompletableFuture<RaftClientReply> submit(RaftClientRequest request) {
     try {
@@ -179,7 +180,10 @@ final class GroupServer {
         .forEach(this::transferLeadership);
   }
 
-  /** Fails when that member is behind or away; the caller will ask again. */
+  /**
+   * Starts a transfer of the leadership to this peer, unless a transfer is running. The transfer
+   * fails if the peer lags or is unreachable; the caller will ask again.
+   */
   private void transferLeadership(RaftPeerId peer) {
     if (transferring.compareAndSet(false, true)) {
       CompletableFuture<RaftClientReply> reply = requestTransfer(peer);
@@ -264,7 +268,10 @@ final class GroupServer {
                 });
   }
 
-  /** Steps down, after which Ratis adds or removes nobody. */
+  /**
+   * Cancels a pending change of members by giving up the leadership, which makes Ratis drop the
+   * change.
+   */
   private void cancelChange(Set<RaftPeer> to) {
     LOG.info("Group {} holds an election, to cancel the change of its members to {}", group, to);
     stepDown();
@@ -357,7 +364,7 @@ final class GroupServer {
             });
   }
 
-  /** Ratis' part of this group; empty while this node takes no part. */
+  /** Ratis' object for this node's member of the group; empty while that member is not running. */
   Optional<RaftServer.Division> division() {
     try {
       return Optional.of(server.getDivision(group));

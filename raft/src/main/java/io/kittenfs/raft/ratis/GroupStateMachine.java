@@ -41,7 +41,10 @@ final class GroupStateMachine extends BaseStateMachine {
   private volatile boolean logFailed;
   private volatile boolean stopped;
 
-  /** The division that Ratis began to start; null before. */
+  /**
+   * Ratis' object for this node's member of the group; null until Ratis begins to start that
+   * member.
+   */
   private volatile RaftServer.Division division;
 
   /** The last position that was delivered; changed only by the thread that applies. */
@@ -72,7 +75,10 @@ final class GroupStateMachine extends BaseStateMachine {
     return delivered.index() >= index;
   }
 
-  /** Passes on an entry of a leader, unless that leader has been replaced. */
+  /**
+   * Has the local copy compare the position of a leader's entry with what it has applied, to detect
+   * that it has diverged. Entries from the leader of an outdated term are ignored.
+   */
   void compare(long leaderTerm, TermIndex entry) {
     RaftServer.Division part = division;
     if (part != null && !stopped && leaderTerm >= part.getInfo().getCurrentTerm()) {
@@ -133,8 +139,9 @@ final class GroupStateMachine extends BaseStateMachine {
 
   @Override
   public SnapshotInfo getLatestSnapshot() {
-    // The delivered position, not the database's: if a copy was just put in place, the log does not
-    // begin after that copy yet.
+    // Uses the last delivered position instead of the database's. Right after the database was
+    // replaced with a full copy, it is ahead of the log, which Ratis has not yet moved to that
+    // position.
     LogPosition position = delivered;
     return position.equals(LogPosition.NONE) ? null : new Snapshot(Positions.termIndex(position));
   }
@@ -192,7 +199,8 @@ final class GroupStateMachine extends BaseStateMachine {
       compare(division.getInfo().getCurrentTerm(), first);
     }
     if (next <= delivered.index()) {
-      // Next time Ratis itself responds with this index, and the leader continues after it.
+      // This member already has the entry. Record the applied index as the snapshot index: Ratis
+      // then answers the next such request with it, and the leader continues after that index.
       division.getRaftLog().updateSnapshotIndex(Positions.termIndex(delivered).getIndex());
       return CompletableFuture.completedFuture(null);
     }
@@ -241,7 +249,9 @@ final class GroupStateMachine extends BaseStateMachine {
     }
   }
 
-  /** Delivers nothing more, for this reason; returns whether this is the first failure. */
+  /**
+   * Stops delivering entries, and records the reason; returns whether this is the first failure.
+   */
   private boolean fail(String why) {
     stop();
     synchronized (this) {

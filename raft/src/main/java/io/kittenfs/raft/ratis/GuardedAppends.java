@@ -92,7 +92,10 @@ final class GuardedAppends implements ServerInterceptor {
     return TermIndex.valueOf(request.getEntries(request.getEntriesCount() - 1));
   }
 
-  /** Whether the log has these entries, and therefore all before them, and continues after them. */
+  /**
+   * Whether the request only repeats old entries: the log already has its last entry, and therefore
+   * all before it, and has further entries after it.
+   */
   private boolean isRepeated(AppendEntriesRequestProto request) {
     TermIndex last = last(request);
     try {
@@ -122,7 +125,10 @@ final class GuardedAppends implements ServerInterceptor {
       super(call);
     }
 
-    /** The same request from a leader that has nothing to send after these entries. */
+    /**
+     * Returns the request without its entries, and with the last of them as the previous entry, so
+     * that Ratis treats it as a heartbeat. The index of that entry is remembered for the response.
+     */
     AppendEntriesRequestProto withoutEntries(AppendEntriesRequestProto request) {
       TermIndex last = last(request);
       repeated.put(request.getServerRequest().getCallId(), last.getIndex());

@@ -9,8 +9,9 @@ import org.apache.ratis.protocol.RaftGroupId;
  * pre-vote in a transfer, so the new term would depose the leader, and the group would have none
  * for seconds.
  *
- * <p>Ratis declines a request that lacks the last entry of the leader. A failed call instead could
- * cost an election, too; see {@link GroupServer}.
+ * <p>To refuse, this filter removes the leader's last entry from the request, which makes Ratis
+ * decline it. Failing the call instead could leave the transfer pending, which takes an election to
+ * end; see {@link GroupServer}.
  */
 final class GuardedTransfers implements RequestFilter {
   private final Predicate<RaftGroupId> reachesAMember;

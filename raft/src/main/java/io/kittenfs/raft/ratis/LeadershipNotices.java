@@ -6,9 +6,9 @@ import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 /**
- * Reports from a queue whether this member leads, because Ratis holds locks during its
- * notifications. These may also arrive out of order, so each of them only triggers a check of the
- * current state.
+ * Reports when this member begins or stops to lead. The reports run on a task queue, because Ratis
+ * holds locks during its own notifications. Those notifications may also arrive out of order, so
+ * each of them only triggers a check of the current state.
  */
 final class LeadershipNotices {
   private final TaskQueue queue;
@@ -35,7 +35,10 @@ final class LeadershipNotices {
     queue.execute(this::publish);
   }
 
-  /** Runs a task between the notices; ignored after the end. */
+  /**
+   * Runs a task on the queue that reports changes of leadership, so never at the same time as a
+   * report. Ignored once this object is closed.
+   */
   void execute(Runnable task) {
     queue.execute(task);
   }

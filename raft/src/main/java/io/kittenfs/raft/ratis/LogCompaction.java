@@ -61,16 +61,17 @@ final class LogCompaction {
   }
 
   /**
-   * Removes the files that nobody needs. Writes nothing while they are small, like those that
-   * elections leave.
+   * Removes the log files that are no longer needed. Does nothing while these files are small, like
+   * those that elections leave, because a removal first has to sync the database.
    */
   void compact(LogPosition applied) {
     try {
       List<SegmentFiles.Segment> segments = files.segments();
       long wanted = removable(segments, Positions.ratisIndex(applied));
       if (wanted > purged && bytesUpTo(segments, wanted) >= settings.segmentBytes() / 2) {
-        // A complete copy may have arrived, while Ratis still applies older entries. So either
-        // position may be the lower one.
+        // Only entries that are durable in the database may be removed. The durable position may
+        // be above or below the wanted one, because a full copy may have replaced the database
+        // while Ratis still applies older entries.
         long upTo = Math.min(wanted, Positions.ratisIndex(events.makeDurable()) - 1);
         purge.accept(upTo);
         purged = upTo;

@@ -50,7 +50,8 @@ final class RatisConfiguration {
   private static void elections(RaftProperties properties, RatisSettings settings) {
     Rpc.setTimeoutMin(properties, time(settings.electionMin()));
     Rpc.setTimeoutMax(properties, time(settings.electionMax()));
-    // There was no leader before, so there is less to wait for.
+    // The first election after a start has shorter timeouts, because this member has no known
+    // leader to wait for.
     Rpc.setFirstElectionTimeoutMin(properties, time(settings.electionMin().dividedBy(2)));
     Rpc.setFirstElectionTimeoutMax(
         properties, time(settings.electionMax().multipliedBy(3).dividedBy(4)));
@@ -67,7 +68,8 @@ final class RatisConfiguration {
     LeaderElection.setLeaderStepDownWaitTime(
         properties, time(settings.electionMax().multipliedBy(3).dividedBy(2)));
     RaftServerConfigKeys.setStagingTimeout(properties, time(Duration.ofSeconds(60)));
-    // In entries. A member that lags by this much still has the entry about the current members.
+    // How many entries a new member may lag and still count as caught up. A member that lags by
+    // this much still has the entry that names the current members.
     RaftServerConfigKeys.setStagingCatchupGap(properties, 1000);
     // The cache of retries can be short, because an entry is never proposed twice.
     RetryCache.setExpiryTime(properties, time(Duration.ofSeconds(1)));

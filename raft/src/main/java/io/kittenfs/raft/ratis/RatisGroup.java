@@ -23,7 +23,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The part of this node in one group. */
+/** This node's member of one replicated group, implemented with Apache Ratis. */
 final class RatisGroup implements Consensus {
   private static final Logger LOG = LoggerFactory.getLogger(RatisGroup.class);
 
@@ -95,7 +95,8 @@ final class RatisGroup implements Consensus {
   }
 
   /**
-   * This member must not vote twice in one term, so it skips the terms in which it may have voted.
+   * Skips the terms in which this member may have cast a vote that a power loss or a full disk has
+   * erased, because it must not vote twice in one term.
    */
   private void forgetUncertainVotes(boolean afterPowerLoss, LogPosition applied)
       throws IOException {
@@ -170,7 +171,10 @@ final class RatisGroup implements Consensus {
     return server.election();
   }
 
-  /** As {@link GroupStateMachine#compare}. */
+  /**
+   * Checks whether an entry of a leader shows that this copy has diverged ({@link
+   * GroupStateMachine#compare}). Does nothing before the start.
+   */
   void compare(long leaderTerm, TermIndex entry) {
     GroupStateMachine present = machine;
     if (present != null) {
@@ -186,7 +190,10 @@ final class RatisGroup implements Consensus {
     }
   }
 
-  /** After a failed start, an incomplete end of the log must be checked again at the next one. */
+  /**
+   * Releases what a failed start has opened. If the start followed a power loss, that stays
+   * recorded, so that the next start checks the end of the log for incomplete entries again.
+   */
   private void abandonStart(boolean afterPowerLoss) throws IOException {
     closed = true;
     if (machine != null) {
@@ -320,14 +327,14 @@ final class RatisGroup implements Consensus {
     soon(() -> server.raiseTerm(term));
   }
 
-  /** Does nothing before the start. */
+  /** Runs a request to Ratis in the background; drops it if this member has not been started. */
   private void soon(Runnable request) {
     if (notices != null) {
       notices.execute(request);
     }
   }
 
-  /** Ratis' part of this group; empty while this node takes no part. */
+  /** Ratis' object for this node's member of the group; empty while that member is not running. */
   Optional<RaftServer.Division> division() {
     return server.division();
   }

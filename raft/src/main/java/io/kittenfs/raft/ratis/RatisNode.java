@@ -38,7 +38,7 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 
 /** A consensus node with Apache Ratis. */
 public final class RatisNode implements ConsensusNode {
-  /** The scheme of the names in the logs. */
+  /** The URI scheme of the peer names that Raft logs store in place of network addresses. */
   private static final String SCHEME = "kitten";
 
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
@@ -98,7 +98,8 @@ public final class RatisNode implements ConsensusNode {
       GrpcConfigKeys.TLS.setConf(parameters, bothProven(settings.tls()));
     }
     RaftProperties properties = RatisConfiguration.settings(settings);
-    // A new server opens all logs that it finds, but here they are opened one by one.
+    // A new Ratis server opens all logs in its directory. Groups must be opened one by one
+    // instead, so the server is built with an unused directory, and gets the real one afterwards.
     RatisConfiguration.setDirectory(properties, settings.directory().resolve("none"));
     server =
         RaftServer.newBuilder()
@@ -121,13 +122,17 @@ public final class RatisNode implements ConsensusNode {
   /** Checks the port first, because Ratis would end this process if another one uses it. */
   private static void requireFree(String host, int port) throws IOException {
     try (ServerSocket socket = new ServerSocket()) {
-      // Like the server: connections of the previous process may still be closing.
+      // Reuse the address, as the server does, because connections of the previous process may
+      // still be closing.
       socket.setReuseAddress(true);
       socket.bind(new InetSocketAddress(host, port));
     }
   }
 
-  /** Clients must have a certificate as well. Both ends use changed files without a restart. */
+  /**
+   * The settings for mutual TLS: both the server and the client must present a certificate. Both
+   * ends pick up changed certificate files without a restart.
+   */
   private static GrpcTlsConfig bothProven(NodeTls tls) {
     return GrpcTlsConfig.newBuilder()
         .setKeyManager(tls.keys())
@@ -228,7 +233,7 @@ public final class RatisNode implements ConsensusNode {
   }
 
   /**
-   * Registers the part of this node in a group.
+   * Registers this node's member of a group as open.
    *
    * @throws IOException when there already is one
    */
@@ -254,7 +259,10 @@ public final class RatisNode implements ConsensusNode {
     return settings.self();
   }
 
-  /** These peers with the names for logs, after this node has learned its own names for them. */
+  /**
+   * Registers these peers with this node's transport, and returns them as Ratis peers, under the
+   * names that are stored in logs.
+   */
   List<RaftPeer> introduced(List<PeerId> peers) {
     introduce(peers);
     return peers.stream().map(peer -> GroupServer.peer(peer, names.nameOf(peer))).toList();

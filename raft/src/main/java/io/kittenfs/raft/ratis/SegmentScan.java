@@ -53,7 +53,10 @@ final class SegmentScan {
     return ByteBuffer.wrap(bytes, 0, HEADER.length).equals(ByteBuffer.wrap(HEADER));
   }
 
-  /** The complete entry that begins here, or null. */
+  /**
+   * The complete entry that begins at this offset of the file; null if there is none with a valid
+   * checksum.
+   */
   private Entry entryAt(int at) {
     try {
       CodedInputStream in = CodedInputStream.newInstance(bytes, at, bytes.length - at);
@@ -111,7 +114,8 @@ final class SegmentScan {
   }
 
   /**
-   * Whether the damaged entry ends with its last field, if that field's length was written.
+   * Whether the two lengths in the damaged entry agree: the entry's total length must end exactly
+   * where its last field ends. Also true if the written part stops before the length of that field.
    *
    * @param writtenEnd the byte up to which the entry reached the disk
    */
@@ -134,7 +138,10 @@ final class SegmentScan {
     }
   }
 
-  /** Compares the bytes of the damaged entry's checksum that were written, if any. */
+  /**
+   * Whether the bytes of the damaged entry's checksum that reached the disk match the entry's
+   * content; true if none of them did.
+   */
   private boolean matchesWrittenChecksum() {
     int end = endOfData();
     long written = end - (endOfDamagedEntry() - CHECKSUM_BYTES);

@@ -73,8 +73,8 @@ final class SilentPeers implements Closeable {
     } else {
       RaftGroupId id = group.getGroup().getGroupId();
       leaderless.add(id);
-      // Only if the last check found no leader either, because reconnecting during an election
-      // would lose votes.
+      // Reconnect only if the previous check found no leader either, because reconnecting during
+      // an election would lose votes.
       if (leaderlessBefore.contains(id)) {
         group.getRaftConf().getCurrentPeers().stream().map(RaftPeer::getId).forEach(silent::add);
       }

@@ -13,19 +13,22 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
- * Delays requests of other members for a group while this node begins to take part in it. Otherwise
- * Ratis 3.3.0 handles some of them too early, which makes it a follower, and then fails to start as
- * one.
+ * Delays requests of other members for a group while this node starts its own member of that group.
+ * Otherwise Ratis 3.3.0 handles some of the requests too early, which makes the member a follower,
+ * and the start then fails when it tries to make it one again.
  */
 final class StartingGroups implements RequestFilter {
   private final Map<ByteString, CountDownLatch> starting = new ConcurrentHashMap<>();
 
-  /** Starts this node's part in a group. */
+  /** The action that starts this node's member of a group. */
   interface Start<X extends Exception> {
     void run() throws X;
   }
 
-  /** Starts this node's part in a group; only one thread at a time for each group. */
+  /**
+   * Runs the start of this node's member of a group, and holds back requests for that group
+   * meanwhile. Only one thread at a time may call this for a group.
+   */
   <X extends Exception> void start(UUID group, Start<X> start) throws X {
     ByteString id = RaftGroupId.valueOf(group).toByteString();
     CountDownLatch end = new CountDownLatch(1);

@@ -17,10 +17,16 @@ final class VoteFile {
   private static final String TERM = "term";
   private static final String VOTE = "votedFor";
 
-  /** More terms than can pass between a vote and the moment when it is on the disk. */
+  /**
+   * The number of terms that are skipped after a power loss. It is more than can pass between a
+   * vote and the moment when that vote is on the disk.
+   */
   private static final long TERMS = 1000;
 
-  /** More terms than can pass while a voting member applies no entry. */
+  /**
+   * The number of terms that are skipped when the file was found empty. It is more than can pass
+   * while a voting member applies no entry.
+   */
   private static final long MANY_TERMS = 1_000_000;
 
   private final Path file;
@@ -29,7 +35,7 @@ final class VoteFile {
     this.file = file;
   }
 
-  /** Continues, durably, in a term in which this member cannot have voted. */
+  /** Durably raises the stored term so far that this member cannot have voted in the new term. */
   void raiseTerm() throws IOException {
     begin(term(read()) + TERMS);
   }
@@ -43,8 +49,9 @@ final class VoteFile {
   }
 
   /**
-   * As {@link #raiseTerm}, for an empty file. It may become empty again before this member applies
-   * another entry, so the new term is also kept in a second file.
+   * Durably writes a term in which this member cannot have voted, like {@link #raiseTerm}, but for
+   * a file that was found empty. The file may become empty again before this member applies another
+   * entry, so the new term is also kept in a second file.
    *
    * @param applied the term of the last entry that this member has applied
    */
@@ -55,7 +62,7 @@ final class VoteFile {
     begin(term);
   }
 
-  /** Continues, durably, in this term, in which this member has not voted. */
+  /** Durably writes the given term, with no vote. This member must not have voted in that term. */
   void begin(long term) throws IOException {
     Properties properties = new Properties();
     properties.setProperty(TERM, Long.toString(term));

@@ -38,7 +38,7 @@ public final class Damage {
 
   private static final String MENDED = "It will be replaced from another copy";
 
-  /** Stands for the id of a record that cannot be read. */
+  /** The placeholder for the id of a record that cannot be read. */
   private static final long UNKNOWN = -1;
 
   private final boolean hasOthers;
@@ -53,11 +53,12 @@ public final class Damage {
   private boolean isMarked;
 
   /**
-   * @param asVersion where the record is if it is an old version, or becomes one
+   * @param asVersion the address of the record among the old versions of its key; it lies there if
+   *     it is an old version now, or once it is replaced
    */
   private record Place(KeyHash hash, KeyHash asVersion) {}
 
-  /** The ids of the damaged records, by where they lie. */
+  /** The ids of the damaged records, by their addresses in the database. */
   private final Map<Place, Long> values = new ConcurrentHashMap<>();
 
   /**
@@ -72,7 +73,10 @@ public final class Damage {
     this.isUnverified = isMarked;
   }
 
-  /** Whether a verification must find out what is left of earlier damage. */
+  /**
+   * Whether the store was marked as damaged before it was opened, and no complete verification has
+   * found out since then what is still damaged.
+   */
   public boolean isUnverified() {
     return isUnverified;
   }

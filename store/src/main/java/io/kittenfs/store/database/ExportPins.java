@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * index of the export's view. Thread-safe.
  */
 public final class ExportPins {
-  /** Before the first command: keeps every blob. */
+  /** The command index before the first command. A pin at this index keeps every blob. */
   static final long ALL = 0;
 
   private final Collection<Long> pins = new ConcurrentLinkedQueue<>();

@@ -3,12 +3,18 @@ package io.kittenfs.store.database;
 import io.kittenfs.store.record.RowKeys;
 import java.util.OptionalLong;
 
-/** The number of slots that a store owns, cheap enough for each write. Thread-safe. */
+/**
+ * Counts the slots that a store owns. The count is cached until a slot changes, so it is cheap
+ * enough to request for each write. Thread-safe.
+ */
 public final class OwnedSlots {
   private final SlotReader reader;
   private volatile Counted last = new Counted(OptionalLong.empty(), 0);
 
-  /** The count as of a version of the slots' rows. */
+  /**
+   * A cached number of owned slots, with the version that the slots' rows had when they were
+   * counted.
+   */
   private record Counted(OptionalLong version, int slots) {}
 
   public OwnedSlots(SlotReader reader) {

@@ -11,13 +11,16 @@ import java.util.function.Predicate;
  * compaction from removing files. So it does not see the rows as of one moment. Not thread-safe.
  */
 public final class RowWalk {
-  /** The most rows of a step, and so of a command that removes them. */
+  /**
+   * The maximum number of rows that one step reads. It also limits the size of a command that
+   * removes the rows of one step.
+   */
   public static final int STEP = 512;
 
   private final Database database;
   private final byte[] prefix;
 
-  /** Null after the last row. */
+  /** The key at which the next step begins; null after the last row. */
   private byte[] next;
 
   public RowWalk(Database database, byte[] prefix) {

@@ -106,7 +106,10 @@ public final class SlotReader {
     return last;
   }
 
-  /** Decodes only the slots that changed, because each step of a move asks for a new summary. */
+  /**
+   * Builds a summary from these rows, and reuses the earlier summary for slots that have not
+   * changed. That keeps it cheap, because each step of a slot's move asks for a new summary.
+   */
   private Summary summary(NavigableMap<byte[], byte[]> rows, Summary earlier) {
     StoreView now = new StoreView(rows::get);
     IntPredicate changed =
@@ -131,7 +134,8 @@ public final class SlotReader {
   /** The slots with a row that differs. The database returns the same array until a row changes. */
   private IntPredicate changedSlots(
       NavigableMap<byte[], byte[]> before, NavigableMap<byte[], byte[]> now) {
-    // The format decides the state of a slot without a row.
+    // The format row decides the state of every slot that has no row, so if it has changed, any
+    // slot may have changed.
     if (before.get(RowKeys.format()) != now.get(RowKeys.format())) {
       return slot -> true;
     }

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The states of all slots as a cursor sees them. They are read only after one has changed, so a
- * list does not pay for a thousand rows. Thread-safe.
+ * Caches the states of all slots as a cursor sees them. The states are read again only after one
+ * has changed, so that a listing of keys need not read a thousand slot rows first. Thread-safe.
  */
 public final class SlotStatesCache {
 
@@ -22,7 +22,10 @@ public final class SlotStatesCache {
     this.slots = slots;
   }
 
-  /** As {@link SlotStates#read}. */
+  /**
+   * Returns the states of all slots as this cursor sees them: from the cache if no slot has
+   * changed, otherwise from {@link SlotStates#read}.
+   */
   public SlotStates of(Cursor cursor) {
     OptionalLong version = cursor.versionOf(RowKeys.slots()[0]);
     Optional<Cached> known = last.filter(it -> version.equals(OptionalLong.of(it.version())));

@@ -20,7 +20,10 @@ import io.kittenfs.store.record.SlotState;
 public record SlotStatus(
     int slot, SlotRole role, long epoch, long move, int peer, long keys, long bytes, long aside) {
 
-  /** The move of a released or importing slot, as its destination knows it. */
+  /**
+   * Identifies the move of a released or importing slot in the form that the destination group
+   * uses: the slot, its new epoch and the number of the move.
+   */
   public SlotArrival arrival() {
     return new SlotArrival(slot, epoch, move);
   }

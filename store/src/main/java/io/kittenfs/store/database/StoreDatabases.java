@@ -142,7 +142,8 @@ public final class StoreDatabases {
       }
       return name;
     } catch (NoSuchFileException e) {
-      // Nothing was installed.
+      // Without the file LIVE, no snapshot was ever installed, so the first database is the live
+      // one.
       return FIRST;
     }
   }
@@ -208,7 +209,10 @@ public final class StoreDatabases {
     }
   }
 
-  /** As {@link #switchTo(Next, Database)}, while the store is not open. */
+  /**
+   * Closes the next database, makes it the live one permanently, and ends any quarantine. Use this
+   * instead of {@link #switchTo(Next, Database)} while the store is not open.
+   */
   public void switchTo(Next next) throws IOException {
     next.database().close();
     Directories.sync(next.directory());
@@ -249,8 +253,8 @@ public final class StoreDatabases {
   }
 
   /**
-   * Logs a failure instead of throwing: an unused database does no harm, and the next opening tries
-   * again.
+   * Deletes the directory of an unused database. A failure is only logged: the database does no
+   * harm, and the next opening of the store tries again.
    */
   private static void remove(Path directory) {
     try {

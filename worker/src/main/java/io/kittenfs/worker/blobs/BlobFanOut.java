@@ -27,12 +27,16 @@ import java.util.function.Supplier;
 final class BlobFanOut implements BlobPeers.Replication {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
-  /** The file grows at most this far beyond what was sent to a majority. */
+  /**
+   * The maximum number of bytes by which the local file may be ahead of what was sent to a
+   * majority.
+   */
   private static final long MAX_LEAD = 1 << 20;
 
   /**
-   * The network is too slow if the file has waited for it a second longer than it would at this
-   * rate.
+   * The rate below which the network counts as too slow to send to all members. That is the case
+   * once the total wait for transfers is a second longer than the bytes sent so far would take at
+   * this rate.
    */
   private static final double SLOW_BYTES_PER_SECOND = 20e6;
 
@@ -82,8 +86,9 @@ final class BlobFanOut implements BlobPeers.Replication {
   }
 
   /**
-   * Waits while the file is too far ahead of the transfers. It does not wait for a transfer that
-   * has started over and is far behind, which would stop the client.
+   * Slows the upload down: waits while the local file is too far ahead of the transfers to a
+   * majority. It does not wait for a transfer that has restarted and is far behind, because that
+   * would stall the uploading client.
    */
   @Override
   public void keepPace() {

@@ -23,17 +23,23 @@ import org.eclipse.jetty.http.HttpHeader;
 record BlobSender(NodeHttp http, int group, OutgoingBlob blob) {
   private static final int BUFFER_BYTES = 64 << 10;
 
-  /** One request, as its sender watches it. */
+  /** One request that sends the file, with the means to observe its progress and to cancel it. */
   interface Attempt {
     NodeAddress member();
 
     CancellableCalls calls();
 
-    /** Called with the number of further bytes that were sent; 0 if the member reports progress. */
+    /**
+     * Reports progress with the number of bytes that were sent since the last call. The number is 0
+     * when the receiving member has only reported that it is still working.
+     */
     void progressed(int bytes);
   }
 
-  /** Sends a file while it is written. It does not ask first, which would take a round trip. */
+  /**
+   * Sends a file while it is still being written. The request has no {@code Expect: 100-continue},
+   * because waiting for the member's consent would take a round trip.
+   */
   void sendGrowing(Attempt attempt) {
     RequestTarget target = target("/growing").with("size", blob.expectedSize());
     send(
@@ -50,7 +56,8 @@ record BlobSender(NodeHttp http, int group, OutgoingBlob blob) {
   void sendWhole(Attempt attempt) {
     Request request =
         http.request(attempt.member(), "PUT", withContent(target("")))
-            // Asks first, because a refusal could be lost during the upload.
+            // Waits for the member's consent before sending the body, because a refusal that
+            // arrives during the upload could be lost.
             .headers(fields -> fields.put(HttpHeader.EXPECT, "100-continue"));
     send(attempt, request, content().size(), out -> write(attempt, out));
   }

@@ -22,10 +22,16 @@ final class BlobTransfer {
   /** A member that reports no progress for this long may have stopped. */
   private static final long DOUBT_NANOS = Duration.ofSeconds(3).toNanos();
 
-  /** The pause while the member receives the file by another request. */
+  /**
+   * The pause before the next attempt, after the member has answered that another request is
+   * already sending it this file.
+   */
   private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
 
-  /** With fewer bytes left, a transfer waits for the client rather than for the network. */
+  /**
+   * While the file is still being uploaded, a transfer with fewer unsent bytes than this does not
+   * count as stalled, because it waits for the uploading client and not for the network.
+   */
   private static final long FEW_BYTES = 256 << 10;
 
   enum State {
@@ -96,8 +102,8 @@ final class BlobTransfer {
     }
 
     /**
-     * After the last byte, the member's progress reports are ignored, because the member's disk may
-     * hang.
+     * Records progress of this attempt. Once all bytes are sent, the member's progress reports no
+     * longer count, so that a member whose disk hangs is seen as stalled.
      */
     @Override
     public void progressed(int bytes) {

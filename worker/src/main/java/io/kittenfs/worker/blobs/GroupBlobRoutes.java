@@ -87,8 +87,9 @@ public final class GroupBlobRoutes {
   }
 
   /**
-   * As {@link #receive}, for a file that the leader is still writing. Its digest follows its bytes,
-   * and is a CRC with {@code ?crc}. {@code ?size=} is 0 if it is unknown.
+   * Receives a file that the leader is still writing, with the same responses as {@link #receive}.
+   * The file's digest follows its bytes in the body, and is a CRC with {@code ?crc}. {@code ?size=}
+   * is 0 if the size is unknown.
    */
   private void receiveGrowing(Exchange exchange) throws IOException {
     StoreAccess copy = copy(exchange);
@@ -112,7 +113,7 @@ public final class GroupBlobRoutes {
     return new FilterInputStream(exchange.body()) {
       @Override
       public int read(byte[] bytes, int offset, int length) throws IOException {
-        // Refuses once the copy is closing.
+        // This empty use of the store throws once the copy is closing, which ends the transfer.
         copy.with(store -> {});
         return super.read(bytes, offset, length);
       }
@@ -158,8 +159,8 @@ public final class GroupBlobRoutes {
   }
 
   /**
-   * Makes a file from what this machine has, as the body says: 204 when it is durable, 409 when it
-   * must be sent instead.
+   * Creates a file from data that is already on this machine, and that the request's body names.
+   * Answers 204 when the file is durable, and 409 when the leader must send its bytes instead.
    */
   private <T> void make(Exchange exchange, Class<T> kind, Maker<T> maker) throws IOException {
     StoreAccess copy = copy(exchange);
@@ -172,7 +173,10 @@ public final class GroupBlobRoutes {
     exchange.status(204);
   }
 
-  /** For leaders of version 1.0, which list only the names of the parts. */
+  /**
+   * Joins parts into one file for a leader of version 1.0, whose request lists only the names of
+   * the parts.
+   */
   private void join(Exchange exchange) throws IOException {
     make(
         exchange,

@@ -36,7 +36,10 @@ public final class HttpBlobPeers implements BlobPeers {
   private static final Logger LOGGER = LoggerFactory.getLogger(HttpBlobPeers.class);
   private static final Duration QUESTION = Duration.ofSeconds(2);
 
-  /** A member that does not begin to answer soon is passed over. */
+  /**
+   * The timeouts for downloads from a member. If its response does not begin within two seconds,
+   * the request fails, so that another member can be asked.
+   */
   private static final Timeouts STREAM = Timeouts.TRANSFER.withHead(Duration.ofSeconds(2));
 
   private final NodeHttp http;
@@ -56,8 +59,9 @@ public final class HttpBlobPeers implements BlobPeers {
    * @param leader returns the member that leads the group; empty while the leader is unknown, or is
    *     this worker
    * @param leads whether this worker leads the group
-   * @param places shared with the worker's other groups
-   * @param areFull as {@link #areFull}
+   * @param places limits how many files are sent at a time; shared with the worker's other groups
+   * @param areFull whether no majority of the group has room for new values; the result of {@link
+   *     #areFull}
    */
   public HttpBlobPeers(
       NodeHttp http,
@@ -93,7 +97,8 @@ public final class HttpBlobPeers implements BlobPeers {
 
   @Override
   public void discard(BlobId id) {
-    // After a failure, the search for orphans removes the file.
+    // A failed request is not repeated: the member's own search for unreferenced files removes the
+    // file later.
     others.get().copies().forEach(member -> deleteSoon(member, target(id)));
   }
 
@@ -114,7 +119,10 @@ public final class HttpBlobPeers implements BlobPeers {
     return fetch(id, target(id).with("offset", offset).with("length", length), receiver);
   }
 
-  /** The leader is asked after the others, because it needs its bandwidth for new files. */
+  /**
+   * Asks one worker after another for the file until one sends it. The leader is asked after the
+   * other responsive members, because it needs its bandwidth for new files.
+   */
   private boolean fetch(BlobId id, RequestTarget target, Receiver receiver) {
     ReplicaAddresses workers = others.get();
     Set<NodeAddress> passedOver = Set.copyOf(silent);

@@ -4,8 +4,9 @@ import io.kittenfs.model.cluster.ThreadBudget;
 import java.util.concurrent.Semaphore;
 
 /**
- * Limits the files that a worker sends to members at a time; each takes a thread at both ends. Some
- * places are kept for files that are complete and lack their majority. Thread-safe.
+ * Limits how many transfers of files to other members a worker runs at a time, because each takes a
+ * thread at both ends. A part of the limit is reserved for files that are completely written and
+ * not yet stored by a majority. Thread-safe.
  */
 public final class SenderLimit {
   private static final int ALL = 96;
@@ -17,9 +18,9 @@ public final class SenderLimit {
   private int taken;
 
   /**
-   * Takes a place for one more sender, if one is free.
+   * Takes a permit for one more transfer; returns false if none is free.
    *
-   * @param isUrgent whether a reserved place may be taken
+   * @param isUrgent whether one of the reserved permits may be taken
    */
   public synchronized boolean tryTake(boolean isUrgent) {
     boolean isFree = taken < (isUrgent ? ALL : ALL - KEPT);
@@ -35,12 +36,18 @@ public final class SenderLimit {
     return taken > 0;
   }
 
-  /** Whether a transfer that nobody waits for may keep its place. */
+  /**
+   * Whether none of the reserved permits is in use, so that a transfer may continue although a
+   * majority already has its file.
+   */
   synchronized boolean areSpare() {
     return taken <= ALL - KEPT;
   }
 
-  /** Limits the requests that wait for members, and that no limit on uploads covers. */
+  /**
+   * The semaphore for requests that wait until a majority has a file, but are not uploads, such as
+   * copies of values. Uploads have a limit of their own.
+   */
   Semaphore waiters() {
     return waiters;
   }

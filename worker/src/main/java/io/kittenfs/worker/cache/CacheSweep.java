@@ -17,7 +17,7 @@ public record CacheSweep(FileCache cache, KeyOperations owners, Scheduler schedu
   private static final Duration ASK_AFTER = Duration.ofMinutes(4);
   private static final Duration REMOVE_AFTER = Duration.ofMinutes(8);
 
-  /** Sweeps on a queue until the queue is closed. */
+  /** Checks the cached files periodically on this queue, until the queue is closed. */
   public void start(TaskQueue queue) {
     queue.every(PAUSE, () -> run(queue::isStopped));
   }

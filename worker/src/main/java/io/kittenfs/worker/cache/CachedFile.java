@@ -46,18 +46,24 @@ final class CachedFile {
   private volatile long arrived;
   private volatile State state = State.GOOD;
 
-  /** When the owner last named this version, by the steady clock. */
+  /**
+   * When the key's owner last confirmed that this version is current, in nanoseconds of the
+   * monotonic clock.
+   */
   private volatile long confirmedAt;
 
   private enum State {
     GOOD,
     /** The file cannot be used. Its readers get the rest from the owner. */
     LOST,
-    /** The owner broke off, so what its readers have got may be damaged. */
+    /**
+     * The download from the key's owner failed or had the wrong digest, so the bytes that readers
+     * have already received may be damaged.
+     */
     BROKEN_OFF
   }
 
-  /** Creates a cached file whose first user is the caller. */
+  /** Creates a cached file with one reference, which the caller holds. */
   CachedFile(Path directory, BlobId id, ValueInfo version, Consumer<CachedFile> onDeleted) {
     this.path = directory.resolve(id.hex());
     this.id = id;
@@ -90,7 +96,9 @@ final class CachedFile {
     confirmedAt = now;
   }
 
-  /** Adds a user. The caller must be a user already. */
+  /**
+   * Adds a reference, which keeps the file from being deleted. The caller must already hold one.
+   */
   void retain() {
     users.incrementAndGet();
   }
@@ -108,8 +116,8 @@ final class CachedFile {
   }
 
   /**
-   * Writes the value, for as long as the file has another user than the fetch. Returns whether all
-   * of it has arrived.
+   * Downloads the value from the key's owner into the file. Stops early if neither the cache nor a
+   * reader holds a reference to the file any more. Returns whether the whole value has arrived.
    */
   boolean fill(Supplier<Optional<Value>> owner) {
     try (Value value = owner.get().orElseThrow(() -> new IOException("the value has changed"))) {
@@ -184,8 +192,9 @@ final class CachedFile {
   }
 
   /**
-   * Opens a part once the fetch has begun, and takes over one use from the caller. Completes empty
-   * if the file is of no use.
+   * Opens a range of the file for reading, as soon as the first bytes have arrived. The reader
+   * takes over one of the caller's references to the file. Completes empty, and releases that
+   * reference, if the file is unusable.
    */
   CompletableFuture<Optional<NonBlockingChannel>> open(ByteRange.Part part) {
     return progressBeyond(0)

@@ -40,8 +40,9 @@ public final class FileCache implements Closeable {
       CompletableFuture.completedFuture(Optional.empty());
 
   /**
-   * Limits the use of the heap, and the requests of {@link CacheSweep}: a file weighs at least this
-   * part of the cache.
+   * The maximum number of cached files, which limits the heap memory and the requests of {@link
+   * CacheSweep}. It is enforced by counting each file as at least the cache's size divided by this
+   * number.
    */
   private static final int MAX_FILES = 20_000;
 
@@ -86,7 +87,10 @@ public final class FileCache implements Closeable {
   private long hitBytes;
   private boolean isClosed;
 
-  /** Begins empty, since a value may have been deleted for good while this machine was off. */
+  /**
+   * Creates an empty cache, and deletes the files of an earlier run, because their values may have
+   * been deleted permanently while this machine was off.
+   */
   public FileCache(
       Path directory,
       long maxBytes,
@@ -108,7 +112,10 @@ public final class FileCache implements Closeable {
     space.onShortage(this::free);
   }
 
-  /** Weights are in KiB. A machine that never needs its cache does not load Caffeine. */
+  /**
+   * Creates the Caffeine index of the files, with weights in KiB. It is called on first use, so
+   * that a machine that never needs its cache does not load Caffeine.
+   */
   private Cache<Key, CachedFile> newIndex() {
     return Caffeine.newBuilder()
         .executor(Runnable::run)
@@ -125,15 +132,19 @@ public final class FileCache implements Closeable {
   }
 
   /**
-   * As {@link io.kittenfs.cluster.local.LocalWorker#openBytes}. Begins to fetch the value if that
-   * is worth it.
+   * Opens a range of a value from the cache, for {@link
+   * io.kittenfs.cluster.local.LocalWorker#openBytes}. If the value is not cached but worth caching,
+   * this begins to fetch it. Completes empty if the caller must read from the key's owner.
    */
   public CompletableFuture<Optional<NonBlockingChannel>> open(
       Key key, ValueInfo version, ByteRange.Part part) {
     return use(key, version, part).map(file -> file.open(part)).orElse(NOT_HERE);
   }
 
-  /** Returns a file of which the caller is a user. */
+  /**
+   * Finds the cached file for this read, or begins to fetch it; empty if the cache does not serve
+   * the read. The caller gets a reference to the file, and must release it.
+   */
   private synchronized Optional<CachedFile> use(Key key, ValueInfo version, ByteRange.Part part) {
     CachedFile known = index.get().getIfPresent(key);
     // The look-up may have made Caffeine evict the file.
@@ -179,7 +190,7 @@ public final class FileCache implements Closeable {
       remove(key, file);
       return Optional.empty();
     }
-    // One use for the fetch, and one for the caller.
+    // One reference for the fetch, and one for the caller.
     file.retain();
     file.retain();
     fetches.put(

@@ -24,7 +24,7 @@ public final class DiskHealth implements SpaceGuard.Health {
   /** With less free room than this, the databases fail. */
   public static final int MIN_BYTES = 256 << 10;
 
-  /** Enough room to open the databases. */
+  /** The free bytes that are enough to open a worker's databases. */
   public static final int OPENING_BYTES = 16 << 20;
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -45,7 +45,7 @@ public final class DiskHealth implements SpaceGuard.Health {
   /** When the running check began; empty if none is running. */
   private volatile OptionalLong checkingSince = OptionalLong.empty();
 
-  /** The part of a {@link DiskFault} that a check finds. */
+  /** What a check of the disk has found: the cause and the detail text for a {@link DiskFault}. */
   public record Finding(Cause cause, String detail) {
     public Finding(Cause cause) {
       this(cause, "");
@@ -95,8 +95,10 @@ public final class DiskHealth implements SpaceGuard.Health {
   /**
    * Checks the directory of a running worker. It writes only if there is a sign of a fault.
    *
-   * @param recoveryBytes the room that ends a fault
-   * @return as {@link #tryWrite}
+   * @param recoveryBytes how many bytes a trial write must store before a known fault counts as
+   *     over
+   * @return why the disk cannot be written, as {@link #tryWrite} reports it; empty if there is no
+   *     fault
    */
   public Optional<Finding> poll(Path data, int recoveryBytes) {
     if (found.isPresent()) {

@@ -26,7 +26,10 @@ import java.util.stream.Stream;
  * newer than the directory's.
  */
 public record Overlay(Path path, Path data) {
-  /** All links lead through the link with this name, so that the disk may be mounted elsewhere. */
+  /**
+   * The name of the symbolic link to the worker's directory. All other links of the overlay lead
+   * through it, so only this one must change when the disk is mounted elsewhere.
+   */
   private static final String ORIGIN = "origin";
 
   private static final ImmutableSet<String> LEFT_OUT =
@@ -93,7 +96,10 @@ public record Overlay(Path path, Path data) {
     return data.toFile().getUsableSpace() >= bytes(path.toFile()) + more;
   }
 
-  /** Tolerates files that vanish meanwhile. */
+  /**
+   * The total size of the overlay's own files at or below this path, without links. Files that are
+   * deleted meanwhile are ignored.
+   */
   private static long bytes(File file) {
     return Files.isSymbolicLink(file.toPath()) || LEFT_OUT.contains(file.getName())
         ? 0

@@ -26,8 +26,9 @@ public interface ServerDisk {
   List<Path> others();
 
   /**
-   * The other disk that has the overlay of this disk's worker, even if that disk is missing; empty
-   * once it is replaced.
+   * The other disk that holds the overlay (the writable stand-in for a read-only directory) of this
+   * disk's worker, even if that other disk is missing. Empty if there is no overlay, or once that
+   * disk is replaced.
    */
   Optional<Path> overlayHost();
 

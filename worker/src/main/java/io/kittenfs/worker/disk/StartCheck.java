@@ -25,7 +25,8 @@ public final class StartCheck {
     if (saved.isPresent()) {
       int group = saved.get().index();
       Path solo = data.resolve("cluster/" + group);
-      // Without the folder nothing is left to harm, and the master reports the slots as lost.
+      // A missing folder is accepted: the start cannot harm any data then, and the master reports
+      // the slots as lost.
       if (Files.exists(solo)
           && !StoreDatabases.check(solo)
           && saved.get().view().slots().count(group) > 0) {

@@ -30,7 +30,9 @@ public final class WorkerDisk {
    */
   private static final Duration MEASURING_INTERVAL = Duration.ofMillis(50);
 
-  /** The most large slots that are reported, to keep heartbeats small. */
+  /**
+   * The maximum number of unusually large slots that a heartbeat lists, to keep heartbeats small.
+   */
   private static final int MAX_LARGE_SLOTS = 64;
 
   private static final long ALWAYS_LARGE = 64 << 20;
@@ -45,14 +47,15 @@ public final class WorkerDisk {
   private volatile long used;
 
   /**
-   * The last figures of the file system. An unmounted disk must not seem full, or the values kept
-   * for undo would be erased.
+   * The last known size and free bytes of the file system, which are reported while the disk is
+   * unmounted. Otherwise it would seem full, and the values kept for undo would be erased to make
+   * room.
    */
   private volatile long lastSize;
 
   private volatile long lastFree;
 
-  /** Only the heartbeats use this field. */
+  /** Whether the disk was nearly full at the last check. Only the heartbeats use this field. */
   private boolean wasNearlyFull;
 
   public WorkerDisk(
@@ -69,7 +72,10 @@ public final class WorkerDisk {
     this.fileSystem = fileSystems.name(directory);
   }
 
-  /** Keeps count of the bytes that the capacity limits, until the result is closed. */
+  /**
+   * Begins to measure periodically how many bytes the worker uses, if {@code --capacity} limits
+   * them. Closing the result ends the measuring.
+   */
   public Closeable count(LongSupplier usedBytes, Scheduler scheduler) {
     TaskQueue queue = new TaskQueue(scheduler, "capacity");
     if (capacity.isPresent()) {
@@ -150,7 +156,8 @@ public final class WorkerDisk {
   }
 
   /**
-   * The figures for the master.
+   * Reports to the master how much data the disk holds, how much room it has left, and which slots
+   * are unusually large.
    *
    * @param slots the size of each slot that is not empty
    * @param slotCount the number of slots of which the worker has a copy

@@ -33,7 +33,8 @@ final class CheckedClaims {
    * @param revokes whether the reply revokes slots
    */
   void answered(Group known, boolean revokes) {
-    // A master that has not processed the report does not know the leader of that term.
+    // The reply confirms the slots only if the master has processed the report. That shows in the
+    // master's record of the leader, which then has the reported term.
     if (!revokes && known.led() != null && known.led().term() == reportedInTerm) {
       areRight = true;
     }

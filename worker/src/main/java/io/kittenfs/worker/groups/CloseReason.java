@@ -14,12 +14,15 @@ import io.kittenfs.store.database.QuarantinedException;
  * @param isQuarantined whether its database must be replaced before it can be opened
  */
 record CloseReason(String problem, String causes, String damage, boolean isQuarantined) {
-  /** The copy was closed for this reason; null when that was requested. */
+  /**
+   * The reason for a copy that was closed because of this problem; {@code problem} is null if
+   * closing was requested.
+   */
   static CloseReason because(String problem) {
     return new CloseReason(problem, null, null, false);
   }
 
-  /** Opening the copy failed. */
+  /** The reason for a copy that is closed because opening it threw this exception. */
   static CloseReason after(Throwable failure) {
     String problem = failure.getMessage() == null ? failure.toString() : failure.getMessage();
     return new CloseReason(

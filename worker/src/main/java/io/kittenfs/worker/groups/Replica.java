@@ -49,7 +49,10 @@ public final class Replica implements StoreAccess {
   /** Why this copy was last closed, or could not be opened. */
   private volatile CloseReason why = CloseReason.because(null);
 
-  /** The result of the last comparison by this worker as the leader. */
+  /**
+   * In how many slots the group's copies differed when this worker, as the leader, last compared
+   * them.
+   */
   private volatile int divergentSlots;
 
   /**
@@ -189,15 +192,16 @@ public final class Replica implements StoreAccess {
   }
 
   /**
-   * As {@link #open}, but only logs a failure. It is called repeatedly, so each cause is logged
-   * only once.
+   * Tries to {@link #open} this copy, and logs a failure instead of throwing it. This is called
+   * repeatedly, so each cause is logged only once.
    */
   public void tryToOpen() {
     String known = why.causes();
     try {
       open();
     } catch (IOException | RuntimeException | Error e) {
-      // Errors, too: a copy that cannot be opened must not stop the others.
+      // Errors are caught as well, so that one copy that cannot be opened does not keep the others
+      // from opening.
       if (!Objects.equals(why.causes(), known) && !why.isQuarantined()) {
         LOGGER.error("This worker's copy of group {} cannot be opened", group.id(), e);
       }
@@ -288,7 +292,10 @@ public final class Replica implements StoreAccess {
     return store.ask(this::leads).orElse(false);
   }
 
-  /** The copy of a solo group answers reads even after its log has stopped. */
+  /**
+   * Whether this open store leads its group. The copy of a solo group always does, so that it
+   * answers reads even after its log has stopped.
+   */
   private boolean leads(Store opened) {
     return !group.isReplicated() || opened.role().leads();
   }

@@ -87,7 +87,7 @@ public final class ReplicaReports {
    *
    * @param last its state when it was closed
    * @param problem why it is closed; null if that was requested
-   * @param lack as {@link ReplicaSpace#problem}
+   * @param lack why the disk has no room for copies ({@link ReplicaSpace#problem}); empty if it has
    */
   static GroupReport ofClosed(
       Group group,

@@ -11,7 +11,7 @@ import io.kittenfs.worker.groups.lifecycle.ReplicaSupervisor;
 public enum ReplicaState {
   /** Closed. The copy is opened when copies are wanted and the disk has space. */
   CLOSED,
-  /** Takes part in its group. */
+  /** The copy is open, and runs as a member of its group. */
   OPEN,
   /** Open, but its log has stopped. The copy is closed after a pause. */
   STOPPED,
@@ -23,7 +23,10 @@ public enum ReplicaState {
   QUARANTINED,
   /** Takes the database of the leader; then {@link #CLOSED}, or {@link #QUARANTINED} again. */
   RESYNCING,
-  /** Is given up, and waits for the requests that use it; then {@link #LEFT}. */
+  /**
+   * The copy is being removed from this worker, and waits for the requests that still use it; then
+   * {@link #LEFT}.
+   */
   LEAVING,
   /** Closed for good. {@link ReplicaOrders} removes its files, or lets it stay after all. */
   LEFT;

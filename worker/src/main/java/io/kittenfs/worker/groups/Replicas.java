@@ -108,8 +108,8 @@ public final class Replicas {
   }
 
   /**
-   * As {@link #withSlot}, or else the copy of the solo group, which refuses requests and names the
-   * owner.
+   * The copy that should get a request for this slot: the one that {@link #withSlot} finds, or else
+   * the copy of the solo group, which refuses the request and names the slot's owner.
    */
   public Replica forSlot(int slot) {
     return withSlot(slot)
@@ -128,8 +128,9 @@ public final class Replicas {
   }
 
   /**
-   * Whether a copy answers requests for a slot, as far as it knows without waiting. A solo copy
-   * that is closed refuses them here, because no other copy could answer.
+   * Whether a copy on this worker answers requests for a slot, as far as is known without waiting.
+   * Also true if the slot belongs to this worker's solo group and its copy is closed: the requests
+   * are then refused here, because no other copy could answer them.
    */
   public boolean answerFor(int slot) {
     Optional<Replica> onMap = find(owners.applyAsInt(slot));
@@ -155,7 +156,10 @@ public final class Replicas {
         .map(Member::address);
   }
 
-  /** By group, the number that identifies its oldest write that waits for the disk. */
+  /**
+   * For each group with writes that wait for the disk, a number that identifies the oldest of these
+   * writes. The keys are group ids.
+   */
   public Map<Integer, Long> pendingWrites() {
     Map<Integer, Long> writes = new HashMap<>();
     for (Replica replica : all()) {

@@ -26,7 +26,7 @@ final class SlotReporter {
   private volatile Report last;
 
   /**
-   * A report, with what it was made of.
+   * A cached report, with the inputs from which it was computed.
    *
    * @param overview compared by identity: each change makes a new one
    * @param view also compared by identity
@@ -63,7 +63,8 @@ final class SlotReporter {
     int group = of.id();
     SlotTable.Builder lost = SlotTable.EMPTY.change();
     if (!of.isReplicated()) {
-      // Only a single disk can lose slots; a majority loses none.
+      // Only a solo group can lose slots, because it has a single disk. Begin with all slots that
+      // the master's map gives it; the loop below removes those that the store knows.
       told.slotsOf(group).forEach(slot -> lost.set(slot, group, told.epoch(slot)));
     }
     SlotTable.Builder released = SlotTable.EMPTY.change();

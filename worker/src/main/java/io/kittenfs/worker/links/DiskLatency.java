@@ -8,11 +8,15 @@ import java.util.Queue;
 import java.util.function.Supplier;
 
 /**
- * Notices writes that wait for this worker's disk for seconds. It counts rounds of one second
- * instead of time, so a frozen process does not blame its disk. One thread polls; any may ask.
+ * Detects writes that wait for this worker's disk for seconds. It counts polls, one per second,
+ * instead of elapsed time, so that a pause of the whole process is not mistaken for a slow disk.
+ * One thread polls; any thread may query.
  */
 public final class DiskLatency {
-  /** A write may wait for two syncs, and a replicated log gives up after five seconds. */
+  /**
+   * The number of one-second rounds that a write must wait for the disk to count as slow. It is low
+   * because a write may need two syncs, and a replicated log gives up on it after five seconds.
+   */
   private static final int SLOW_ROUNDS = 2;
 
   private static final int STALLED_ROUNDS = 5;

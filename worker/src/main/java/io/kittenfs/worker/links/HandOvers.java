@@ -20,13 +20,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hands the groups that this worker leads to the members that {@link LeaderChoice} names. Callers
- * give only the reason. It watches links and disk itself, because the same fault may keep the
- * master from giving orders. Safe for use by many threads.
+ * Transfers the leadership of this worker's groups to the members that {@link LeaderChoice}
+ * selects. Callers only state why a transfer is needed. This class also watches the network links
+ * and the disk itself, because a fault of these may keep the master from ordering a transfer. Safe
+ * for use by many threads.
  */
 public final class HandOvers implements Closeable {
   /**
-   * A group takes no writes during a hand-over, so failed ones are repeated less and less often.
+   * The longest pause between two attempts to hand over a group. The pause grows after each
+   * attempt, because a group accepts no writes during a hand-over.
    */
   static final Duration MAX_PAUSE = Duration.ofMinutes(1);
 
@@ -38,7 +40,11 @@ public final class HandOvers implements Closeable {
 
   private static final Duration STEP = Duration.ofMillis(10);
 
-  /** Members notice at different moments that one of them has stopped, or is back. */
+  /**
+   * For how many rounds in a row another member must be the better leader before the group is
+   * handed over. One round is not enough, because members notice at different moments that one of
+   * them has stopped or is back.
+   */
   private static final int ROUNDS_UNTIL_CERTAIN = 3;
 
   private final PeerWatch peers;

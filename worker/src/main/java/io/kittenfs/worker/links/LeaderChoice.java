@@ -11,10 +11,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The rule by which a leader chooses its successor, whatever the reason: a pure function of the
- * members' reports. A link is broken if either end cannot call the other. Without another reason,
- * leadership moves only towards fewer broken links, or else away from a slow disk, so it does not
- * alternate; a member that is down counts against all others alike.
+ * Chooses the successor of a leader, for any kind of hand-over, as a pure function of the members'
+ * reports. The link between two members is broken if either cannot call the other. Unless a
+ * hand-over is requested, leadership moves only to a member with fewer broken links, or away from a
+ * slow disk, so that it does not move back and forth. A member that is down is a broken link for
+ * all others alike, and so causes no move.
  *
  * @param reports the recent reports, by worker
  */
@@ -37,7 +38,9 @@ record LeaderChoice(Group group, int leader, Map<Integer, PeerReport> reports) {
   List<Integer> better() {
     long unbroken = others(leader).count() - broken(leader);
     if (unbroken == 0 && others(leader).noneMatch(reports::containsKey)) {
-      // Only Raft connects the leader to the others, so it cannot learn which of them is best.
+      // All HTTP links of the leader are broken, and it has no report from another member. It
+      // cannot tell which of them is best, but any of them is better than itself, so all are
+      // candidates.
       return ranking();
     }
     long needed = hasSlowDisk(leader) ? unbroken : unbroken + 1;
@@ -47,10 +50,11 @@ record LeaderChoice(Group group, int leader, Map<Integer, PeerReport> reports) {
   }
 
   /**
-   * The successor if the master prefers a member. An unfit leader chooses a fitter member if there
-   * is one. A fit leader stays if {@link #better} would undo the hand-over, or if its link to that
-   * member is broken: the attempt would fail, and the pause after it would delay a hand-over that
-   * helps.
+   * Chooses the successor when the master prefers this member as the leader; empty if the leader
+   * should stay. A leader that is unfit to lead takes the fittest member, and the preferred one in
+   * a tie. A fit leader stays if {@link #better} would undo the hand-over. It also stays if its
+   * link to that member is broken, because the attempt would fail, and the pause after a failure
+   * would delay a hand-over that helps.
    */
   Optional<Integer> ifPreferred(int member) {
     if (!mayLead(leader)) {

@@ -8,8 +8,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /**
- * What the workers of one process know of the others. A call by one of them counts for all.
- * Thread-safe.
+ * The state of the network links from this process to other workers. All workers in the process
+ * share it, so the result of one worker's call counts for all of them. Thread-safe.
  */
 public final class PeerLinks {
   /** The deadline of a call, and the time without an answer after which a member is silent. */
@@ -21,8 +21,9 @@ public final class PeerLinks {
   private static final Duration REPORT_KEPT = Duration.ofSeconds(3);
 
   /**
-   * A Raft port is reported as closed after this many failed probes. That takes longer than a
-   * member that has just stopped is still listed as answering.
+   * A Raft port is reported as closed after this many failed probes. These take longer than a
+   * stopped member remains listed as answering, so a member that has just stopped is not mistaken
+   * for a running one with a blocked port.
    */
   private static final int PROBES_UNTIL_CLOSED = 5;
 
@@ -74,8 +75,9 @@ public final class PeerLinks {
     }
 
     /**
-     * Returns whether a call is due. A worker that cannot call here needs the report of each
-     * caller.
+     * Returns whether this peer should be called now. Normally only one worker of this process
+     * calls it in each round. If the peer reports that some of its own calls get no answer, every
+     * worker calls it, because it may have no other way to get their reports.
      */
     synchronized boolean beginCall() {
       if (isWithin(calledAt, CALL_PAUSE)) {

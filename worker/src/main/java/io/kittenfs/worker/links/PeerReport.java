@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * @param worker the index of the sender
  * @param mayLead the ids of the groups that it is fit to lead
  * @param slowDisk whether its writes wait for seconds
- * @param copies how far its open copies are, by group
+ * @param copies how much of the log each of its open copies has applied, by group id
  * @param vote how it takes part in Raft; null while it does not listen on its Raft port
  */
 record PeerReport(

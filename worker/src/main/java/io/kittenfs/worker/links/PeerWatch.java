@@ -146,8 +146,8 @@ public final class PeerWatch {
   }
 
   /**
-   * Probes a member's Raft port, because Raft itself calls the port of a leader only in the next
-   * election, when it is too late.
+   * Checks that a member's Raft port can be reached. A follower does not connect to its leader's
+   * port until the next election, so Raft alone would reveal a blocked port too late.
    */
   private void probeRaftPort(Peer peer) {
     Optional<Member.Vote> vote = peer.report().map(PeerReport::vote);
@@ -164,8 +164,8 @@ public final class PeerWatch {
   }
 
   /**
-   * What is known now of the members of each of this worker's groups, with this worker as the
-   * leader.
+   * Returns a function that gives, for a group, the choice of a successor for this worker as its
+   * leader, based on the members' latest reports.
    */
   Function<Group, LeaderChoice> choices() {
     PeerReport own = report().orElseThrow();

@@ -27,18 +27,19 @@ public interface Destination {
   }
 
   /**
-   * Begins to receive a slot, in a generation that no client sees.
+   * Makes the destination begin to receive a slot. It stores the records apart, where no client
+   * sees them until it owns the slot.
    *
    * @param from id of the source group
    */
   void begin(SlotArrival arrival, int from);
 
-  /** Receives records and removals. Never sent twice. */
+  /** Sends records and removals of the slot to the destination. The request is never repeated. */
   void receive(SlotArrival arrival, Records records);
 
   /**
-   * Receives the last records and removals, and returns the digest of everything received. Never
-   * sent twice.
+   * Sends the last records and removals of the slot, and returns the destination's digest of
+   * everything that it has received. The request is never repeated.
    *
    * @param deadline for the whole call
    */
@@ -62,7 +63,8 @@ public interface Destination {
    * Makes the destination the owner of slots. May be repeated.
    *
    * @param lastVersion highest version that the source ever gave, or a higher one
-   * @param horizon the horizon that all these slots share; 0 for none
+   * @param horizon the version above which all these slots have complete records for the feed, so
+   *     that a cursor below it may have missed changes; 0 for none
    * @return the slots that the destination owns; it never owns the others from now on
    */
   List<SlotArrival> takeOwnership(List<SlotArrival> arrivals, long lastVersion, long horizon);

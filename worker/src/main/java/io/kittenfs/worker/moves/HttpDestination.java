@@ -108,8 +108,8 @@ public final class HttpDestination implements Destination {
   }
 
   /**
-   * Asks for the version first, because the destination nearly always has the rules from its
-   * master.
+   * Sends the rules only if the destination reports an older version, because it nearly always has
+   * them from its master already.
    */
   @Override
   public void applyRules(WriteRules rules) {

@@ -38,8 +38,8 @@ final class MoveMeter {
    */
   MoveMeter(long bytesPerSecond, IntPredicate running) {
     this.running = running;
-    // A chunk is at most what may pass in a tenth of a second, because a move that should end waits
-    // for its chunk.
+    // A chunk holds at most the bytes that the rate allows in a tenth of a second, because a move
+    // can be cancelled only between chunks.
     this.chunkBytes = (int) Math.max(1, Math.min(MAX_CHUNK_BYTES, bytesPerSecond / 10));
     this.limiter = RateLimiter.create((double) bytesPerSecond);
   }

@@ -4,11 +4,11 @@ package io.kittenfs.worker.moves;
 public enum MoveStep {
   /** The source logs every change of the slot. */
   BEGUN,
-  /** The destination has an empty generation that no client sees. */
+  /** The destination has prepared empty storage for the slot, which no client sees yet. */
   IMPORTING,
   /** Everything that the slot held when the move began is at the destination. */
   COPIED,
-  /** Nearly all changes since then are there, too. */
+  /** Nearly all changes since the move began are at the destination, too. */
   CAUGHT_UP,
   /** The source accepts no writes; they wait. */
   FROZEN,

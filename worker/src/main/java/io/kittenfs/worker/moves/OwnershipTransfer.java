@@ -68,18 +68,25 @@ final class OwnershipTransfer {
     return slots.all().stream().filter(status -> status.role() == SlotRole.RELEASED);
   }
 
-  /** Ends the move of a slot that another group has by now, or that was removed with its owner. */
+  /**
+   * Finishes the move of a slot that was given away, if the destination need not or cannot be
+   * asked: either the map shows a new owner already, or the destination group was removed, and this
+   * group takes the slot back.
+   */
   private void settle(int group, Slots slots, SlotStatus gone) {
     int slot = gone.slot();
     boolean isReleased = gone.role() == SlotRole.RELEASED;
     boolean isRemoved = groups.isRemoved(gone.peer());
-    // Read afterwards: the new owner may have given the slot to another before it was removed.
+    // The map is read after the check for removal, because the destination may have passed the
+    // slot on to a third group before it was removed.
     SlotTable known = groups.known();
     boolean isHere = known.group(slot) == group;
     if (isReleased && !isHere && known.epoch(slot) >= gone.epoch()) {
       slots.outgoing().confirm(List.of(gone.arrival()));
     } else if (isReleased && isRemoved) {
-      // What the removed owner may have changed is lost, and all the rest is still here.
+      // The removed destination may have owned the slot for a while. Its changes are lost, so the
+      // feed's cursors for the slot are ended. All older data is still here, so the slot is taken
+      // back.
       slots.endCursors(slot);
       slots.outgoing().reclaim(List.of(gone.arrival()));
       LOGGER.warn(
@@ -114,7 +121,8 @@ final class OwnershipTransfer {
       lastFailure = "";
       return true;
     } catch (KittenException e) {
-      // CONFLICT: the mover has handed over some of them meanwhile.
+      // CONFLICT is not logged: it only means that the move itself has handed over some of these
+      // slots meanwhile.
       if (e.code() != ErrorCode.CONFLICT && !lastFailure.equals(e.getMessage())) {
         lastFailure = e.getMessage();
         LOGGER.warn("Released slots are not yet handed over to group {}: {}", peer, lastFailure);

@@ -86,7 +86,10 @@ final class SlotMove {
     return run(List.of(arrival), () -> copy(arrival));
   }
 
-  /** As {@link #run(int)}, for all slots among these that are owned here and empty. */
+  /**
+   * Moves all of these slots that are owned here and empty, together. Like {@link #run(int)}, it
+   * returns the slots that the destination has refused.
+   */
   List<Integer> runEmpty(Collection<Integer> candidates) {
     List<SlotArrival> frozen = slots.outgoing().freezeEmpty(candidates, to);
     return run(frozen, () -> offer(frozen));
@@ -189,7 +192,8 @@ final class SlotMove {
         abandoned.forEach(destination::abandon);
       }
     } catch (KittenException e) {
-      // The store or the next import cleans up.
+      // What the failed move leaves behind is removed later: here by the store, and at the
+      // destination by the next import of the slot.
       why.addSuppressed(e);
     }
   }
@@ -206,8 +210,9 @@ final class SlotMove {
       Slots slots, Destination destination, List<SlotArrival> frozen, MoveObserver observer) {
     long lastVersion = slots.outgoing().release(frozen);
     reached(observer, MoveStep.RELEASED, frozen);
-    // Read after the release: the master may have confirmed any rules that these slots obeyed until
-    // then.
+    // The rules are read after the release. Until then these slots followed this store's rules, so
+    // the master may have confirmed any of them as in force, and the destination must not use
+    // older ones.
     WriteRules rules = slots.rules().rules();
     if (rules.version() > 0) {
       destination.applyRules(rules);

@@ -165,7 +165,7 @@ public final class SlotMover implements Closeable {
     return orders.destinations(group);
   }
 
-  /** Starts as many moves as the pace and the free places allow. */
+  /** Starts as many moves as the pace and the free permits allow. */
   private Duration startMoves() {
     while (!closed && orders.hasNext()) {
       long millis = pace.millisUntilNextCheck(orders.hasRunning());
@@ -191,7 +191,7 @@ public final class SlotMover implements Closeable {
       LOGGER.debug("No move now", e);
       freePlaceLater();
     } catch (IOException | RuntimeException | Error e) {
-      // Errors too: the place must become free.
+      // Errors are caught as well, because the move's permit must be released.
       freePlaceLater();
       LOGGER.warn("A move failed unexpectedly; the mover goes on", e);
     }
@@ -204,8 +204,8 @@ public final class SlotMover implements Closeable {
   }
 
   /**
-   * Frees the place after a pause, because the next attempt may fail as fast as the last one. Other
-   * slots move meanwhile.
+   * Releases the permit of a failed move only after a pause, because an immediate retry might fail
+   * again at once. Other slots move meanwhile.
    */
   private void freePlaceLater() {
     scheduler.after(closed ? Duration.ZERO : jitter.spread(PAUSE), this::freePlace);
@@ -264,7 +264,10 @@ public final class SlotMover implements Closeable {
     }
   }
 
-  /** Leaves out slots whose move failed before, so that they cannot make others fail with them. */
+  /**
+   * Whether a slot may move in a batch of empty slots: it is owned here and has no records. A slot
+   * whose last move failed is excluded, so that it cannot make the whole batch fail.
+   */
   private boolean mayMoveAsEmpty(SlotStatus status) {
     return status.role() == SlotRole.OWNED
         && status.keys() == 0

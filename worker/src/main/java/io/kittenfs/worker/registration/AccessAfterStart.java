@@ -15,7 +15,10 @@ import java.util.function.LongSupplier;
  * for use by many threads.
  */
 public final class AccessAfterStart {
-  /** The longest wait for a master; as long as the stores wait for a master's clock. */
+  /**
+   * The longest wait for a master's first reply. It equals the time for which the stores wait until
+   * a master has compared this worker's clock.
+   */
   private static final Duration MAX_WAIT = Duration.ofSeconds(4);
 
   private final WorkerIdentity identity;

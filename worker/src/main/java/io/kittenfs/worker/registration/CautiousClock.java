@@ -26,11 +26,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The clock by which locks and held values end. It is set once, at the first start, and then only
- * advances with the steady clock, so a wall clock that jumps ahead ends nothing. It does not catch
- * up either: at any faster rate, such a jump would shorten each lock. So it falls behind while the
- * worker is stopped, until the operator confirms the time with a file in the data directory. It
- * also shows whether a wall clock that has gone back can be believed. Safe for use by many threads.
+ * The clock that decides when object locks and held values expire. It is set from the wall clock
+ * once, at the first start, and then advances only with the monotonic clock, so a wall clock that
+ * jumps ahead makes nothing expire. It never catches up with the wall clock, because running faster
+ * after such a jump would shorten every lock. So it falls behind while the worker is stopped, until
+ * the operator confirms the time with a file in the data directory. It also shows whether a wall
+ * clock that was set back is plausible. Safe for use by many threads.
  */
 public final class CautiousClock implements Closeable {
   /** The file with a time that the operator has confirmed. The worker takes it and deletes it. */
@@ -42,8 +43,9 @@ public final class CautiousClock implements Closeable {
   private static final Duration PAUSE = Duration.ofSeconds(3);
 
   /**
-   * After the wall clock has jumped ahead, no period ends for this long. A machine that starts with
-   * a wrong clock usually gets the right time within this time.
+   * For this long after the wall clock has jumped ahead, the clock is not trusted to let anything
+   * expire. A machine that starts with a wrong clock usually gets the right time within this
+   * period.
    */
   private static final Duration SETTLING = Duration.ofMinutes(1);
 
@@ -59,16 +61,25 @@ public final class CautiousClock implements Closeable {
   /** The offset from the steady clock to this one, in milliseconds; null until it is set. */
   private final AtomicReference<Long> offset = new AtomicReference<>();
 
-  /** The time in the file; used only by the job, and after its end. */
+  /**
+   * The time that was last saved to the disk, in milliseconds since 1970; used only by the job, and
+   * after its end.
+   */
   private long saved;
 
   /** Guarded by this. */
   private ClockLeads leads;
 
-  /** By the steady clock, when the last jump ahead stops being new. Guarded by this. */
+  /**
+   * When the settling time after the wall clock's last jump ahead ends, in milliseconds of the
+   * monotonic clock; empty without a jump. Guarded by this.
+   */
   private OptionalLong settlesAt = OptionalLong.empty();
 
-  /** The leads in their file; used only by the job, and after its end. */
+  /**
+   * The last saved record of how far the wall clock has been ahead of this one; used only by the
+   * job, and after its end.
+   */
   private ClockLeads savedLeads;
 
   /**
@@ -163,7 +174,10 @@ public final class CautiousClock implements Closeable {
     return leads.confirmedAt() == null ? ClockTrust.PLAUSIBLE : ClockTrust.CONFIRMED;
   }
 
-  /** A jump ahead after which no period ends until the operator confirms the time. */
+  /**
+   * The size of a forward jump of the wall clock that is too large to be believed; empty if there
+   * was none. After such a jump nothing expires until the operator confirms the time.
+   */
   public Optional<Duration> farJump() {
     return leads().farJump();
   }

@@ -23,8 +23,9 @@ record ClockLeads(List<Long> millis, Instant confirmedAt) {
   private static final int MAX_LEADS = 8;
 
   /**
-   * A correction may fall short of its jump by one part in this many, since restarts add to the
-   * lead.
+   * A clock that is set back counts as corrected even if it stays ahead of an earlier lead by up to
+   * the size of the correction divided by this number. That allows for restarts in between, which
+   * add to the lead.
    */
   private static final int SHORT_BY_ONE_IN = 10;
 
@@ -59,7 +60,10 @@ record ClockLeads(List<Long> millis, Instant confirmedAt) {
     return new ClockLeads(millis.stream().map(it -> it + lead - last()).toList(), confirmedAt);
   }
 
-  /** These leads and a further one; empty if the clock has gone back to an unknown time. */
+  /**
+   * Returns this record updated with a newly measured lead of the wall clock, in milliseconds.
+   * Empty if the clock was set back to a lead that matches none of the earlier ones.
+   */
   Optional<ClockLeads> with(long lead) {
     long last = last();
     if (!new ClockSkew(lead - last).isFar()) {

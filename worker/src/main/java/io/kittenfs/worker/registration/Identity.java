@@ -45,7 +45,7 @@ record Identity(
     @JsonInclude(JsonInclude.Include.NON_NULL) Long keepDeletedMs,
     @JsonInclude(JsonInclude.Include.NON_NULL) Integer commonFormat)
     implements IdentityBuilder.With {
-  /** Checks what is read. */
+  /** Rejects a file that lacks a required field. */
   Identity {
     Objects.requireNonNull(uuid, "uuid");
     Objects.requireNonNull(createdAt, "created_at");
@@ -57,7 +57,7 @@ record Identity(
         Releases.FORMAT, uuid, 0, null, null, now, ClusterView.EMPTY, null, null, null, null);
   }
 
-  /** Whether a master has reported that no worker is older than the previous release. */
+  /** Whether a master has reported that no worker runs a release older than the previous one. */
   boolean hasOnlySupportedPeers() {
     return commonFormat != null && commonFormat >= Releases.PREVIOUS_FORMAT;
   }

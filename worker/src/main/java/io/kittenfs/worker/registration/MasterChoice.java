@@ -60,14 +60,20 @@ public final class MasterChoice {
     return all().size() > 1;
   }
 
-  /** Goes on to the next master, or to one that turns out to reach the acting master. */
+  /**
+   * Switches to the next master after a request to this one has failed. It also probes the other
+   * masters, and switches to the first one that reports an acting master.
+   */
   void failed(NodeUrl master) {
     List<NodeUrl> all = all();
     current.compareAndSet(master, all.get((all.indexOf(master) + 1) % all.size()));
     all.stream().filter(other -> !other.equals(master)).forEach(this::probe);
   }
 
-  /** Looks for a better master than the one that sent this reply. */
+  /**
+   * Records a master's reply, and probes for a better master to use: the acting one, or, if the
+   * reply says that none acts, any master that knows an acting one.
+   */
   void answered(HeartbeatReply reply) {
     isInterim = reply.interim();
     (reply.interim() ? all().stream() : acting().stream()).forEach(this::probe);

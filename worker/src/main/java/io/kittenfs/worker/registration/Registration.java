@@ -152,7 +152,8 @@ public final class Registration implements Closeable {
 
   private Duration pause(State before, State now) {
     if (now == State.REGISTERED && before != State.REGISTERED) {
-      // Only the next heartbeat reports as a worker with this index.
+      // The next heartbeat is sent soon, because it is the first that reports under the index
+      // which this worker has just received.
       return SOON;
     }
     boolean isUrgent = now == State.WAITING || (now != State.REGISTERED && masters.hasSeveral());
@@ -173,10 +174,12 @@ public final class Registration implements Closeable {
       Heartbeat heartbeat = heartbeat();
       HeartbeatReply reply = send(master, heartbeat);
       if (heartbeat.view() == null && identity.isNews(reply)) {
-        // Another session of the master: it needs a full report first.
+        // The reply comes from a restarted or different master, which lacks this worker's earlier
+        // reports. So the heartbeat is repeated with the full view.
         identity.forgetSession();
         reply = send(master, heartbeat());
-        // Only a heartbeat within the session reports the clock.
+        // Another heartbeat follows soon, because the worker can report its clock offset only
+        // after a reply from this master.
         heartbeatSoon();
       }
       Optional<String> tooOld = releases.objection(reply, master, identity);
@@ -215,7 +218,7 @@ public final class Registration implements Closeable {
     } catch (KittenException e) {
       return new RegistrationStatus(State.UNREACHABLE, e.getMessage());
     } catch (RuntimeException | Error e) {
-      // Errors, too: nothing may end the heartbeats.
+      // Errors are caught as well, because no failure may end the heartbeats.
       LOGGER.warn("A heartbeat failed", e);
       return new RegistrationStatus(
           State.UNREACHABLE, "The heartbeat failed; see the worker's log.");
@@ -281,8 +284,9 @@ public final class Registration implements Closeable {
         LOGGER.info("Registered with {} as index {}", master, identity.index().orElseThrow());
       }
     } else if (stopped) {
-      // On its own thread, because the hook closes this registration, which waits for the present
-      // thread.
+      // The hook runs on a new thread. It closes this registration, and closing waits for the
+      // heartbeat thread, so calling it on the heartbeat thread would make that thread wait for
+      // itself.
       scheduler
           .threads("registration-refused")
           .execute(() -> hooks.mustStop().accept(next.detail()));

@@ -72,7 +72,8 @@ public final class ReleaseCheck {
     if (reply.commonFormat() != null && reply.commonFormat() < Releases.PREVIOUS_FORMAT) {
       return Optional.of(Releases.tooOld("A worker of the master at " + master).getMessage());
     }
-    // The replies of 1.1.0 and of older masters look the same.
+    // A reply without a format may come from 1.1.0, which is supported, or from an older master.
+    // To tell them apart, the nodes are asked for their versions.
     return reply.format() == null && identity.isNews(reply) && !identity.hasOnlySupportedPeers()
         ? refusal(reply.viewAfter(identity.view()), List.of(master)).map(Throwable::getMessage)
         : Optional.empty();

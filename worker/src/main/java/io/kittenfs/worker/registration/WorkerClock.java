@@ -32,7 +32,10 @@ public final class WorkerClock implements InstantSource {
    */
   private static final long MAX_ROUND_TRIP = 500;
 
-  /** In milliseconds. After a start, other workers have this long to contradict this clock. */
+  /**
+   * For how many milliseconds after a start this clock counts as unchecked if no comparison with
+   * the other workers' clocks arrives. After that it is trusted.
+   */
   private static final long MAX_UNCHECKED = 60_000;
 
   private final InstantSource wall;
@@ -95,7 +98,8 @@ public final class WorkerClock implements InstantSource {
   void learn(HeartbeatReply.Clock told, long sent) {
     long roundTrip = steadyMillis() - sent;
     if (told == null) {
-      // An old master, which compares no clocks.
+      // The reply is from a master of an old release, which compares no clocks, so there is
+      // nothing to wait for.
       stopWaiting();
       return;
     }
@@ -111,7 +115,9 @@ public final class WorkerClock implements InstantSource {
       toMedian = master + told.medianOffsetMs();
       ClockSkew skew = skew().orElseThrow();
       report(skew);
-      // Of two clocks that differ, only a third shows which one is right.
+      // The stores may stop waiting if most workers agree on the time, or if this clock is near
+      // the median. With only two clocks that differ, it is unknown which is right, so they keep
+      // waiting.
       if (toAgreed != null || !skew.isFar()) {
         stopWaiting();
       }
@@ -160,7 +166,8 @@ public final class WorkerClock implements InstantSource {
   }
 
   /**
-   * The present time, and what may be done by it.
+   * The present time, together with how far it can be trusted, for example to date writes or to
+   * delete expired data.
    *
    * @param expectsOthers whether this worker is part of a cluster, so that a median will arrive
    */
@@ -177,7 +184,10 @@ public final class WorkerClock implements InstantSource {
         : CheckedTime.trusted(now);
   }
 
-  /** How far the wall clock is ahead of a clock that is this far ahead of the steady clock. */
+  /**
+   * How many milliseconds the wall clock is ahead of another clock. {@code ahead} is that other
+   * clock's offset from the steady clock; if it is null, the result is empty.
+   */
   private Optional<Long> wallAfter(Long ahead) {
     // The wall clock is read first, so that a pause of this thread in between never looks like a
     // fast clock.

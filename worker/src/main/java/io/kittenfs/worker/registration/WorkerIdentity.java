@@ -104,7 +104,11 @@ public final class WorkerIdentity {
     }
   }
 
-  /** Notes in the data directory that a later start of it may have voted. */
+  /**
+   * Marks the data directory as outdated, because the master knows a later start of it, as after a
+   * restore from a backup. That start may have cast Raft votes that this directory lacks. Does
+   * nothing if the worker has never voted.
+   */
   void superseded() {
     try {
       if (vote().isPresent()) {
@@ -151,7 +155,10 @@ public final class WorkerIdentity {
     return own != null && own == index;
   }
 
-  /** How the worker last took part in replicated groups; empty when it never did. */
+  /**
+   * The peer ID, Raft port and start number with which the worker last took part in replicated
+   * groups; empty when it never did.
+   */
   public Optional<Member.Vote> vote() {
     return Optional.ofNullable(identity.vote());
   }
@@ -186,14 +193,17 @@ public final class WorkerIdentity {
     return Objects.requireNonNullElse(identity.commonFormat(), 0);
   }
 
-  /** As {@link Identity#hasOnlySupportedPeers}. */
+  /**
+   * Whether a master has reported that no worker runs a release older than the previous one ({@link
+   * Identity#hasOnlySupportedPeers}).
+   */
   boolean hasOnlySupportedPeers() {
     return identity.hasOnlySupportedPeers();
   }
 
   /**
-   * Whether this worker has voted before, but not since this start, which no master has accepted
-   * yet.
+   * Whether this worker took part in replicated groups before, and now waits until a master accepts
+   * this start before it takes part again.
    */
   public boolean waitsToVote() {
     return identity.starts() != null
@@ -342,7 +352,8 @@ public final class WorkerIdentity {
       return;
     }
     ClusterView view = reply.viewAfter(known.view());
-    // Before saving, which may fail: a deleted token must stop working at once.
+    // The view takes effect before it is saved, because saving may fail, and a deleted token must
+    // stop working at once.
     received = view;
     hasLearned = true;
     Identity learned = (known.view().equals(view) ? known : known.withView(view)).accepted(reply);

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * Decides when something is tried again for a group. The first pause takes ten seconds, and each
- * further one twice as long as the last. Used by one thread.
+ * Decides, for each group, when a failed action such as opening its copy is tried again. The first
+ * pause takes ten seconds, and each further one twice as long as the last. Used by one thread.
  */
 public final class ReopenBackoff {
   private final Backoff backoff;
@@ -30,7 +30,8 @@ public final class ReopenBackoff {
   }
 
   /**
-   * Begins a pause unless one is running. Called again and again while something has failed.
+   * Checks whether the pause after a failure is over, and begins the first pause if none is
+   * running. Call this repeatedly for as long as the action fails.
    *
    * @return whether to try again now; if so, an attempt is counted
    */
@@ -49,8 +50,9 @@ public final class ReopenBackoff {
   }
 
   /**
-   * As {@link #isOver}, but also true for the first attempt, and when twice the last pause has
-   * passed since the last attempt.
+   * Whether an attempt may begin now: the first one at once, and later ones after their pause
+   * ({@link #isOver}). Once twice the last pause has passed since the last attempt, the next one
+   * counts as a first attempt again.
    */
   public boolean mayTry(int group) {
     forget(group, 2);
@@ -64,8 +66,9 @@ public final class ReopenBackoff {
   }
 
   /**
-   * Called again and again while all is well. Pauses become short again only when the last one is
-   * over, so that what fails soon after each attempt is not tried all the time.
+   * Records that the action currently works; call this repeatedly. The pause is reset only after
+   * the last one has passed, so that an action that fails soon after each attempt is not retried
+   * constantly.
    */
   void recordSuccess(int group) {
     forget(group, 1);

@@ -40,10 +40,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens and closes this worker's {@link Replicas}, reports them to the master, and applies its
- * replies. The worker votes only after a master has accepted this start, because the master knows a
- * later one if the data directory is from a backup. One queue keeps the copies of replicated
- * groups, so that heartbeats go on meanwhile. Safe for use by many threads.
+ * Opens and closes this worker's {@link Replicas}, reports them to the master, and applies the
+ * master's replies. The worker votes only after a master has accepted this start: if the data
+ * directory was restored from a backup, the master notices that, because it knows of a later start.
+ * The copies of replicated groups are managed on a separate queue, so that heartbeats go on
+ * meanwhile. Safe for use by many threads.
  */
 public final class ReplicaManager implements Closeable {
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
@@ -65,7 +66,10 @@ public final class ReplicaManager implements Closeable {
   /** Held while the copy of the solo group opens or closes, so that it follows {@link #wanted}. */
   private final Mutex soloChange;
 
-  /** How this worker takes part; null before it does. */
+  /**
+   * The id and the port with which this worker takes part in replicated groups; null until it has
+   * begun to take part.
+   */
   private volatile Member.Vote vote;
 
   private volatile boolean wanted = true;
@@ -78,11 +82,14 @@ public final class ReplicaManager implements Closeable {
   private ReplicaSupervisor upkeep;
   private VoteKeeper.Found found;
 
-  /** The last logged reason why this worker takes no part. */
+  /**
+   * The last logged reason why this worker cannot take part in replicated groups, kept so that it
+   * is logged only once.
+   */
   private String problem;
 
   /**
-   * Opens nothing yet.
+   * Creates the manager without opening any copy.
    *
    * @param space without enough space, copies are closed
    * @param nodes starts this worker's Raft node
@@ -106,12 +113,18 @@ public final class ReplicaManager implements Closeable {
     this.soloChange = new Mutex(stores.scheduler());
   }
 
-  /** How this worker takes part in replicated groups; empty while it does not. */
+  /**
+   * The id and the port with which this worker takes part in replicated groups; empty while it does
+   * not take part.
+   */
   public Optional<Member.Vote> vote() {
     return Optional.ofNullable(vote);
   }
 
-  /** As {@link ConsensusNode#probe}; call only while this worker has a {@link #vote}. */
+  /**
+   * Tries a new connection to the Raft port of a peer, and runs {@code connected} if that succeeds
+   * ({@link ConsensusNode#probe}). Call this only while this worker has a {@link #vote}.
+   */
   public void probe(PeerId peer, Runnable connected) {
     node.probe(peer, connected);
   }
@@ -129,7 +142,9 @@ public final class ReplicaManager implements Closeable {
   }
 
   /**
-   * As {@link ReplicaStorage#retired}; empty if this worker has never taken part.
+   * The group of a copy that is on the disk but retired, which means that it may no longer vote
+   * ({@link ReplicaStorage#retired}). Empty if there is no such copy, or if this worker has never
+   * taken part in replicated groups.
    *
    * @throws KittenException UNAVAILABLE until it has found its copies after a start
    */
@@ -162,8 +177,9 @@ public final class ReplicaManager implements Closeable {
   private GroupReport report(
       Replica replica, ClusterView view, IntFunction<Set<Integer>> sendingTo) {
     int group = replica.group().id();
-    // Both are read before the store: files that were missing when the members agreed may have
-    // arrived since, but not the reverse, and the store has the moves that finished in between.
+    // The members and the receivers are read before the store. Then the count of missing files is
+    // not older than the members that are reported with it, and a move that ends in between shows
+    // in the store's slots.
     Configuration agreed = agreed(group).orElse(null);
     Set<Integer> receivers = sendingTo.apply(group);
     GroupReport report = replica.report(view, agreed, receivers);
@@ -412,7 +428,10 @@ public final class ReplicaManager implements Closeable {
         });
   }
 
-  /** Takes part before a master has accepted this start, because an operator allowed it. */
+  /**
+   * Opens the copies of replicated groups without waiting until a master has accepted this start of
+   * the worker. The operator allows that with {@code --start-without-master}.
+   */
   public void startWithoutMaster() {
     if (identity.vote().isPresent()) {
       queue.execute(this::start);

@@ -59,8 +59,8 @@ public final class ReplicaOrders {
   }
 
   /**
-   * Carries out these orders. The master repeats the order to give a copy up; a copy for which that
-   * order is missing is needed after all.
+   * Carries out the orders of one reply of the master. The master repeats an order to remove a copy
+   * until it is done, so the removal of a copy is cancelled if these orders no longer ask for it.
    */
   void follow(List<GroupOrder> orders) {
     Set<Integer> leaving =
@@ -217,8 +217,9 @@ public final class ReplicaOrders {
   }
 
   /**
-   * Closes a copy first; a later order gives it up, when no request uses it any more. Its log is
-   * checked each time, because it may change until it is closed.
+   * Removes a copy in two steps: the first call closes it, and a repetition of the order gives up
+   * its files once no request uses it. Each call checks again whether the copy's log allows the
+   * removal, because the log may change until it is closed.
    */
   private void leave(Replica replica, GroupOrder order) {
     Group group = order.group();

@@ -55,7 +55,8 @@ public final class ReplicaSpace {
     if ((free / 2 < minFree || free < size / 20) && makeSpace.getAsBoolean()) {
       free = usableBytes.getAsLong();
     }
-    // Closed copies free nothing, so they stay open a little longer while they have dead rows.
+    // A closed copy cannot compact its database. So the copies stay open with less free space
+    // while they have dead rows, which a compaction will free.
     long closesBelow = Math.max(minFree / 4, minFree / 2 - deadBytes.getAsLong());
     isEnough = fault.get().isEmpty() && free >= (wasEnough ? closesBelow : enoughAgain());
     return isEnough != wasEnough;

@@ -155,7 +155,8 @@ public final class ReplicaSupervisor {
 
   /** Closes a copy, which opens again with the database of the leader. */
   void quarantine(Replica replica, long checkpoint, String why) {
-    // Checked again, because the database may have been replaced meanwhile.
+    // Repeats the check, which throws if the quarantine no longer applies, because the database
+    // may have been replaced meanwhile.
     String unused = whyQuarantined(replica, checkpoint);
     int group = replica.group().id();
     try {

@@ -61,8 +61,9 @@ record ReplicaComparison(
   }
 
   /**
-   * The first of the wrong copies that has applied other commands than the majority. Damage that no
-   * checksum shows is assumed only if one slot differs, and nothing else.
+   * The first worker whose copy differs from the majority because it has applied other commands,
+   * and not because of damage. A difference in only one slot, and in nothing else, is assumed to be
+   * damage that no checksum has detected.
    */
   Optional<Integer> diverged(Map<Integer, ReplicaDigest> answers) {
     ReplicaDigest right = answers.get(agreeing.first());

@@ -21,8 +21,8 @@ record ScrubRequests(NodeHttp http) {
   }
 
   /**
-   * Tells a member that its copy has diverged. Earlier releases refuse this request, and so keep
-   * the copy, too.
+   * Notifies a member that its copy has diverged, so that it keeps the copy for the operator. A
+   * member of an earlier release refuses this request, which also leaves its copy in place.
    */
   void keep(NodeAddress member, int group, long checkpoint) {
     http.call(member, Endpoints.QUARANTINE.with(group, checkpoint, true), DEADLINE);

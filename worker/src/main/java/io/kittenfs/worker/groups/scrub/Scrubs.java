@@ -123,7 +123,8 @@ public final class Scrubs implements Closeable {
           lasts.computeIfAbsent(group, begun -> new Last(scheduler.nanoTime(), Map.of(), PACE));
       if (asked.containsKey(group) || isDue(last, replica)) {
         Boolean verify = asked.remove(group);
-        // Set first, so that a comparison that fails is not repeated at once.
+        // The time is recorded before the comparison, so that a comparison that throws is not
+        // repeated at once.
         lasts.put(group, new Last(scheduler.nanoTime(), last.wrong(), PACE_WITHOUT_ALL));
         compare(replica, Boolean.TRUE.equals(verify), last.wrong());
       }
@@ -169,7 +170,8 @@ public final class Scrubs implements Closeable {
     if (diverged.isPresent()) {
       diverged.flatMap(this::address).ifPresent(member -> members.keep(member, group, checkpoint));
     } else if (own != null) {
-      // As a follower, this worker then asks the next leader to compare.
+      // The leader's own copy is wrong. It records the damage and hands the leadership over; as a
+      // follower, it then asks the new leader for a comparison, which gets the copy replaced.
       replica.run(store -> store.noteDamage(own));
       boolean unused = handOvers.resign(replica.group());
     } else {
@@ -210,7 +212,10 @@ public final class Scrubs implements Closeable {
         : address(worker).map(member -> members.digest(member, replica.group().id(), checkpoint));
   }
 
-  /** Logs only what is new, so that a copy that is being replaced is not logged again and again. */
+  /**
+   * Logs the result of a comparison, but only if it differs from the previous one, so that a copy
+   * that is being replaced is not logged again and again.
+   */
   private static void report(
       int group, Map<Integer, String> before, Map<Integer, String> now, Set<Integer> compared) {
     if (now.equals(before)) {

@@ -26,8 +26,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 
 /**
- * Runs a group whose members are in one process until they agree on one entry. Java loads the
- * classes for that, and can keep them in an archive for faster starts.
+ * Loads the classes of Raft, so that Java can put them into a class data sharing archive for faster
+ * starts. To load them, it runs a group of three members in this process until they have committed
+ * one entry.
  */
 public final class ClassArchiveWarmUp {
   /** The system property of a process that creates an archive of classes. */

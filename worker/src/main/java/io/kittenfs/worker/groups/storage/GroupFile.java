@@ -17,13 +17,14 @@ import java.util.Optional;
  * @param group the group as it was when this copy began, with its last known members
  * @param peer the peer ID that votes with this copy
  * @param incarnation number of the last start of the worker that used the copy
- * @param begun whether its log must exist. Before that, a crash may have come between this file and
- *     the log
+ * @param begun whether the copy has been opened once, so that its Raft log must exist. Until then
+ *     the log may be missing, because a crash can come between writing this file and creating the
+ *     log
  */
 public record GroupFile(Group group, PeerId peer, long incarnation, boolean begun) {
   private static final String NAME = "group.json";
 
-  /** Checks what is read. */
+  /** Rejects a file that lacks the group or the peer ID. */
   public GroupFile {
     Objects.requireNonNull(group, "group");
     Objects.requireNonNull(peer, "peer");

@@ -50,7 +50,7 @@ public final class ReplicaDirectories {
   }
 
   /**
-   * The file of a copy; empty when there is none.
+   * Reads the {@code group.json} of a group's copy; empty when it is missing or damaged.
    *
    * @throws IOException when it cannot be read
    */
@@ -59,7 +59,7 @@ public final class ReplicaDirectories {
   }
 
   /**
-   * The file of a copy.
+   * Reads the {@code group.json} of a group's copy, which must exist.
    *
    * @throws IOException when there is none, or it cannot be read
    */
@@ -88,15 +88,15 @@ public final class ReplicaDirectories {
     }
   }
 
-  /** Replaces the file of a copy, durably when this returns. */
+  /** Replaces the {@code group.json} of a copy, durably when this returns. */
   void save(GroupFile file) throws IOException {
     file.save(place(file.group().id()));
   }
 
   /**
-   * The latest copy of a group that belongs to another peer ID than the present one. It became a
-   * former copy if the present ID has begun to join the group. Empty once the present ID has
-   * joined.
+   * Finds the latest copy of a group that belongs to an earlier peer ID of this worker. If the
+   * present ID has begun to join the group, that copy has been moved to the former copies, and is
+   * searched for there. Empty once the present ID has joined.
    */
   Optional<VoteKeeper.OnDisk> retired(int group, PeerId self) throws IOException {
     Optional<GroupFile> present = find(group);

@@ -51,7 +51,10 @@ public final class ReplicaStorage {
 
   private final Map<Integer, DivergenceMark> divergences = new ConcurrentHashMap<>();
 
-  /** The members according to logs that were open before, in case they do not open again. */
+  /**
+   * By group, the members that its Raft log named when it was last open. They are kept in case the
+   * log cannot be opened again.
+   */
   private final Map<Integer, Configuration> lastWords = new ConcurrentHashMap<>();
 
   /**
@@ -98,9 +101,10 @@ public final class ReplicaStorage {
   }
 
   /**
-   * Whether a copy may be given up, according to this state of its group. Not while the copy's own
-   * log, or its file if the log was not open yet, shows that this worker was added later: data that
-   * others rely on must stay on this disk. Never while it has diverged.
+   * Whether this worker may remove its copy, given the master's state of the group. It may not
+   * while it is a member or is joining, or while the copy has diverged. Nor may it while the copy's
+   * own log (or its {@code group.json}, if the log was never open) shows that this worker was added
+   * after that state, because other members may rely on the data on this disk.
    *
    * @param agreed a term in which the group agreed on its members; 0 when unknown
    * @throws IOException when that file cannot be read
@@ -182,9 +186,10 @@ public final class ReplicaStorage {
   }
 
   /**
-   * Records what the history of a recovered group lacks. This runs before its new log opens, whose
-   * first commands would change the time of the last change. All later members begin with a copy of
-   * this database.
+   * Records in the database that the histories of keys may have a gap, because the group was
+   * recovered from one copy and may have lost its last changes. This must run before the new log
+   * opens, because the log's first commands would overwrite the time of the last change. All later
+   * members begin with a copy of this database.
    */
   private void recordGap(Group group, Database database, StateMachine machine) {
     StoreOpener stores = nodes.stores();
@@ -232,9 +237,9 @@ public final class ReplicaStorage {
   }
 
   /**
-   * Makes a copy that is not open the first copy of a recovered group. Its log is moved to the
-   * former copies. A {@link #retired} copy comes first. After a crash in between, the log is
-   * missing and this must be repeated.
+   * Makes a closed copy the first copy of a recovered group, and moves its old log to the former
+   * copies. If there is a {@link #retired} copy, that one is used instead of the present one. After
+   * a crash in between, the log is missing, and this call must be repeated.
    *
    * @param former the group before the recovery
    * @param successor the group after the recovery

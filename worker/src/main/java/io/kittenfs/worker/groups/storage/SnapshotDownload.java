@@ -129,7 +129,10 @@ final class SnapshotDownload implements SnapshotSource {
     return missing.get();
   }
 
-  /** Returns whether the file has arrived, or is not needed. */
+  /**
+   * Fetches one file, or skips it if the group has dropped it meanwhile, or if it is locked and the
+   * other members have lost it. Returns false if the file is still missing.
+   */
   private boolean settle(SnapshotInstall install, BlobContent blob, BooleanSupplier isCancelled) {
     if (fetch(install, blob, isCancelled)) {
       return true;

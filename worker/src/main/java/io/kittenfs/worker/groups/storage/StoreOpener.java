@@ -30,7 +30,8 @@ import java.util.random.RandomGenerator;
  *
  * @param data the worker's directory
  * @param engine the implementation of LevelDB
- * @param verifyRate as {@link StoreOptions#verifyRate}
+ * @param verifyRate the maximum bytes per second that each store reads to verify its data ({@link
+ *     StoreOptions#verifyRate}); 0 for no verification
  * @param keepDeleted how long stores of cluster keys keep deleted and replaced values; empty while
  *     it is unknown
  * @param commits counts the commits of the stores' logs
@@ -72,7 +73,11 @@ public record StoreOpener(
     return open(place(group), ofCluster(), logs, clock::objection, peers);
   }
 
-  /** The time for stores. Only a worker that has had a master knows how long values are kept. */
+  /**
+   * The present time for stores, and how far it can be trusted. It expects a comparison with other
+   * workers' clocks only if the worker has had a master, which shows in its knowing how long
+   * deleted values are kept.
+   */
   public CheckedTime time() {
     return clock.checked(keepDeleted.get().isPresent());
   }

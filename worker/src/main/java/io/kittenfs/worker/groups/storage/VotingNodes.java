@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts this worker's Raft node.
+ * The settings and components from which this worker's Raft node is started.
  *
  * @param host address to listen on for the other members
  * @param port port to listen on; 0 for the port of the last start, or any free one
