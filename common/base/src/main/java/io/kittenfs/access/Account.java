@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The parts of a {@link Credential} that format 6 added: its parent, grants, policies, flags and
- * notes. Immutable.
+ * The parts of a {@link Credential} beyond its rights and prefixes: its parent, grants, policies,
+ * flags and notes. They are stored since data format 6. Immutable.
  *
  * @param revision rises with each change; also the time of that change in milliseconds. 0 if there
  *     was no change
@@ -39,7 +39,10 @@ public record Account(
     Map<String, String> notes,
     List<String> groups)
     implements AccountBuilder.With {
-  /** The note on a key that its owner has disabled, and so may enable again. */
+  /**
+   * The name of the note that marks an access key as disabled by its owner, not by an admin. The
+   * owner may enable such a key again.
+   */
   private static final String OWNER_DISABLED = "disabledByOwner";
 
   /** The account of a token that has only rights and prefixes. */
@@ -49,7 +52,10 @@ public record Account(
   public enum Flag implements WireName {
     /** The token may do all that its parent may. */
     INHERITS,
-    /** The token's grants have the limits of the right safe_write. */
+    /**
+     * The token's grants are limited like the right safe_write: the values that it deletes or
+     * replaces are held.
+     */
     HOLDS,
     /** The token and its children are refused for now. */
     DISABLED,
@@ -99,12 +105,12 @@ public record Account(
     return is(Flag.DISABLED) && !notes.containsKey(OWNER_DISABLED);
   }
 
-  /** The person for whom the token stands; empty for any other token. */
+  /** The single sign-on user that this token represents; empty for any other token. */
   public Optional<Person> person() {
     return Person.in(notes);
   }
 
-  /** Makes the token stand for a person. */
+  /** A copy of this account that makes its token represent this single sign-on user. */
   public Account withPerson(Person person) {
     return withNotes(
         ImmutableMap.<String, String>builder()

@@ -12,7 +12,7 @@ import java.util.List;
  * @param policy the name of a policy to store or remove; null for none
  * @param document the document of that policy; null to remove the policy
  * @param byUser whether the sender of the change lacks the admin right
- * @param group null for none
+ * @param group the change of a user group; null for none
  */
 @RecordBuilder
 public record AccountChange(

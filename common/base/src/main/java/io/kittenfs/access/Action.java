@@ -49,11 +49,14 @@ public enum Action {
   PUT_REPLICATION_CONFIGURATION,
   GET_LIFECYCLE_CONFIGURATION,
   GET_BUCKET_OBJECT_LOCK_CONFIGURATION,
-  /** Also for ACLs and the settings that never change, as in MinIO. */
+  /**
+   * Allows reading the bucket policy. As in MinIO, it also allows reading ACLs and the bucket
+   * settings whose values are fixed in KittenFS.
+   */
   GET_BUCKET_POLICY,
   /**
-   * Only for ACLs and the settings that never change: putting a bucket policy itself needs the
-   * admin right.
+   * Allows only requests that put ACLs, or bucket settings whose values are fixed in KittenFS.
+   * Putting a bucket policy itself needs the admin right.
    */
   PUT_BUCKET_POLICY;
 

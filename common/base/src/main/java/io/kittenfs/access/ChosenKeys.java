@@ -21,15 +21,18 @@ public record ChosenKeys(
   }
 
   /**
-   * Keys for a token that is stored. Unlike that of the root user, its access key has no slash,
-   * since earlier releases could not read such a token.
+   * Creates the keys of a stored token. Unlike the root user's access key, this access key must not
+   * contain a slash, because earlier releases could not read such a token.
    */
   public static ChosenKeys forToken(String accessKey, String secretKey) {
     requireAccessKey(accessKey);
     return new ChosenKeys(accessKey, secretKey);
   }
 
-  /** A name with a password that only logs in. Slow: see {@link PasswordHash}. */
+  /**
+   * Creates keys with a random secret key, and a password that is valid only for logging in to the
+   * console. Slow, because it computes a {@link PasswordHash}.
+   */
   public static ChosenKeys forLogin(String name, String password, RandomGenerator random) {
     requireAccessKey(name);
     return new ChosenKeys(name, Credential.newText(random), PasswordHash.of(password, random));

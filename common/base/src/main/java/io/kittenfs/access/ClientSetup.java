@@ -20,13 +20,13 @@ public record ClientSetup(
     String accessKey,
     String secretKey,
     List<String> prefixes) {
-  /** The programs that have a configuration. */
+  /** The client programs for which this class can write setup commands. */
   public static final ImmutableList<String> PROGRAMS =
       ImmutableList.of("restic", "rclone", "aws", "mc", "kittenfs");
 
   /**
-   * The configuration of one of the {@link #PROGRAMS}. Its last line is a comment with a first
-   * command.
+   * The shell lines that configure one of the {@link #PROGRAMS}. The last line is a shell comment
+   * with an example command to try.
    */
   public String of(String program) {
     String place = prefixes.isEmpty() ? "backups/" : prefixes.get(0);

@@ -56,7 +56,10 @@ public record Credential(
   /** The id of the root user. */
   public static final String ROOT = "0".repeat(ID_DIGITS);
 
-  /** Keeps the JSON of a token without an account as it is in format 5. */
+  /**
+   * A Jackson filter that omits an empty account, so that the JSON of such a token stays as it is
+   * in data format 5.
+   */
   static final class NoAccount {
     @Override
     public boolean equals(Object account) {
@@ -135,7 +138,10 @@ public record Credential(
     return of(hashOf(newText(random)), name, List.of(), List.of(), createdAt, Optional.empty());
   }
 
-  /** A token without any rights, of which only the given S3 keys are ever shown. */
+  /**
+   * Creates a token without any rights that is used only through the given S3 keys. Its random text
+   * is never shown.
+   */
   public static Credential ofKeys(ChosenKeys keys, Instant createdAt, RandomGenerator random) {
     return blank(asName(keys.accessKey()), createdAt, random).with(keys);
   }
@@ -224,9 +230,9 @@ public record Credential(
   }
 
   /**
-   * Refuses to let a session create or delete keys, since the keys would outlast the session. A
-   * person from a provider has no other way to log in, so their session may, unless a policy
-   * narrows it.
+   * Throws FORBIDDEN if a session tries to create or delete access keys, since the keys would
+   * outlast the session. The session of a single sign-on user is exempt, because that user has no
+   * other way to log in, unless a policy narrows the session.
    */
   public void requireMayChangeKeys() {
     if (session != null && (session.hasPolicy() || account.person().isEmpty())) {
@@ -290,7 +296,10 @@ public record Credential(
     return keys != null && account.parent() == null && !id.equals(ROOT);
   }
 
-  /** Whether this token is a user or a person who has signed on. Both can create their own keys. */
+  /**
+   * Whether this token is a user with a password, or a single sign-on user. Both can create their
+   * own access keys.
+   */
   public boolean ownsKeys() {
     return belongsToUser() || account.person().isPresent();
   }
@@ -354,14 +363,17 @@ public record Credential(
     return grants.allowAny(any -> true, start);
   }
 
-  /** As {@link Grants#forList}. */
+  /**
+   * A copy of this token with only the grants that apply to a list request with these parameters;
+   * see {@link Grants#forList}.
+   */
   public Credential forList(boolean hasPrefix, Optional<String> delimiter) {
     return withGrants(grants.forList(hasPrefix, delimiter));
   }
 
   /**
-   * Whether policies decide what this token may do. If so, they also decide whether it may look at
-   * a bucket.
+   * Whether this token's permissions come from policies: it has no rights or grants of its own, or
+   * a policy narrows its session. If so, the policies also decide whether it may look at a bucket.
    */
   public boolean followsPolicies() {
     return (rights.isEmpty() && account.grants().isEmpty())

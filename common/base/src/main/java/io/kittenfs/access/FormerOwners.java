@@ -47,7 +47,10 @@ public record FormerOwners(@JsonValue Set<String> digests) {
             .collect(Collectors.toSet()));
   }
 
-  /** Whether a token had the rights in the bucket that it has now. */
+  /**
+   * Whether the token is a former owner: its present rights in the bucket equal those that it had
+   * when the bucket was deleted.
+   */
   public boolean include(Credential token, String bucket) {
     return digest(token, bucket).filter(digests::contains).isPresent();
   }

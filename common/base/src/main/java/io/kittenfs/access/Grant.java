@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Some actions on the keys with a prefix. Immutable.
+ * A permission to perform a set of actions on the keys that have a prefix. Immutable.
  *
  * @param isExact whether the grant covers only the key that equals the prefix, or only a list with
  *     exactly this prefix
@@ -71,7 +71,10 @@ public record Grant(
         && patterns.stream().allMatch(it -> it.touches(start));
   }
 
-  /** Whether it covers the same keys in all requests, and these are all keys with its prefix. */
+  /**
+   * Whether this grant has no key patterns and no condition on the delimiter, so that its prefix
+   * alone determines the keys that it covers.
+   */
   public boolean isPlain() {
     return patterns.isEmpty() && delimiters.isEmpty();
   }

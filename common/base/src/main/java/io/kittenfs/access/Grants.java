@@ -21,7 +21,7 @@ public record Grants(List<Grant> all, boolean isAdmin, boolean holds, List<Grant
   public static final Grants ADMIN =
       new Grants(List.of(new Grant("", false, Action.all(any -> true))), true, false);
 
-  /** Whoever has a Deny is no admin, because an admin could remove it. */
+  /** Clears the admin right if there is any Deny, because an admin could remove the Deny. */
   public Grants {
     isAdmin &= denied.isEmpty();
   }
@@ -75,7 +75,8 @@ public record Grants(List<Grant> all, boolean isAdmin, boolean holds, List<Grant
    * Whether a Deny forbids a request, or a part of it. The parameters are those of {@link #allow}.
    */
   public boolean deny(Action action, String start, boolean isKey) {
-    // A list of the keys of several buckets shows a part of each.
+    // A listing whose prefix has no slash spans several buckets, so a Deny for any of these
+    // buckets forbids it.
     boolean isOne =
         isKey || (action.isList() && start.contains("/")) || action == Action.LIST_ALL_MY_BUCKETS;
     for (Grant grant : denied) {
@@ -88,8 +89,9 @@ public record Grants(List<Grant> all, boolean isAdmin, boolean holds, List<Grant
   }
 
   /**
-   * The grants that apply to one list. Without this, no condition on the delimiter allows anything,
-   * and each such Deny holds.
+   * The grants that apply to one list request, with their conditions on the prefix and the
+   * delimiter evaluated. Until this method is called, a grant with a condition on the delimiter
+   * allows nothing, and a Deny with such a condition always applies.
    *
    * @param hasPrefix whether the request states a prefix
    */

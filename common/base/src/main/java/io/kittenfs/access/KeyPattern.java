@@ -52,7 +52,8 @@ public record KeyPattern(Part part, ImmutableIntArray symbols) {
   }
 
   /**
-   * Whether it matches one key, or else all keys with a prefix.
+   * Whether this pattern matches the key {@code start} or, if {@code start} is a prefix, every key
+   * with that prefix.
    *
    * @param isOne whether {@code start} is complete, and not a prefix
    */
@@ -98,7 +99,10 @@ public record KeyPattern(Part part, ImmutableIntArray symbols) {
     return symbols.get(index) == ONE || symbols.get(index) == Byte.toUnsignedInt(next);
   }
 
-  /** After a mismatch, only the last star takes one more byte, so no text makes this slow. */
+  /**
+   * Whether this pattern matches the whole text. After a mismatch, it backtracks only to the last
+   * star, so no text can cause exponential running time.
+   */
   private boolean matches(byte[] text) {
     int index = 0;
     int lastStar = -1;

@@ -10,11 +10,12 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Somebody who has signed on through the OpenID provider. A person is stored as a token whose
- * secret nobody knows, and is the parent of their sessions and keys. These fields are in the notes
- * of its account, so that 1.2.0 keeps them. Immutable.
+ * A user who has signed on through the OpenID provider. A person is stored as a token whose secret
+ * nobody knows, and which is the parent of the person's sessions and keys. The fields of this
+ * record are stored in the notes of that token's account, so that release 1.2.0 preserves them.
+ * Immutable.
  *
- * @param provider a hash of the issuer and of the store's id there
+ * @param provider a hash of the OpenID issuer and of the store's client id at that issuer
  * @param subject a hash of the provider's id for this person
  * @param claim the name of the claim in which the provider listed the groups
  * @param groups the person's groups that gave a policy

@@ -5,7 +5,8 @@ import io.kittenfs.text.WireName;
 import java.time.Duration;
 
 /**
- * A token that nobody stores: its holder sends it, sealed with the cluster's secret. Immutable.
+ * Temporary credentials that no node stores: the client sends the session with its requests,
+ * encrypted with the cluster's secret. Immutable.
  *
  * @param policy a policy document that narrows the session's rights; null for none
  * @param start in seconds since 1970, as is its end
@@ -51,7 +52,8 @@ public record Session(Owner owner, String policy, long start, long end) {
   /**
    * The credentials of a session.
    *
-   * @param token the sealed session. URLs show it, so it opens nothing without the secret key
+   * @param token the encrypted session. It is visible in URLs, so it gives no access without the
+   *     secret key
    * @param hasPolicy whether a policy narrows the session
    */
   public record Keys(

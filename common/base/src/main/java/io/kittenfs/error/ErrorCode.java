@@ -37,7 +37,10 @@ public enum ErrorCode {
   MISDIRECTED(421, "misdirected"),
   /** The key's slot is moving to another worker: nothing was stored, try again in a moment. */
   SLOT_FROZEN(503, "frozen"),
-  /** A move asks for an import that this store does not know; nothing changed. */
+  /**
+   * A step of a slot move refers to an import of slots that this store does not know; nothing
+   * changed.
+   */
   UNKNOWN_IMPORT(409, "unknown-import"),
   /** The value is larger than this node accepts. */
   VALUE_TOO_LARGE(413),
@@ -97,8 +100,8 @@ public enum ErrorCode {
   }
 
   /**
-   * The code for another node's response: a defect there is a BAD_GATEWAY here, and so is every
-   * status that no node returns.
+   * Converts another node's error response to a code. An internal error of that node becomes
+   * BAD_GATEWAY, and so does any status that KittenFS nodes never return.
    *
    * @param status of the answer
    * @param reason of its problem document, or null

@@ -6,13 +6,16 @@ package io.kittenfs.error;
 public final class Remedies {
   private Remedies() {}
 
-  /** For the values that the right safe_write holds in a bucket. */
+  /**
+   * The hint on how to destroy the held values of a bucket, which safe_write tokens have deleted or
+   * replaced.
+   */
   public static String removeHeld(String bucket) {
     return " `kittenfs rm --held kv:%s/` destroys what tokens with safe_write have deleted or replaced, and what undo has deleted."
         .formatted(bucket);
   }
 
-  /** For the old versions of a bucket. */
+  /** The hint on how to destroy the old versions of a bucket. */
   public static String removeOldVersions(String bucket) {
     return " `kittenfs rm --old-versions kv:%s/` destroys the old versions that are not locked, also those of deleted objects."
         .formatted(bucket);

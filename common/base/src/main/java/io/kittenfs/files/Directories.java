@@ -24,8 +24,9 @@ public final class Directories {
   private Directories() {}
 
   /**
-   * Makes the names in this directory durable. Windows cannot and need not: its file system orders
-   * changes of names itself. Neither can a file system in memory.
+   * Syncs a directory, so that its entries survive a power failure. Does nothing on Windows, which
+   * cannot sync a directory and whose file system orders such changes itself, or on an in-memory
+   * file system.
    */
   public static void sync(Path directory) throws IOException {
     if (CAN_SYNC && directory.getFileSystem().equals(FileSystems.getDefault())) {
@@ -99,8 +100,8 @@ public final class Directories {
   }
 
   /**
-   * Returns a directory if it exists. Otherwise its disk may be unmounted, and nothing may be
-   * created below it.
+   * Returns the directory, or throws if it does not exist. Its disk may then be unmounted, so
+   * nothing may be created below that path.
    */
   @CanIgnoreReturnValue
   public static Path require(Path directory) throws FileSystemException {

@@ -6,7 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** What a node asks about the file system of a directory that exists. */
+/**
+ * Queries the file system that holds an existing directory: its free space, size and identity, and
+ * whether it accepts writes.
+ */
 @FunctionalInterface
 public interface FileSystems {
   /** Asks the operating system. */
@@ -20,19 +23,25 @@ public interface FileSystems {
     return directory.toFile().getTotalSpace();
   }
 
-  /** As {@link TrialWrite#run}. */
+  /**
+   * Tests the disk by writing, syncing and removing a file in the directory; see {@link
+   * TrialWrite#run}.
+   */
   default void tryWrite(Path directory, int bytes) throws IOException {
     TrialWrite.run(directory, bytes);
   }
 
-  /** As {@link TrialWrite#dryRun}. */
+  /**
+   * Tests the disk by opening an existing file for writing, without writing to it; see {@link
+   * TrialWrite#dryRun}.
+   */
   default void tryOpen(Path file) throws IOException {
     TrialWrite.dryRun(file);
   }
 
   /**
-   * The pool of a file system that shares its space with others, by its type and the source of its
-   * mount.
+   * The name of the btrfs or ZFS pool whose free space a mount shares with other mounts; empty for
+   * other types of file system.
    */
   static Optional<String> pool(String type, String source) {
     return switch (type) {

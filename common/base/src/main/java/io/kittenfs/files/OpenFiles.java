@@ -34,7 +34,10 @@ public record OpenFiles(OptionalInt limit) {
     return limit.isPresent() ? OptionalInt.of(limit.getAsInt() / 4 * 3) : OptionalInt.empty();
   }
 
-  /** The share of one database, for a worker in three groups; 0 without a limit. */
+  /**
+   * The number of files that one database may keep open, assuming that the worker is in three
+   * groups; 0 if the process has no limit.
+   */
   public int perDatabase() {
     return limit.orElse(0) / 4 / 3;
   }

@@ -56,8 +56,9 @@ public final class PrivateDirectory {
   }
 
   /**
-   * Whether an operator has chosen the group, or given it more than others have. The default group
-   * of new files may include all users, as on macOS.
+   * Whether an operator has deliberately given the directory's Unix group access, by choosing the
+   * group or by giving it more permissions than other users have. Otherwise the group is just the
+   * default for new files, which may include all users, as on macOS.
    */
   private static boolean isGivenToGroup(Path directory, int mode) throws IOException {
     if ((mode & SETGID) != 0 || ((mode >> 3) & ~mode & OTHERS) != 0) {

@@ -36,7 +36,10 @@ public final class SpaceGuard {
   private final long minFree;
   private final List<Reserve> reserves = new CopyOnWriteArrayList<>();
 
-  /** Whether a thread is choosing kept values to give up. Two would give up twice as many. */
+  /**
+   * Whether a thread is choosing which of the values kept for undo to erase. Two threads doing so
+   * at once would erase twice as many as needed.
+   */
   private final AtomicBoolean isChoosing = new AtomicBoolean();
 
   private volatile LongConsumer cache = bytes -> {};
@@ -106,8 +109,8 @@ public final class SpaceGuard {
     long backlogBytes();
 
     /**
-     * The time up to which kept values must go to free this much, in milliseconds; empty without
-     * values.
+     * The deletion time, in milliseconds, up to which the values kept for undo must be erased to
+     * free this many bytes; empty if there are no such values.
      */
     OptionalLong cutoffFor(long bytes);
 
@@ -125,8 +128,8 @@ public final class SpaceGuard {
   }
 
   /**
-   * Watches the disk of this directory. The free space may be a few milliseconds old: no write is
-   * fast enough to fill the rest meanwhile.
+   * Creates a guard for the disk of this directory. The free space is cached for a few
+   * milliseconds, which is safe because no write can fill the remaining space in that time.
    */
   public static SpaceGuard of(Path directory, long minFree) {
     return new SpaceGuard(
@@ -166,8 +169,8 @@ public final class SpaceGuard {
   }
 
   /**
-   * Whether the space that writes can use, as in {@link #room}, is less than the minimum that must
-   * stay free.
+   * Whether space is running low: the {@link #room} left for writes is smaller than the minimum
+   * free space.
    */
   public boolean isShort() {
     return room() < minFree;
@@ -205,14 +208,17 @@ public final class SpaceGuard {
   }
 
   /**
-   * As {@link #check}, for a write that makes as much space reclaimable as it takes: half of the
-   * minimum free space is enough.
+   * Throws DISK_FULL only if less than half of the minimum free space is left. Replaces {@link
+   * #check} for a write that makes as much space reclaimable as it takes.
    */
   public void checkUrgent() {
     requireRoom(-minFree / 2);
   }
 
-  /** As {@link #checkUrgent}, but waits for the rows that such writes have replaced to be freed. */
+  /**
+   * Waits up to a few seconds for compactions to free the rows that earlier writes have replaced,
+   * if that is needed to pass {@link #checkUrgent}, and then runs that check.
+   */
   public void awaitUrgent(Scheduler scheduler) {
     long end = scheduler.nanoTime() + MAKE_ROOM_TIMEOUT.toNanos();
     while (room() < -minFree / 2 && scheduler.nanoTime() - end < 0 && reclaimNow()) {
@@ -257,7 +263,10 @@ public final class SpaceGuard {
     cache = free;
   }
 
-  /** Shrinks the cache to make up for what was written, and for this many more bytes. */
+  /**
+   * Evicts from the cache until the disk has the free space that a cache must leave, even after
+   * this many more bytes are written.
+   */
   public void shrinkCache(long more) {
     long missing = LongMath.saturatedSubtract(more, bytesForCache());
     if (missing > 0) {
@@ -333,10 +342,10 @@ public final class SpaceGuard {
   }
 
   /**
-   * Gives up the oldest kept values, as far as space would be {@linkplain #isShort short} even
-   * without the dead rows. Doing this in advance means that writes seldom wait for room. Kept
-   * values stay if the disk would still take no write without them, as when another program has
-   * filled it.
+   * Erases the oldest values kept for undo, as far as space would be {@linkplain #isShort short}
+   * even after the dead rows are compacted. Doing this in advance means that writes seldom wait for
+   * room. Nothing is erased if the disk would refuse writes even without these values, as when
+   * another program has filled it.
    *
    * @return whether to call this again soon
    */
@@ -388,8 +397,9 @@ public final class SpaceGuard {
 
   /** Returns whether space is about to become free. */
   private boolean makeRoom(long more) {
-    // The figures are read in the order of the stages through which a removed value passes, so that
-    // it is counted at least once.
+    // An erased value is first counted as kept, then as being removed, then as a dead row. The
+    // figures are read in that order, so that a value that moves on meanwhile is counted at least
+    // once.
     long kept = keptBytes();
     if (isRemoving()) {
       return true;
@@ -405,7 +415,8 @@ public final class SpaceGuard {
   }
 
   /**
-   * Gives up the oldest kept values, about this many bytes at most; returns whether there were any.
+   * Starts erasing the oldest values kept for undo, up to about this many bytes; returns whether
+   * there were any.
    */
   private boolean giveUp(long bytes) {
     if (bytes <= 0) {

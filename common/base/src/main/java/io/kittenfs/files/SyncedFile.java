@@ -14,7 +14,7 @@ import java.util.Optional;
 public final class SyncedFile {
   private SyncedFile() {}
 
-  /** As {@link #write(Path, byte[])}, for text of one byte per character. */
+  /** Writes and syncs the file with this text in ISO 8859-1; see {@link #write(Path, byte[])}. */
   public static void write(Path file, String content) throws IOException {
     write(file, content.getBytes(StandardCharsets.ISO_8859_1));
   }

@@ -20,7 +20,10 @@ public final class TextFile {
     return decode(Files.readAllBytes(file));
   }
 
-  /** As {@link #read}, but decodes a file that is valid UTF-8. */
+  /**
+   * The text of a file, decoded as UTF-8 if it is valid UTF-8, and otherwise in the same way as by
+   * {@link #read}.
+   */
   public static String readUtf8(Path file) throws IOException {
     byte[] bytes = Files.readAllBytes(file);
     return Utf8.isWellFormed(bytes)

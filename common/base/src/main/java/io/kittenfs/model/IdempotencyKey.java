@@ -10,8 +10,8 @@ import java.util.Optional;
  * The name by which a repeated write is recognised. Immutable.
  *
  * @param text as the client chose it
- * @param fingerprint stands for the content of the request, if that may differ between attempts, as
- *     the value of a copy does
+ * @param fingerprint identifies the request in place of its content, if that content may differ
+ *     between attempts, as when the source of a copy operation changes
  */
 public record IdempotencyKey(String text, Optional<String> fingerprint) {
   /** The key of a request whose attempts are all alike. */
@@ -36,7 +36,8 @@ public record IdempotencyKey(String text, Optional<String> fingerprint) {
   }
 
   /**
-   * This key for a copy, whose source may change between two attempts.
+   * This key with a fingerprint for a request that copies an object. The fingerprint covers the
+   * request and not the value, because the source may change between two attempts.
    *
    * @param request everything that the client asks for. Its text must be the same in all releases,
    *     since an attempt may be repeated at another node

@@ -8,20 +8,22 @@ public final class InternalKeys {
   /** The prefix of what the masters remember about webhooks. */
   public static final String EVENT_NOTES = PartKey.PREFIX + "events/";
 
-  /** The name of a mirror's state in the folder of its copy. */
+  /**
+   * The name of the object in which a mirror records its progress, inside the destination folder.
+   */
   public static final String MIRROR_STATE = ".kittenfs-mirror";
 
   private InternalKeys() {}
 
   /**
-   * Whether S3 reads this key as the description, a part or the result of an upload, or a master as
-   * a note about a webhook.
+   * Whether this is an internal key that holds the description, a part or the result of a multipart
+   * upload, or a master's note about a webhook.
    */
   public static boolean isOfUpload(Key key) {
     return key.text().startsWith(PartKey.PREFIX) && !key.text().startsWith(BUCKETS);
   }
 
-  /** Whether a mirror rewrites this key with each step. */
+  /** Whether this key holds the state of a mirror, which the mirror rewrites with each step. */
   public static boolean isMirrorState(Key key) {
     return key.text().equals(MIRROR_STATE) || key.text().endsWith("/" + MIRROR_STATE);
   }

@@ -6,8 +6,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Which keys a list contains, and how. With a delimiter it has only one level: keys with the same
- * beginning, up to the first delimiter after the prefix, are listed once, as this beginning.
+ * Selects the keys and values that a listing returns. With a delimiter the listing has only one
+ * level: all keys that agree up to the first delimiter after the prefix are listed once, as their
+ * common prefix.
  *
  * @param prefix only keys that start so; empty for all
  * @param delimiter such as a slash; empty to list each key by itself
@@ -31,11 +32,14 @@ public record ListScope(String prefix, String delimiter, Kind kind, boolean salv
     VERSIONS,
     /** The entries of {@link #VERSIONS}, and the values that are kept or held for undo. */
     HISTORY,
-    /** As {@link #HISTORY}, but only for keys that have more than a present value. */
+    /**
+     * The present, old, kept and held entries of {@link #HISTORY}, but only for keys that have more
+     * entries than their present value.
+     */
     FORMER,
     /** The value that the key had just {@link ListScope#before} an id. */
     AT,
-    /** As {@link #AT}, but only for the key that equals the prefix. */
+    /** The value at a past time, like {@link #AT}, but only for the key that equals the prefix. */
     KEY_AT
   }
 
@@ -59,7 +63,7 @@ public record ListScope(String prefix, String delimiter, Kind kind, boolean salv
     return kind != Kind.AT && before < Long.MAX_VALUE;
   }
 
-  /** The same keys, with other values. */
+  /** A scope for the same keys that lists another kind of value. */
   public ListScope as(Kind other) {
     return new ListScope(prefix, delimiter, other, salvage);
   }
@@ -110,14 +114,18 @@ public record ListScope(String prefix, String delimiter, Kind kind, boolean salv
     return new ListScope(prefix, delimiter, Kind.UPLOADS, false);
   }
 
-  /** The key whose value is listed under a name. */
+  /**
+   * The stored key behind an entry of the listing. It differs from the listed name only for
+   * uploads, where it is the key of the upload's description.
+   */
   public Key storedAs(Key listed) {
     return kind == Kind.UPLOADS ? UploadName.parse(listed).description() : listed;
   }
 
   /**
-   * The bytes at which a list goes on after a key, or after all keys with its common beginning.
-   * UTF-8 never contains the byte 0xff.
+   * The position at which a listing continues after this key or, if the key is listed as a common
+   * prefix, after all keys with that prefix. Appending 0xff skips those keys, because UTF-8 never
+   * contains that byte.
    */
   public byte[] behind(Key listed) {
     return beginning(listed)
@@ -125,7 +133,10 @@ public record ListScope(String prefix, String delimiter, Kind kind, boolean salv
         .orElseGet(() -> Bytes.concat(listed.utf8(), new byte[1]));
   }
 
-  /** The beginning that stands for a key in the list; empty when it is listed by itself. */
+  /**
+   * The common prefix, up to and including the delimiter, that is listed in place of this key;
+   * empty when the key itself is listed.
+   */
   public Optional<Key> beginning(Key key) {
     String text =
         kind == Kind.UPLOADS

@@ -59,7 +59,10 @@ public record Metadata(
     return origin.born() == 0 ? version : origin.born();
   }
 
-  /** Whether it is a version with an id of its own, unlike the version {@code null}. */
+  /**
+   * Whether this entry has an S3 version id. An entry stored while versioning was off or suspended
+   * has none, and S3 calls it the version {@code null}.
+   */
   public boolean hasId() {
     return origin.is(Origin.Trait.HAS_ID);
   }
@@ -84,7 +87,10 @@ public record Metadata(
         : Optional.empty();
   }
 
-  /** The time in a version or an id. A value may have {@linkplain #hasOwnDates other dates}. */
+  /**
+   * The time that a version number or an id encodes. The real times of a value differ from it if
+   * the value {@linkplain #hasOwnDates records them separately}.
+   */
   public static Instant timeOf(long version) {
     return Instant.ofEpochMilli(version / PER_MILLI);
   }

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What keeps a version from being removed. It is stored as the field {@link
- * RepresentationFields#LOCK}, so moves and backups carry it. Immutable.
+ * The retention period and legal hold that protect a version from removal. The lock is stored as
+ * the header field {@link RepresentationFields#LOCK}, so moves and backups carry it. Immutable.
  *
  * @param legalHold empty if it was never set
  * @param daysAfter if positive, the version is locked while it is the present value, and its period
@@ -41,7 +41,7 @@ public record ObjectLock(Optional<Period> period, Optional<Boolean> legalHold, i
 
   /** A retention period. */
   public record Period(Mode mode, Instant until) {
-    /** Keeps milliseconds, as all stored times. */
+    /** Truncates the end to milliseconds, the precision of all stored times. */
     public Period {
       until = until.truncatedTo(ChronoUnit.MILLIS);
     }
@@ -53,7 +53,10 @@ public record ObjectLock(Optional<Period> period, Optional<Boolean> legalHold, i
     return text == null ? NONE : parse(text);
   }
 
-  /** The lock of a stored value. An upload only remembers the lock that its object will get. */
+  /**
+   * The lock that protects a stored value. The internal keys of an upload are never locked: their
+   * lock field only records the lock that the finished object will get.
+   */
   public static ObjectLock of(Metadata value) {
     ObjectLock lock = of(value.fields());
     return lock.isNone() || InternalKeys.isOfUpload(value.key()) ? NONE : lock;

@@ -10,7 +10,8 @@ import java.util.Set;
  * @param born the version at which it became the present value; 0 if that is its version now
  * @param storedBy names the token that stored it; empty if that is unknown
  * @param endedBy names the token that deleted or replaced the value
- * @param twin the id of the next version in a ring of versions that share their bytes; 0 for none
+ * @param twin versions that share one copy of their bytes are twins, and are linked in a ring; this
+ *     is the id of the next one, or 0 for none
  * @param added the request that restored the value from a backup
  * @param dates see {@link Metadata#stored} and {@link Metadata#written}
  */
@@ -30,15 +31,21 @@ public record Origin(
 
   /** A property of an entry in a history. */
   public enum Trait {
-    /** A version with an id of its own, unlike the version {@code null}. */
+    /**
+     * The entry has an S3 version id, unlike the version {@code null} that is stored while
+     * versioning is off or suspended.
+     */
     HAS_ID,
-    /** No value, but the record of a deletion. */
+    /** The entry is a delete marker: it records a deletion and has no value. */
     MARKER,
     /** Undo has brought the value back from the values that were kept or held. */
     RESTORED,
     /** A token with the right safe_write has deleted or replaced the value. */
     HELD,
-    /** The version's record has no bytes, because one of its twins has them. */
+    /**
+     * The version's record has no bytes of its own: it shares those of another version of the key,
+     * its twin.
+     */
     LINK,
     /**
      * A delete marker whose key was restored. It does not count towards the usage of its bucket.
@@ -47,7 +54,7 @@ public record Origin(
   }
 
   /**
-   * The request that has added a saved version.
+   * Who restored a version from a backup, and when.
    *
    * @param by names its token
    * @param at in milliseconds since 1970
@@ -58,8 +65,9 @@ public record Origin(
   }
 
   /**
-   * The times of a value, in milliseconds since 1970. They are needed after a clock was ahead: its
-   * versions lie in the future, and all later ones must be higher still.
+   * When a value was stored and last written, in milliseconds since 1970. Normally its version
+   * numbers encode these times. They are recorded separately after a clock has been ahead, because
+   * version numbers never decrease and so lie in the future.
    */
   public record Dates(long stored, long written) {
     /** For a value whose id and version show its times. */
@@ -91,7 +99,10 @@ public record Origin(
     return withTraits(hasIt ? Sets.union(traits, one) : Sets.difference(traits, one));
   }
 
-  /** Names the token that a backup has saved, and the request that has restored the value. */
+  /**
+   * A copy for a value restored from a backup: {@code by} names the token that originally stored
+   * the value, and {@code request} is the request that restored it.
+   */
   public Origin withSaved(String by, Added request) {
     return with().storedBy(by).added(request).build();
   }

@@ -22,7 +22,10 @@ public record PartKey(String upload, int number) {
 
   private static final Pattern FORM = Pattern.compile("(\\.s3/[0-9a-f]{32}/)([0-9]{5})(-[0-9]+)?");
 
-  /** The part that has this key, if it is one. Earlier releases gave parts no N. */
+  /**
+   * Parses the key of a part; empty for any other key. The numeric suffix is optional, because
+   * earlier releases did not add one.
+   */
   public static Optional<PartKey> of(Key key) {
     Matcher form = FORM.matcher(key.text());
     return form.matches()
@@ -46,14 +49,17 @@ public record PartKey(String upload, int number) {
   }
 
   /**
-   * Notes the size of the object that the upload of a part will replace. Its bucket may exceed its
-   * quota by that much until then.
+   * Adds a quota credit to the fields of a part: the size of the object that the upload will
+   * replace. The bucket may exceed its quota by that much until the upload completes.
    */
   public static RepresentationFields withCredit(RepresentationFields fields, long bytes) {
     return bytes == 0 ? fields : fields.with(RepresentationFields.METADATA, CREDIT + bytes);
   }
 
-  /** Reads {@link #withCredit}; 0 for any value but a part. */
+  /**
+   * The quota credit in bytes that {@link #withCredit} has stored with a part; 0 for any value that
+   * is not a part.
+   */
   public static long creditOf(Key key, RepresentationFields fields) {
     String note =
         key.text().startsWith(PREFIX) && of(key).isPresent()
@@ -64,7 +70,7 @@ public record PartKey(String upload, int number) {
         : 0;
   }
 
-  /** The key without its N. */
+  /** The key of this part without the numeric suffix that selects its slot. */
   public String prefix() {
     return upload + Strings.padStart(Integer.toString(number), 5, '0') + "-";
   }
@@ -75,8 +81,8 @@ public record PartKey(String upload, int number) {
   }
 
   /**
-   * Finds the N for which this part's key falls into a slot, and returns that key. Takes about a
-   * thousand attempts, or a millisecond.
+   * The key of this part with the first numeric suffix that makes it hash to the given slot. The
+   * search takes about a thousand attempts, or a millisecond.
    */
   public Key in(int slot) {
     String prefix = prefix();

@@ -34,7 +34,8 @@ public record RepresentationFields(Map<String, String> values) {
   public static final String METADATA = "Kitten-Metadata";
 
   /**
-   * The MD5 of the value in hex. On a PUT the field asks for it, and its content does not matter.
+   * The field with the MD5 of the value in hex. A PUT that sends this field, with any content, asks
+   * the store to compute the MD5.
    */
   public static final String MD5 = "Kitten-MD5";
 
@@ -117,7 +118,8 @@ public record RepresentationFields(Map<String, String> values) {
   public static RepresentationFields checked(Map<String, String> sent) {
     RepresentationFields fields = new RepresentationFields(sent);
     fields.values.forEach(RepresentationFields::check);
-    // The owner of a key may add a lock.
+    // The lock field does not count towards the limit, because the worker that owns the key may
+    // still add one.
     if (fields.withoutLock().size() > MAX_TOTAL_BYTES) {
       throw invalid(
           String.join(", ", fields.values.keySet())
@@ -187,7 +189,7 @@ public record RepresentationFields(Map<String, String> values) {
         S3_CHECKSUM, wantedChecksum().orElseThrow() + "=" + BaseEncoding.base64().encode(sum));
   }
 
-  /** These fields for a copy of their value. */
+  /** These fields without the object lock, which a copy of the value does not inherit. */
   public RepresentationFields withoutLock() {
     return without(LOCK);
   }
@@ -227,7 +229,10 @@ public record RepresentationFields(Map<String, String> values) {
     return Optional.ofNullable(values.getOrDefault(MD5, values.get(PARTS_MD5)));
   }
 
-  /** The field that has a result of {@link #anyMd5}. */
+  /**
+   * The name of the field in which a result of {@link #anyMd5} belongs: the one for a plain MD5, or
+   * the one for the MD5 of a multipart upload.
+   */
   public static String nameOfMd5(String md5) {
     return md5.indexOf('-') < 0 ? MD5 : PARTS_MD5;
   }

@@ -15,8 +15,8 @@ public final class RequestId {
   private static final int MAX_LENGTH = 64;
 
   /**
-   * The smallest number with ten digits in base 36, so that all ids, and so all problems, have the
-   * same length.
+   * The smallest number with ten digits in base 36. Generated ids start here, so that they all have
+   * the same length, and the length of an error response does not vary with its id.
    */
   private static final long FIRST = Long.parseLong("1000000000", 36);
 

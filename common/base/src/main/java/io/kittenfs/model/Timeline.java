@@ -3,17 +3,22 @@ package io.kittenfs.model;
 import java.util.List;
 
 /**
- * When a value was the present one, as far as its id and its end do not show that. Times are in
- * milliseconds since 1970. Immutable.
+ * The periods in which a value was the current value of its key, where they cannot be derived from
+ * the value's id and the time of its deletion, for example after an undo. Times are in milliseconds
+ * since 1970. Immutable.
  *
  * @param earlier the spans before its last one, the oldest first
  * @param since the start of its last span; 0 for the time in its id, {@link Span#OPEN} if it has
  *     only earlier ones
- * @param lost encloses the spans of the kept values that it has displaced
+ * @param lost encloses the periods of earlier values of the key that were kept for undo and that
+ *     this value has displaced
  * @param expiringSince when it got a time to live that it was stored without; else 0
  */
 public record Timeline(List<Span> earlier, long since, Span lost, long expiringSince) {
-  /** The timeline of a value that was present once. */
+  /**
+   * The timeline of an ordinary value, which was the current value of its key for one uninterrupted
+   * period.
+   */
   public static final Timeline PLAIN = new Timeline(List.of(), 0, Span.NONE, 0);
 
   /**

@@ -9,9 +9,10 @@ import java.util.regex.Pattern;
  * The name of an unfinished upload in the index by target: the target, a mark, and the id. Names
  * are keys, so lists of them merge like any other.
  *
- * <p>A target is cut if it is too long for a key, or has a character that sorts like a mark.
- * Targets that are cut to the same head lie together, at the right place, but in the order of their
- * ids.
+ * <p>The target is the key that the upload will write. It is truncated if it is too long for a key,
+ * or at a character that sorts like the mark between target and id. Uploads whose targets are
+ * truncated to the same text are adjacent and at the right place in the index, but are ordered by
+ * their ids.
  *
  * @param head the target, or its start
  */
@@ -20,7 +21,10 @@ public record UploadName(String head, boolean isCut, String id) {
   private static final char WHOLE = 0;
   private static final char CUT = 1;
 
-  /** A head ends with the character that reaches this size, which leaves room for the rest. */
+  /**
+   * A target is truncated after the character that reaches this many bytes, which leaves room in
+   * the key for the separator and the id.
+   */
   private static final int HEAD_BYTES = 1_000;
 
   private static final Pattern DESCRIPTION =
@@ -48,7 +52,10 @@ public record UploadName(String head, boolean isCut, String id) {
         text.substring(0, mark), text.charAt(mark) == CUT, text.substring(mark + 1));
   }
 
-  /** The length of the head in a name, or in the start of one. */
+  /**
+   * The length of the (possibly truncated) target at the start of a name: the position of the
+   * separator, or the whole length if there is none.
+   */
   static int endOfHead(String name) {
     int mark = CharMatcher.inRange(WHOLE, CUT).indexIn(name);
     return mark < 0 ? name.length() : mark;
@@ -64,7 +71,7 @@ public record UploadName(String head, boolean isCut, String id) {
         : Optional.empty();
   }
 
-  /** This name in a list. */
+  /** This name encoded as a key, the form in which listings sort and return it. */
   public Key key() {
     return Key.of(head + (isCut ? CUT : WHOLE) + id);
   }

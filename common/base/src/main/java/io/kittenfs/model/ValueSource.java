@@ -7,7 +7,8 @@ import java.util.UUID;
 /** Where other machines may have the bytes of a new large value, so that nobody need send them. */
 public sealed interface ValueSource {
   /**
-   * A worker has kept the bytes while its machine passed them on from a client.
+   * A worker saved the bytes in a file while its machine forwarded them from a client to the key's
+   * owner.
    *
    * @param name the name of the worker's file
    */

@@ -69,7 +69,7 @@ public final class Job implements AutoCloseable {
     }
   }
 
-  /** Whether a long step should return early. */
+  /** Whether the job's queue has been stopped. A long step should check this and return early. */
   public boolean isClosed() {
     return queue.isStopped();
   }

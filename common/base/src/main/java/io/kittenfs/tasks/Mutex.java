@@ -4,8 +4,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /**
- * A lock whose holder may wait for other threads. Unlike a monitor, others wait for it through the
- * scheduler. Its holder may take it again.
+ * A reentrant lock that may be held while waiting for other threads. Unlike with a monitor, threads
+ * wait for it through the scheduler, so it also works in a simulation with virtual time.
  */
 public final class Mutex {
   private final Scheduler scheduler;
@@ -34,7 +34,7 @@ public final class Mutex {
     }
   }
 
-  /** As {@link #run}, for a section with a result. */
+  /** Runs a section under the lock, like {@link #run}, and returns its result. */
   public <R> R call(Supplier<R> section) {
     boolean isTaken = take();
     try {

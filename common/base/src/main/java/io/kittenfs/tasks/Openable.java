@@ -85,8 +85,8 @@ public class Openable<T extends Closeable> implements Closeable {
     if (opened == null) {
       return null;
     }
-    // Counted first: a thread that closes then sees this use, or this use sees that the part is
-    // closed.
+    // The use is counted before the field is read again. So either a thread that closes the part
+    // sees this use and waits, or this thread sees that the part is closed.
     uses.incrementAndGet();
     T lent = opened;
     if (lent == null) {

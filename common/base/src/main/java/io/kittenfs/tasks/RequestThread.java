@@ -1,8 +1,9 @@
 package io.kittenfs.tasks;
 
 /**
- * A thread that may take the next request of a client. Other threads, such as the thread of a log,
- * must not be held by a client that sends fast.
+ * Marks a thread that may go on to handle a client's next request. Other threads, such as the
+ * writer of a log, must not do so, because a client that sends quickly would keep them from their
+ * own work.
  */
 public class RequestThread extends Thread {
   /**

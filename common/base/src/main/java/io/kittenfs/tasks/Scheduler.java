@@ -20,15 +20,18 @@ public interface Scheduler {
     void cancel();
   }
 
-  /** As {@link System#nanoTime}: is never set, and continues while the process is suspended. */
+  /**
+   * A monotonic time in nanoseconds, like {@link System#nanoTime}. Setting the wall clock does not
+   * change it, and it continues while the process is suspended.
+   */
   long nanoTime();
 
   /** Runs an action once, after this time or slightly later. It must be short and not block. */
   Timer after(Duration delay, Runnable action);
 
   /**
-   * Begins each task at once. Tasks may block, and are never interrupted: that could cut off a
-   * write to the disk.
+   * An executor that starts each task at once on a thread. Tasks may block, and are never
+   * interrupted, because an interrupt could cut off a write to the disk.
    *
    * @param name shown in the log and in thread dumps while a task runs
    */
@@ -61,7 +64,10 @@ public interface Scheduler {
     }
   }
 
-  /** As {@link CompletableFuture#join}. */
+  /**
+   * Waits for a future through this scheduler, ignoring interrupts, and then returns or throws as
+   * {@link CompletableFuture#join} does.
+   */
   @CanIgnoreReturnValue
   default <T> T join(CompletableFuture<T> result) {
     while (!result.isDone()) {

@@ -83,7 +83,8 @@ public final class SystemScheduler implements Scheduler {
     try {
       pool.execute(() -> run(name, task));
     } catch (OutOfMemoryError e) {
-      // A lost task would end its job for good, such as the heartbeats.
+      // No thread could be started. Retry later, because dropping the task would permanently stop
+      // a repeating job, such as the heartbeats.
       after(RETRY, () -> start(name, task));
     }
   }

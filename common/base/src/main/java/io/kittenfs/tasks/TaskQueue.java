@@ -42,7 +42,10 @@ public final class TaskQueue implements AutoCloseable {
     }
   }
 
-  /** As {@link #execute}, for a task with a result. The future fails if this queue is stopped. */
+  /**
+   * Queues a task like {@link #execute}, and returns a future for its result. The future fails if
+   * this queue is stopped.
+   */
   public synchronized <T> CompletableFuture<T> submit(Supplier<T> task) {
     return isStopped
         ? CompletableFuture.failedFuture(new RejectedExecutionException(name + " is stopped"))
@@ -70,7 +73,7 @@ public final class TaskQueue implements AutoCloseable {
     job(pause, step).start(pause);
   }
 
-  /** Whether long tasks should return early. */
+  /** Whether this queue has been stopped. Long tasks should check this and return early. */
   public boolean isStopped() {
     return isStopped;
   }

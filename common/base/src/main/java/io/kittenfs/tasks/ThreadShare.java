@@ -7,8 +7,9 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 
 /**
- * A share of a node's threads for work that may hold them for long. When it is used up, more such
- * work waits for its turn, and other work does not. Safe for use by many threads.
+ * An executor that limits how many threads of a pool one kind of long-running work may use. Tasks
+ * beyond the limit wait in a queue, so that threads remain for other work. Safe for use by many
+ * threads.
  */
 public final class ThreadShare implements Executor {
   private final Executor threads;

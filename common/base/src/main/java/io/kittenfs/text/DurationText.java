@@ -99,7 +99,10 @@ public final class DurationText {
     return text.matches("(?s).*[0-9]\\s*M\\b.*");
   }
 
-  /** Says how a valid text was read, unless it is a whole number with a short unit up to days. */
+  /**
+   * A note for the user on how a duration was understood, such as "1y is 365 days." Empty if the
+   * text is invalid, or is a plain whole number with a short unit up to days.
+   */
   public static Optional<String> remark(String text) {
     return parse(text)
         .filter(

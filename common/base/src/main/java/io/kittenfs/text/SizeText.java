@@ -50,7 +50,10 @@ public final class SizeText {
     return String.format(Locale.ROOT, "%,d bytes", bytes);
   }
 
-  /** Says how a valid text was read, unless it is a whole number with a full unit or none. */
+  /**
+   * A note for the user with the number of bytes that a size was understood as. Empty if the text
+   * is invalid, or is a whole number with no unit or a full one such as GB.
+   */
   public static Optional<String> remark(String text) {
     return parse(text)
         .filter(any -> !text.strip().matches("(?i)[0-9]+\\s*([a-z]*b)?"))

@@ -36,7 +36,10 @@ public record BucketInfo(
     this(name, createdAt, usage, counting, settings, null, null);
   }
 
-  /** Adds what is known of its past. */
+  /**
+   * A copy with the time since which the bucket's history is complete, and the times at which its
+   * settings last changed.
+   */
   public BucketInfo withPast(Instant completeFrom, Map<String, Instant> changes) {
     return with().historyCompleteFrom(completeFrom).settingsChangedAt(changes).build();
   }

@@ -9,10 +9,12 @@ import java.util.List;
 /**
  * What a request about all keys below a prefix has found and done so far.
  *
- * @param notOlder how many stay, because their kept value is not the older one
- * @param lost how many stay, because the history no longer has their state of that time
- * @param overtaken how many stay, because they have changed since they were listed
- * @param locked how many stay because of a lock
+ * @param notOlder how many keys undo has skipped, because their kept value is not older than the
+ *     present one
+ * @param lost how many keys were skipped, because the history no longer has their state at the
+ *     requested time
+ * @param overtaken how many keys were skipped, because they changed after they were listed
+ * @param locked how many keys were skipped because of an object lock
  * @param notKept how many of the deleted keys hold an earlier value
  * @param olderHeld how many of the restored keys hold an older value than the one that came back
  * @param gaps the gaps of the history at the time that was asked for, in which further keys may

@@ -25,9 +25,9 @@ public record FolderUndo(Optional<Instant> since, boolean withReplaced) {
   }
 
   /**
-   * Whether a kept value may take the place of the present one. Undo exchanges the two, so only
-   * going back in time makes it safe to repeat. Of two from one millisecond, the kept one is older
-   * if it was replaced in that millisecond, too.
+   * Whether a value kept for undo is older than the present value, and so may replace it. Undo
+   * swaps the two, so without this check a repeated undo would swap them back. If both were stored
+   * in the same millisecond, the kept one is older if it was also replaced in that millisecond.
    */
   public static boolean isOlder(ListingEntry kept, ListingEntry present) {
     return kept.modifiedAt().equals(present.modifiedAt())

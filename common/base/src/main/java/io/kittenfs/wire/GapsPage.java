@@ -5,7 +5,7 @@ import io.kittenfs.model.cluster.SlotRange;
 import java.util.List;
 
 /**
- * What the histories of one group lack.
+ * A group's report of the periods for which its key histories are incomplete.
  *
  * @param slots the slots that the group owns
  */

@@ -30,7 +30,10 @@ public record HistoryPage(
     prefixes = List.copyOf(prefixes);
   }
 
-  /** As {@link VersionPage#following}. */
+  /**
+   * The query parameters that request the next page; empty on the last page. See {@link
+   * VersionPage#following}.
+   */
   public Optional<Map<String, String>> following() {
     return new VersionPage(versions, prefixes, next, nextVersion).following();
   }

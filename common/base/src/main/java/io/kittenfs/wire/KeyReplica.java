@@ -41,7 +41,10 @@ public record KeyReplica(
     MISSING;
   }
 
-  /** This copy, compared with a leader's copy that has this many entries. */
+  /**
+   * This report with its lag filled in, given the index of the last log entry that the leader has
+   * applied.
+   */
   public KeyReplica behind(long leader) {
     return applied == null ? this : withLag(Math.max(0, leader - applied));
   }

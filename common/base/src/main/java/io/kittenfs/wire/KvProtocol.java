@@ -5,16 +5,22 @@ public final class KvProtocol {
   /** Route on which owners accept requests about values from other nodes. */
   public static final String VALUES = "/local/kv";
 
-  /** The route of an owner for the value that a key holds. */
+  /**
+   * Route on which a key's owner serves other nodes the key's held value, which a safe_write token
+   * has deleted or replaced.
+   */
   public static final String HELD_VALUES = "/local/held";
 
-  /** The route of an owner for many calls at once. */
+  /** Route on which an owner accepts a batch of operations on keys from another node. */
   public static final String MANY_VALUES = "/local/many";
 
-  /** The route of an owner for its list of uploads. */
+  /** Route on which an owner lists its unfinished multipart uploads for other nodes. */
   public static final String UPLOADS = "/local/uploads";
 
-  /** The route that locks the objects which a bucket had before its lock. */
+  /**
+   * Route that applies a bucket's default object lock to the objects that were stored before the
+   * lock was enabled.
+   */
   public static final String PROTECT = "/kv:protect";
 
   /** Header field of the response to an undo: the key still holds an older value. */
@@ -85,7 +91,10 @@ public final class KvProtocol {
   /** Parameter of a PUT: when the key expires. */
   public static final String EXPIRES_AT = "expires_at";
 
-  /** Header field that confirms {@code ?wait=}: its time in milliseconds. */
+  /**
+   * Header field of a response that confirms that {@code ?wait=} was understood; its value is the
+   * time of the wait in milliseconds.
+   */
   public static final String WAITED = "Kitten-Wait-Ms";
 
   /** The path of the list of buckets. */
@@ -106,10 +115,10 @@ public final class KvProtocol {
   /** The path of the histories of keys. */
   public static final String VERSIONS = "/kv:versions";
 
-  /** The route of an owner for one version. */
+  /** Route on which an owner accepts requests from other nodes about one version of a key. */
   public static final String LOCAL_VERSIONS = "/local/versions";
 
-  /** The route of an owner for a list of histories. */
+  /** Route on which an owner lists the histories of its keys for other nodes. */
   public static final String HISTORIES = "/local/histories";
 
   /** Parameter with the id of a version. */
@@ -128,8 +137,9 @@ public final class KvProtocol {
   public static final String EVENT = "Kitten-Event";
 
   /**
-   * Header field between nodes with a {@link io.kittenfs.model.history.Removal}, if it is an
-   * ordinary deletion for a key without versions. The parameter of the same name has any other.
+   * Header field between nodes that carries a {@link io.kittenfs.model.history.Removal} which is an
+   * ordinary deletion for a key without versions. Any other removal is sent in the query parameter
+   * of the same name.
    */
   public static final String REMOVAL = "Kitten-Removal";
 
@@ -143,14 +153,15 @@ public final class KvProtocol {
   public static final String REPORT_PROGRESS = "Kitten-Report-Progress";
 
   /**
-   * The route of an owner for a copy from its own disks, whose body is a {@link
-   * io.kittenfs.model.ValueSource.Copied}. A 404 if it lacks the source.
+   * Route that asks an owner to copy a value from its own disks. The body is a {@link
+   * io.kittenfs.model.ValueSource.Copied}. The response is 404 if the owner does not have the
+   * source value.
    */
   public static final String COPIES = "/local/copies";
 
   /**
-   * Header field of a PUT between nodes: a worker's uuid, a slash, and the name of its relayed
-   * value.
+   * Header field of a PUT between nodes that says where a worker saved the value while forwarding
+   * it: the worker's uuid, a slash, and the name of the file.
    */
   public static final String RELAYED = "Kitten-Relayed";
 

@@ -30,7 +30,8 @@ public final class ListedKey {
   private final boolean isPrefix;
 
   /**
-   * Null for an entry that was listed in this process, which becomes JSON only if that is needed.
+   * The JSON of the entry. Null if the entry was listed in this process; it is then converted to
+   * JSON only on demand.
    */
   private final String json;
 

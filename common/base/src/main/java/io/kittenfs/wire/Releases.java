@@ -55,8 +55,9 @@ public final class Releases {
   }
 
   /**
-   * As {@link #notUpgraded()}, for a master, which can name the workers that have not reported the
-   * format.
+   * The refusal of something that needs the data format of this release. Unlike {@link
+   * #notUpgraded()}, it names the workers that have not reported that format, which only a master
+   * knows.
    */
   public static Refusal notUpgraded(List<Member> workers) {
     return new Refusal(

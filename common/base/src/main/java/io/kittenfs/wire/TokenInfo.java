@@ -22,7 +22,7 @@ public record TokenInfo(
     return token.accessKey() != null && (account == null || account.parent() == null);
   }
 
-  /** Whether it stands for a person who has signed on. */
+  /** Whether this token represents a single sign-on user. */
   public boolean belongsToPerson() {
     return account != null && account.person().isPresent();
   }

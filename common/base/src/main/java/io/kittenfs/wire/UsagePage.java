@@ -14,16 +14,18 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What buckets hold in one group or in several, from some name on. Immutable.
+ * A page with the usage of buckets in one group or in several, sorted by bucket name. Immutable.
  *
  * @param buckets the usage of each bucket that holds anything
  * @param next the name from which to ask for more; null after the last
- * @param reserved for writes that are under way, in the bucket with the name that was asked from
+ * @param reserved the quota reserved for writes in progress, only in the bucket whose name was
+ *     requested as the start of the page
  * @param receiving the bytes of the bodies that are arriving for that bucket
  * @param slots the slots that the groups own
  * @param writeVersion the oldest version of the {@link io.kittenfs.model.bucket.WriteRules} that
  *     they obey
- * @param counted false while a group still counts what it had before, so the figures are too low
+ * @param counted false while a group is still counting its existing objects, so the figures are too
+ *     low
  */
 public record UsagePage(
     SortedMap<String, Usage> buckets,
@@ -47,7 +49,10 @@ public record UsagePage(
     Objects.requireNonNull(reserved, "reserved");
   }
 
-  /** The sum of the pages of different groups, as far as all of them reach. */
+  /**
+   * Adds up the pages of different groups. The result ends where the shortest page ends, because
+   * the sums for later buckets would be incomplete.
+   */
   public static UsagePage sum(Collection<UsagePage> pages) {
     String next =
         pages.stream()

@@ -5,8 +5,8 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Metadata;
 
 /**
- * A value that becomes a part of another one, which its owner joins: see {@code ?joined=} of {@code
- * PUT /local/kv}.
+ * A reference to a stored value that the key's owner concatenates with others into a new value, as
+ * when a multipart upload completes. See {@code ?joined=} of {@code PUT /local/kv}.
  *
  * @param key the key of the part, in the same slot as the whole
  * @param etag the entity tag that the part must have, with quotes

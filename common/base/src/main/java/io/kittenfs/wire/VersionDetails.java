@@ -20,7 +20,8 @@ import java.util.Map;
  *
  * @param origin without the names of tokens
  * @param fields the fields of {@link #CHANGING} that the entry has
- * @param lost as {@link io.kittenfs.model.Timeline#lost}
+ * @param lost the period for which earlier values of the key are no longer kept; see {@link
+ *     io.kittenfs.model.Timeline#lost}
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record VersionDetails(
@@ -37,7 +38,7 @@ public record VersionDetails(
     fields = fields == null ? Map.of() : ImmutableSortedMap.copyOf(fields);
   }
 
-  /** Leaves out the name of a token. */
+  /** A copy without the record of which token restored the version from a backup, and when. */
   public VersionDetails withoutTokens() {
     return new VersionDetails(origin, fields, lost, null);
   }
@@ -51,7 +52,10 @@ public record VersionDetails(
     return new VersionDetails(origin, shown, lost, added);
   }
 
-  /** When an entry got its id. Unlike the date of its value, no client can choose that. */
+  /**
+   * When the entry was stored. Unlike the modification time of its value, a client cannot choose
+   * this time.
+   */
   public Instant storedAt(VersionEntry entry) {
     return origin == null || origin.storedAt() == null
         ? Metadata.timeOf(VersionId.of(entry.version()).value())

@@ -26,8 +26,9 @@ public final class CompactionPass {
   private long skipped;
 
   /**
-   * No live row lies between the last range and this key. LevelDB reads all dead rows up to the
-   * next live one, however far that is, so the key is remembered for the following ranges.
+   * The next key that may be live: no live row lies between the last range and this key. It is
+   * remembered for the following ranges, because each search for the next live row makes LevelDB
+   * read all dead rows before it.
    */
   private byte[] nextLive;
 

@@ -8,16 +8,25 @@ import java.util.function.BooleanSupplier;
  * exists for a database.
  */
 public final class Compactor {
-  /** LevelDB in Java rewrites a whole range before it removes any of its old tables. */
+  /**
+   * The maximum size of the range that one step compacts. It limits the free space that a step
+   * needs, because LevelDB in Java rewrites a whole range before it removes any of its old tables.
+   */
   static final long MAX_STEP_BYTES = 16 << 20;
 
-  /** A step also rewrites tables that reach beyond its range. */
+  /**
+   * The free space that one step needs. It exceeds the size of the step's range, because tables
+   * that reach beyond the range are rewritten, too.
+   */
   private static final long STEP_ROOM = MAX_STEP_BYTES + (32 << 20);
 
   /** LevelDB compacts level 1 by itself down to 10 MiB; a level above this size shows a backlog. */
   private static final long MAX_FIRST_LEVEL_BYTES = 16 << 20;
 
-  /** Three write buffers of the native engine. From the fourth on, LevelDB merges them. */
+  /**
+   * The size that level 0 reaches in normal operation: three write buffers of the native engine.
+   * LevelDB starts to merge them when the fourth is written.
+   */
   private static final long NORMAL_LEVEL_ZERO_BYTES = 100 << 20;
 
   private static final KeyRange NO_ROWS = new KeyRange(new byte[1], new byte[1]);
@@ -63,8 +72,8 @@ public final class Compactor {
   }
 
   /**
-   * Whether LevelDB is behind with its own compactions. Our steps take precedence over LevelDB's,
-   * so while new rows arrive, each step would need more room than the last.
+   * Whether LevelDB is behind with its automatic compactions. The steps of this compactor take
+   * precedence over those, so while new rows arrive, each step would need more room than the last.
    */
   public boolean isBehind() {
     return database.hasNewRows()
@@ -97,7 +106,8 @@ public final class Compactor {
   }
 
   /**
-   * Prepares to remove the dead rows of a family.
+   * Creates a pass that removes the dead rows of a family, which is all rows whose keys begin with
+   * this byte.
    *
    * @param minDeadShare ranges with a smaller share of dead bytes stay as they are
    */
@@ -105,7 +115,7 @@ public final class Compactor {
     return new CompactionPass(database, this, KeyRange.ofFamily(family), minDeadShare);
   }
 
-  /** Prepares to remove one of the {@link DeadRuns}. */
+  /** Creates a pass that removes one long run of deleted rows, as found by {@link DeadRuns}. */
   public CompactionPass pass(KeyRange run) {
     return new CompactionPass(database, this, run, 0);
   }

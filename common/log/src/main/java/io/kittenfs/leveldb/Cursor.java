@@ -90,9 +90,9 @@ public final class Cursor implements Closeable {
   }
 
   /**
-   * The version of a family that the database keeps in memory. Two cursors with the same version
-   * see the same rows of that family. Empty if the rows were being changed when this cursor was
-   * opened.
+   * The change counter of a family (the rows whose keys begin with this byte) that the database
+   * keeps in memory. Two cursors with the same counter see the same rows of that family. Empty if
+   * the rows were being changed when this cursor was opened.
    */
   public OptionalLong versionOf(byte family) {
     return versions.apply(family);

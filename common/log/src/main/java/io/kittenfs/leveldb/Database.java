@@ -125,8 +125,8 @@ public final class Database implements Closeable {
     try {
       hasNewRows = true;
       versions.changing(writes, () -> append(writes, sync));
-      // Count after the write: a compaction pass that found counted rows still alive would take
-      // them off the count for good.
+      // Count the dead rows only after the write. Otherwise a compaction pass could find counted
+      // rows still alive, and would remove them from the count for good.
       dead.count(writes);
       runs.sample(writes);
     } finally {
@@ -209,7 +209,10 @@ public final class Database implements Closeable {
     return runs;
   }
 
-  /** How many single rows have been read. Changes read rows, too, so this shows the load. */
+  /**
+   * How many single rows have been read. Writes also read rows, so this count measures the whole
+   * load on the database.
+   */
   public long reads() {
     return reads.sum();
   }
@@ -295,7 +298,10 @@ public final class Database implements Closeable {
     }
   }
 
-  /** As {@link Cursor#versionOf}, for the current rows. */
+  /**
+   * The current change counter of a family of rows that is kept in memory; empty while its rows are
+   * being changed. See {@link Cursor#versionOf}.
+   */
   public OptionalLong versionOf(byte family) {
     return versions.since(versions.now()).apply(family);
   }
@@ -367,7 +373,10 @@ public final class Database implements Closeable {
     return db.diskBytes();
   }
 
-  /** As {@link EngineDatabase#temporaryBytes}. */
+  /**
+   * The size of the tables that a compaction is writing, or has replaced; see {@link
+   * EngineDatabase#temporaryBytes}.
+   */
   public long temporaryBytes() {
     return ask(EngineDatabase::temporaryBytes);
   }

@@ -21,8 +21,9 @@ import java.util.regex.Pattern;
 import org.iq80.leveldb.impl.VersionEdit;
 
 /**
- * Checks that a LevelDB directory has all its files, and changes nothing. LevelDB itself takes a
- * missing or short file for an earlier state, and removes the files that this state does not name.
+ * Checks that a LevelDB directory has all its files, without changing anything. The check is needed
+ * because LevelDB treats a missing or truncated file as an earlier state of the database, and then
+ * deletes the files that do not belong to that state.
  */
 public final class DatabaseFiles {
   static final String REMEDY =

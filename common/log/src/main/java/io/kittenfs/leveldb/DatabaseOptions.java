@@ -34,7 +34,8 @@ final class DatabaseOptions {
     // Uncompressed, so that each engine can read the files of the other.
     return new Options()
         .createIfMissing(true)
-        // Otherwise a compaction gives a damaged block a valid checksum.
+        // Without these checks, a compaction would copy a damaged block and give it a valid
+        // checksum.
         .paranoidChecks(true)
         .compressionType(CompressionType.NONE)
         .writeBufferSize(

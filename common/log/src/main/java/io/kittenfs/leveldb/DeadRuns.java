@@ -41,7 +41,10 @@ public final class DeadRuns {
     this.database = database;
   }
 
-  /** Begins to watch these families. */
+  /**
+   * Starts sampling the deletions in these families. A family is all rows whose keys begin with the
+   * given byte.
+   */
   public synchronized void watch(byte... families) {
     Bytes.asList(families).forEach(family -> deletions.putIfAbsent(family, 0));
   }
@@ -99,7 +102,10 @@ public final class DeadRuns {
     samples.removeAll(same);
   }
 
-  /** From a key up to the next live one of its family. */
+  /**
+   * The range from a key up to the next live key with the same first byte, or to the end of such
+   * keys.
+   */
   private static KeyRange gapFrom(byte[] key, Cursor cursor) {
     cursor.seek(key);
     return new KeyRange(

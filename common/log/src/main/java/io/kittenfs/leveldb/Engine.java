@@ -26,10 +26,12 @@ public interface Engine {
   }
 
   /**
-   * As {@link #choose(EngineChoice, Path)}, for a given operating system and boot id.
+   * Chooses the engine like {@link #choose(EngineChoice, Path)}, but for the given operating system
+   * and boot id instead of those of this machine.
    *
    * @param system as in {@code os.name}
-   * @param bootId as {@link BootId#read}
+   * @param bootId the id of the system's current boot, from {@link BootId#read}; empty if there is
+   *     none
    */
   static Engine choose(EngineChoice choice, Path scratch, String system, Optional<String> bootId)
       throws IOException {
@@ -63,8 +65,8 @@ public interface Engine {
   EngineDatabase open(Path directory) throws IOException;
 
   /**
-   * This engine for several databases that share the buffers and the cache of one. Their number is
-   * queried whenever a database opens.
+   * A variant of this engine that divides the memory for write buffers and the block cache among
+   * several databases. Their number is queried whenever a database opens.
    */
   default Engine sharedBy(IntSupplier databases) {
     return this;

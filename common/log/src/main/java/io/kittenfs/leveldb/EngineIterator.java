@@ -3,7 +3,10 @@ package io.kittenfs.leveldb;
 import java.io.Closeable;
 import java.util.Map;
 
-/** A view of a database in key order. Used by one thread at a time. Throws as reads do. */
+/**
+ * A view of a database in key order. Used by one thread at a time. Its methods throw a
+ * RuntimeException when the database fails.
+ */
 public interface EngineIterator extends Closeable {
   /** Moves to just before the first key that is equal to or greater than this one. */
   void seek(byte[] key);

@@ -60,8 +60,8 @@ public final class FailoverDatabase implements EngineDatabase {
   }
 
   /**
-   * An engine for this one database. If the database cannot be opened, it begins empty on another
-   * disk.
+   * An engine whose only database is a failover database in the given places. If that database
+   * cannot be opened, it begins empty on another disk.
    */
   public static Engine engine(Engine engine, Places places, Scheduler scheduler) {
     return new Engine() {

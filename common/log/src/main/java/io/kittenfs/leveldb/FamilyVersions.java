@@ -9,9 +9,9 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 
 /**
- * Counts the changes of some families of rows, so that what was read through one cursor can be
- * reused for another cursor with the same count. A count is odd during a change. One thread at a
- * time makes changes; any thread may read.
+ * Counts the changes of some families of rows; a family is all rows whose keys have the same first
+ * byte. What was read through one cursor can then be reused for another cursor with the same count.
+ * A count is odd during a change. One thread at a time makes changes; any thread may read.
  */
 final class FamilyVersions {
 
@@ -25,7 +25,10 @@ final class FamilyVersions {
     this.counts = new long[families.length];
   }
 
-  /** Runs a write. If it fails, its families have no version any more. */
+  /**
+   * Runs a write, and raises the count of each family that it changes. If the write fails, those
+   * counts stay odd, so that nothing read from these families is reused.
+   */
   void changing(Changes writes, IoAction write) throws IOException {
     long[] during = counts.clone();
     for (ByteBuffer key : writes.rows().keySet()) {
@@ -49,7 +52,10 @@ final class FamilyVersions {
     return counts;
   }
 
-  /** The version of each family that has not been changed since an earlier moment. */
+  /**
+   * A function that returns a family's count, or empty if the family is being changed or has
+   * changed since the given counts were taken.
+   */
   Function<Byte, OptionalLong> since(long[] before) {
     long[] after = counts;
     return family -> {

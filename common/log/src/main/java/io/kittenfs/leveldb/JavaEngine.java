@@ -11,7 +11,10 @@ import org.iq80.leveldb.impl.DbImpl;
 
 /** LevelDB in Java (io.github.pcmind:leveldb): runs wherever Java does. */
 final class JavaEngine implements Engine {
-  /** LevelDB's default. Here the buffer is on the heap, which may be small. */
+  /**
+   * The size of the write buffer. It stays at LevelDB's default, because this engine keeps the
+   * buffer on the heap, which may be small.
+   */
   private static final int WRITE_BUFFER_BYTES = 4 << 20;
 
   private final Optional<String> bootId;
@@ -20,7 +23,8 @@ final class JavaEngine implements Engine {
   /**
    * Creates the engine.
    *
-   * @param bootId as {@link BootId#read}
+   * @param bootId the id of the system's current boot, from {@link BootId#read}; empty if there is
+   *     none
    */
   JavaEngine(Optional<String> bootId) {
     this(bootId, () -> 1);

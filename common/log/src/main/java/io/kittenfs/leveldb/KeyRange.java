@@ -8,7 +8,7 @@ import java.util.function.ToLongFunction;
  * The keys from one key up to, but not including, another. Arrays are shared: do not modify them.
  */
 public final class KeyRange {
-  /** The keys of all families. */
+  /** The range that contains all keys of a database. */
   static final KeyRange ALL = new KeyRange(new byte[1], new byte[] {(byte) 0xff});
 
   private final byte[] from;
@@ -32,7 +32,7 @@ public final class KeyRange {
     return to;
   }
 
-  /** Whether this range is exactly one whole family. */
+  /** Whether this range consists of exactly the keys that begin with one byte. */
   boolean isFamily() {
     return from.length == 1 && Arrays.equals(to, ofFamily(from[0]).to);
   }

@@ -41,7 +41,8 @@ final class LevelDbDirectory implements EngineDatabase {
   /**
    * Opens a directory. Its logs are checked first, see {@link LogRecovery}.
    *
-   * @param bootId as {@link BootId#read}
+   * @param bootId the id of the system's current boot, from {@link BootId#read}; empty if there is
+   *     none
    */
   LevelDbDirectory(Path directory, Optional<String> bootId, boolean mapsFiles, Opener opener)
       throws IOException {

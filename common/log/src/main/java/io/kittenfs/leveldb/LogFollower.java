@@ -59,7 +59,8 @@ final class LogFollower implements Closeable {
     try {
       return FileChannel.open(LogFiles.newest(directory), StandardOpenOption.READ);
     } catch (NoSuchFileException | FileNotFoundException e) {
-      // A compaction has just replaced the log. The next one cannot begin before this write ends.
+      // A compaction has just replaced the log. One retry is enough, because no further log can
+      // begin before the current write ends.
       return FileChannel.open(LogFiles.newest(directory), StandardOpenOption.READ);
     }
   }

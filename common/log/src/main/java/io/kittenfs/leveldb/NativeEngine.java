@@ -16,16 +16,19 @@ final class NativeEngine implements Engine {
   private static final String LIBRARY_PATH = "library.leveldbjni.path";
 
   /**
-   * Keys are hashes, so each new table is merged with all existing ones: the fewer tables, the
-   * better. With 32 connections that put 100-byte values, buffers of 4 MiB stall writes four times
-   * as long.
+   * The size of the write buffer. It is large because keys are hashes, so each new table overlaps
+   * all existing ones and must be merged with them; a larger buffer makes fewer tables. With 32
+   * connections that put 100-byte values, buffers of 4 MiB stall writes four times as long.
    */
   private static final int WRITE_BUFFER_BYTES = DatabaseOptions.WRITE_BUFFER_BYTES;
 
   /** LevelDB maps this many tables of a process into memory; they need no file descriptor. */
   private static final int MAPPED_TABLES = 1_000;
 
-  /** Tables have 2 MB, and each open one that is not mapped takes 60 kB for its index. */
+  /**
+   * The most tables that a database keeps open. The limit bounds memory: each table has 2 MB, and
+   * each open table that is not memory-mapped takes 60 kB for its index.
+   */
   private static final int MAX_OPEN_TABLES = 4_000;
 
   private final int openTables;
@@ -57,7 +60,8 @@ final class NativeEngine implements Engine {
    * each start, and a killed process leaves its file behind, so this first removes the files of
    * earlier starts.
    *
-   * @param bootId as {@link BootId#read}
+   * @param bootId the id of the system's current boot, from {@link BootId#read}; empty if there is
+   *     none
    */
   static synchronized NativeEngine load(Path scratch, Optional<String> bootId) throws IOException {
     try {

@@ -4,18 +4,23 @@ import java.io.IOException;
 import java.util.function.BooleanSupplier;
 
 /**
- * Finds the tables that LevelDB has replaced but not removed. It removes tables only at the end of
- * a compaction, and spares those that a cursor or a single read is using then. Reads alone make it
- * compact, so no later compaction may come. Not thread-safe.
+ * Finds the table files that LevelDB has replaced but not deleted. LevelDB deletes tables only at
+ * the end of a compaction, and skips those that a cursor or a read is using then. Reads alone can
+ * trigger a compaction, so on a database without writes there may be no later compaction that
+ * deletes the skipped tables. Not thread-safe.
  */
 public final class ReplacedTables {
-  /** Fewer bytes are not worth a write. */
+  /**
+   * The smallest size of replaced tables that is worth removing, because a removal writes to the
+   * database.
+   */
   private static final long MIN_BYTES = 1 << 20;
 
   private final Database database;
   private final Compactor compactor;
 
-  // Both as of the last check that found a changed size.
+  // The size of the replaced tables, and whether the cursors that were open have been closed. Both
+  // are recorded at the last check that found a changed size.
   private long bytes;
   private BooleanSupplier cursorsHaveEnded = () -> true;
 

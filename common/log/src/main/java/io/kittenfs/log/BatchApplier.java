@@ -98,7 +98,10 @@ public final class BatchApplier {
     return position(database::get);
   }
 
-  /** The {@link #position()} of a view of the database, as {@link #index(UnaryOperator)}. */
+  /**
+   * The {@link #position()} that is stored in a view of the database. The function returns the
+   * value of a database key, or null.
+   */
   public static LogPosition position(UnaryOperator<byte[]> view) {
     byte[] last = view.apply(POSITION_KEY);
     return last == null ? LogPosition.NONE : LogPosition.decode(last);

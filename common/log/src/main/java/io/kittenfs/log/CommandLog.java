@@ -71,7 +71,8 @@ public interface CommandLog extends Closeable {
   void awaitReadable();
 
   /**
-   * As {@link #awaitReadable}, without blocking.
+   * Returns at once with a future that completes when the database has every change that any node
+   * had acknowledged; the asynchronous form of {@link #awaitReadable}.
    *
    * @return completes when the database may be read, or exceptionally as {@link #awaitReadable}
    *     throws
@@ -91,7 +92,8 @@ public interface CommandLog extends Closeable {
   }
 
   /**
-   * As {@link #read}, but returns empty instead of waiting.
+   * Reads the database like {@link #read} if that is allowed at once; returns empty instead of
+   * waiting.
    *
    * @param reading may run twice
    */

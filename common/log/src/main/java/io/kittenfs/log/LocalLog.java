@@ -83,7 +83,8 @@ public final class LocalLog implements CommandLog {
 
   @Override
   public <R> CompletableFuture<R> submit(Command<R> command) {
-    // Weighed here, so that an exception reaches the caller and not the writer.
+    // The command's size is computed on the caller's thread, so that an exception from it reaches
+    // the caller and not the writer.
     Pending<R> pending = new Pending<>(command, command.weight(), new CompletableFuture<>());
     synchronized (waiting) {
       if (closed) {

@@ -2,7 +2,10 @@ package io.kittenfs.log;
 
 import io.kittenfs.leveldb.Database;
 
-/** Starts the log of a store, which does not depend on the kind of its log. */
+/**
+ * Starts the command log of a store, so that the store need not know whether its log is local or
+ * replicated.
+ */
 @FunctionalInterface
 public interface LogFactory {
   /**

@@ -17,8 +17,8 @@ import java.util.OptionalInt;
 public record LogStatus(
     Role role, long term, OptionalInt leader, long applied, long committed, long leaseMillis) {
   /**
-   * A recovery raises the term of a group by this much, which is more than its elections between
-   * two recoveries do. So the term shows the number of recoveries.
+   * The amount by which a recovery raises the term of a group. Elections between two recoveries
+   * never add that much, so the term divided by this number is the number of recoveries.
    */
   public static final long TERMS_PER_RECOVERY = 1_000_000_000;
 

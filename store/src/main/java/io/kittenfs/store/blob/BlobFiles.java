@@ -43,7 +43,10 @@ public final class BlobFiles {
 
   private final Multiset<BlobId> pinned = ConcurrentHashMultiset.create();
 
-  /** Complete blobs that stay among the staged ones, because the disk takes no writes. */
+  /**
+   * Complete blobs that remain in the staging directory, because the disk accepted no writes when
+   * they should have been renamed.
+   */
   private final Set<BlobId> unmoved = ConcurrentHashMap.newKeySet();
 
   /**
@@ -151,8 +154,9 @@ public final class BlobFiles {
   }
 
   /**
-   * As {@link #complete}, and syncs the rename. A joined blob needs that, because {@link #open}
-   * completes no directory.
+   * Gives a staged blob its final name like {@link #complete}, and also syncs the rename. A blob
+   * that is a directory of parts needs the sync, because after a crash {@link #open} repeats the
+   * rename only for plain files.
    */
   private void completeDurably(BlobId id) throws IOException {
     Path fanOut = path(id).getParent();
@@ -203,7 +207,8 @@ public final class BlobFiles {
     try {
       MoreFiles.deleteRecursively(staged, RecursiveDeleteOption.ALLOW_INSECURE);
     } catch (IOException e) {
-      // The file does no harm.
+      // A leftover file only takes space, and the removal is tried again when the store next
+      // opens.
     }
   }
 
@@ -240,7 +245,10 @@ public final class BlobFiles {
     }
   }
 
-  /** Throws if the disk was unmounted. Its files are not lost then, and none may be created. */
+  /**
+   * Throws if the disk was unmounted. In that state a missing file must not be treated as lost, and
+   * no file may be created.
+   */
   void requireDisk() throws IOException {
     Directories.require(directory.getParent());
   }

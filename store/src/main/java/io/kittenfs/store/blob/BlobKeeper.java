@@ -70,8 +70,9 @@ public final class BlobKeeper implements AutoCloseable {
   private final Job task;
 
   /**
-   * The files of locked versions that no copy has. They do not count as missing: their records
-   * cannot be deleted, so they would hold up each change of members for as long as they are locked.
+   * The files of locked versions that no copy has. They are not counted as missing: a change of the
+   * group's members waits until no file is missing, and these records cannot be deleted, so they
+   * would block such a change for as long as they are locked.
    */
   private final Set<BlobId> lost = ConcurrentHashMap.newKeySet();
 
@@ -168,7 +169,10 @@ public final class BlobKeeper implements AutoCloseable {
     return lost.size();
   }
 
-  /** Whether a record is a locked version that must move without its value. */
+  /**
+   * Whether a record is a locked version whose file no copy has, so that a slot move must transfer
+   * the record without its value.
+   */
   public boolean isLost(StoredRecord record) throws IOException {
     Optional<BlobContent> blob =
         BlobContent.of(record).filter(any -> !ObjectLock.of(record.metadata()).isNone());
@@ -199,8 +203,9 @@ public final class BlobKeeper implements AutoCloseable {
    * searched after opening.
    */
   public long missing() {
-    // Read the fields in the opposite order of their writes: a search is marked as begun before its
-    // request is cleared, and adds what it finds before it is marked as ended.
+    // A search clears scanned before it clears scanAgain, and adds the files that it finds before
+    // it sets scanned. Reading the fields in the opposite order means that this never returns 0
+    // while a search is pending.
     return peers.hasOthers()
         ? (!scanAgain && scanned ? 0 : Math.max(1, unlisted)) + missing.count()
         : 0;
@@ -232,7 +237,8 @@ public final class BlobKeeper implements AutoCloseable {
   }
 
   /**
-   * Opens the large value of a record as {@link #open} does. Other copies replace a damaged file.
+   * Opens the large value of a record, and fetches its file first if it is missing, as {@link
+   * #open} does. If the file turns out to be damaged, it is replaced with the file of another copy.
    */
   public OpenValue openValue(StoredRecord record) throws IOException {
     BlobContent blob = BlobContent.of(record).orElseThrow();
@@ -291,8 +297,9 @@ public final class BlobKeeper implements AutoCloseable {
   }
 
   /**
-   * Fetches a file that is really missing, or reports the value as damaged if this is the only
-   * copy. Opening an existing file can fail, too.
+   * Handles a file that could not be opened. If the file is indeed missing, it is fetched from
+   * another copy, or the value is reported as damaged if this is the only copy. An existing file is
+   * left alone, because opening can fail for other reasons.
    */
   public void missing(StoredRecord record) {
     BlobContent blob = BlobContent.of(record).orElseThrow();
@@ -319,8 +326,8 @@ public final class BlobKeeper implements AutoCloseable {
           && scheduler.awaitUninterruptibly(ended, WAIT)
           && (reader.fetched().getNow(false) || files.has(blob.id(), blob.size()));
     } finally {
-      // Otherwise other readers would wait for the fetch of a file that this reader no longer
-      // needs.
+      // Leave the queue even after a timeout. Otherwise other readers would wait for the fetch of
+      // a file that this reader no longer needs.
       awaiting.remove(reader);
       readers.release();
     }
@@ -345,7 +352,10 @@ public final class BlobKeeper implements AutoCloseable {
     return true;
   }
 
-  /** Whether fetching this file only delays readers, because all of them wait for other files. */
+  /**
+   * Whether the fetch of this file should be abandoned, because readers are waiting and all of them
+   * need other files.
+   */
   private boolean isInTheWay(BlobContent blob) {
     return !awaiting.isEmpty() && awaiting.stream().noneMatch(reader -> reader.blob().equals(blob));
   }

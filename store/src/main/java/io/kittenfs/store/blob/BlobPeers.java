@@ -40,11 +40,15 @@ public interface BlobPeers {
    */
   boolean fetch(BlobId id, Receiver receiver);
 
-  /** As {@link #fetch(BlobId, Receiver)}, for a range of a file. */
+  /**
+   * Asks the other copies for a range of a file, in the same way as {@link #fetch(BlobId,
+   * Receiver)} does for a whole file.
+   */
   boolean fetch(BlobId id, long offset, long length, Receiver receiver);
 
   /**
-   * Asks the other copies whether the log has dropped a file, so that no copy needs it.
+   * Asks the other copies whether a later command in the log has removed the record of a file, so
+   * that no copy needs the file.
    *
    * @param named a log entry at which a record named the file
    * @return whether a copy that has this entry confirms that; false when none responds
@@ -79,15 +83,19 @@ public interface BlobPeers {
    */
   CompletableFuture<Long> commandsAtLeader();
 
-  /** Asks the leader for {@link Store#purgeUndoValues}. Does not wait, and ignores failures. */
+  /**
+   * Asks the leader to erase the values kept for undo that were deleted up to this time; see {@link
+   * Store#purgeUndoValues}. Does not wait, and ignores failures.
+   */
   void purgeUndoValues(long upToMillis);
 
   /** The sending of one file. Used by one thread at a time. */
   @FunctionalInterface
   interface Replication {
     /**
-     * Called whenever the file has grown, and when its content is known. Waits while the file is
-     * far ahead of a majority, so that the uploading client never waits long for its response.
+     * Slows the upload down to the speed of replication: waits while the local file is far ahead of
+     * what a majority has received, so that the client need not wait long for its response after
+     * the last byte. Called whenever the file has grown, and when its content is known.
      */
     default void keepPace() {}
 

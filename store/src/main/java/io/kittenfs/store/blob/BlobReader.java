@@ -14,7 +14,10 @@ public interface BlobReader extends ReadableByteChannel {
   /** The size of the value in bytes. */
   long size();
 
-  /** False for files of format 3 and earlier, which only the SHA-256 in their record can check. */
+  /**
+   * Whether the file has a checksum for each block. Files of data format 3 and earlier have none,
+   * and can only be checked as a whole against the SHA-256 in their record.
+   */
   boolean hasChecksums();
 
   /** Chooses the bytes that {@link #read} returns. At first, that is all of them. */

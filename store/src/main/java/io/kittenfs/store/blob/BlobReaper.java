@@ -105,7 +105,7 @@ public final class BlobReaper implements AutoCloseable {
     return isLocked(database, id);
   }
 
-  /** As {@link #isLocked(BlobId)}, in the given database. */
+  /** Whether the record that names this file in the given database has an object lock. */
   public static boolean isLocked(Database rows, BlobId id) {
     byte[] row = rows.get(RowKeys.liveBlob(id));
     return row != null && row.length > 0;
@@ -151,7 +151,8 @@ public final class BlobReaper implements AutoCloseable {
     removeDropped();
     Instant now = clock.instant();
     if (!now.isBefore(orphansDue)) {
-      // A file that is a day old has had time to get its record: see StagedValues.
+      // A file that is a day old can no longer get a record, because StagedValues refuses values
+      // that were staged more than an hour ago.
       boolean known = isCaughtUp.getAsBoolean();
       if (known) {
         removeOrphans(now.minus(ORPHAN_AGE));
@@ -226,8 +227,8 @@ public final class BlobReaper implements AutoCloseable {
 
   private void removeOrphans(List<BlobId> orphans) {
     if (!orphans.isEmpty()) {
-      // Sync first, as in removeDropped. A sync delays the commands that are applied meanwhile, so
-      // it runs once for many files.
+      // Sync first, so that a loss of power cannot bring back a record whose file is gone. A sync
+      // delays the commands that are applied meanwhile, so it runs once for many files.
       makeDurable.run();
     }
     for (BlobId id : orphans) {

@@ -17,12 +17,15 @@ public final class Fetches implements AutoCloseable {
     this.tasks = new TaskGroup(scheduler, "blob-fetch", PLACES);
   }
 
-  /** As {@link TaskGroup#start}. */
+  /**
+   * Starts a fetch on another thread as soon as the running fetches leave room for a file of this
+   * size. Throws instead if an earlier fetch has failed.
+   */
   public void start(BlobContent blob, Runnable fetch) {
     tasks.start((int) Math.min(PLACES / 2, 1 + blob.size() / BYTES_PER_PLACE), fetch);
   }
 
-  /** As {@link TaskGroup#close}. */
+  /** Waits for all fetches, and throws the first failure. */
   @Override
   public void close() {
     tasks.close();

@@ -125,7 +125,7 @@ final class FollowedFile implements OutgoingBlob {
     private void awaitBytes() throws IOException {
       try {
         while (!changed.await(scheduler, this::hasNews, MAX_DELAY) && !hasNews()) {
-          // The client pauses.
+          // No new bytes have arrived from the client; keep waiting.
         }
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();

@@ -20,7 +20,10 @@ import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates the files that the leader has named, on any copy. Thread-safe. */
+/**
+ * Creates, on this copy, the files of large values whose ids the leader has chosen: by receiving
+ * them from another copy, from bytes kept while forwarding, or by joining parts. Thread-safe.
+ */
 public final class IncomingBlobs {
   private static final Logger LOGGER = LoggerFactory.getLogger(IncomingBlobs.class);
 
@@ -66,7 +69,8 @@ public final class IncomingBlobs {
   }
 
   /**
-   * As {@link #receive}, for a file that the other copy is still writing.
+   * Stores a file like {@link #receive}, while the sending copy is still writing it. The digest is
+   * not known in advance, so it follows the bytes.
    *
    * @param hasSha256 whether its digest is a SHA-256; see {@link ValueDigests}
    * @param expectedSize 0 if it is unknown
@@ -105,7 +109,10 @@ public final class IncomingBlobs {
     }
   }
 
-  /** Begins to keep the bytes of a value that goes to the leader. The caller closes it. */
+  /**
+   * Starts saving the bytes of a value that this machine forwards to the leader, so that the leader
+   * need not send them back. The caller closes the result.
+   */
   public RelayedValue relay() {
     BlobId name = BlobId.random(random);
     RelayedValue value =
@@ -138,7 +145,8 @@ public final class IncomingBlobs {
   }
 
   /**
-   * Joins blobs of this copy, as another copy has, unless the result is already here.
+   * Creates a blob by joining part files that this copy has, repeating a join that another copy has
+   * done. Does nothing if the blob is already here.
    *
    * @return false if that is impossible here, see {@link BlobFiles#join}
    * @throws KittenException CONFLICT while another thread receives the same file
@@ -147,7 +155,10 @@ public final class IncomingBlobs {
     return join(blob, () -> files.join(blob, parts));
   }
 
-  /** As {@link #join(BlobContent, List)}, with an action that links the parts. */
+  /**
+   * Creates a joined blob by running an action that hard-links its parts, unless the blob is
+   * already here. Returns false if linking is impossible.
+   */
   boolean join(BlobContent blob, IoAction linking) {
     try {
       create(blob, linking);
@@ -173,8 +184,9 @@ public final class IncomingBlobs {
   }
 
   /**
-   * Runs the creation of a blob, unless another thread is creating it. The blob is pinned: if its
-   * record comes and goes meanwhile, the file is removed afterwards.
+   * Runs the creation of a blob; throws CONFLICT if another thread is creating it. Meanwhile the
+   * blob is protected from removal, so that if its record is stored and deleted again during the
+   * creation, the file is removed afterwards.
    */
   private void exclusively(BlobId id, IoAction creation) throws IOException {
     if (receiving.putIfAbsent(id, new CompletableFuture<>()) != null) {

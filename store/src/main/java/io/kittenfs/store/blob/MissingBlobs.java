@@ -34,8 +34,9 @@ final class MissingBlobs {
   }
 
   /**
-   * Moves a value to the end. The value stays counted, because the master removes a member of the
-   * group once the count is 0.
+   * Moves a value to the end of the queue after a failed fetch. The value still counts as missing,
+   * because the master takes a count of 0 as a sign that another member may be removed from the
+   * group.
    */
   synchronized void postpone(BlobContent blob) {
     if (missing.remove(blob.id()) != null) {

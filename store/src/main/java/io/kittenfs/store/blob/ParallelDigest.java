@@ -16,7 +16,10 @@ public final class ParallelDigest {
   private final Semaphore cores;
   private long digestedAtOnce;
 
-  /** The block that is being filled, and the one that the task reads. Null without a core. */
+  /**
+   * The block that is being filled; the next field is the block that the hashing task reads. Null
+   * while this digest has no permit to use another core.
+   */
   private byte[] filling;
 
   private byte[] digesting;
@@ -80,7 +83,10 @@ public final class ParallelDigest {
     return digest.digest();
   }
 
-  /** Leaves the core to another value. Call this at the end, also after a failure. Idempotent. */
+  /**
+   * Releases this digest's permit to hash on another core, so that another value can use it. Call
+   * this at the end, also after a failure. Idempotent.
+   */
   public void release() {
     if (filling != null) {
       filling = null;

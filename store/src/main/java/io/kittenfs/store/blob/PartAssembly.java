@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 
 /**
- * Joins the parts of an upload as the leader has, on a copy that may lack some parts. It fetches
- * only the missing ones, as ranges of the joined value, because the parts themselves are deleted by
- * then. Thread-safe.
+ * Repeats the leader's joining of an upload's parts on a copy that may lack some parts. It fetches
+ * only the missing parts, and requests them as ranges of the joined value, because the other copies
+ * have deleted the parts by then. Thread-safe.
  */
 public final class PartAssembly {
 

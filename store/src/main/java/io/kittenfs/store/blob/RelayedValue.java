@@ -9,9 +9,10 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * The bytes of a value that this machine passes on to the leader, kept so that the leader need not
- * send them back. They become a blob only if the leader names one with the same digest. A failure
- * here only loses them. Thread-safe.
+ * A local copy of a value that this machine forwards to the leader, saved so that the leader need
+ * not send the bytes back for replication. The saved bytes become a blob only if the leader later
+ * announces one with the same digest. If saving fails, only this local copy is lost, and the
+ * client's write is not affected. Thread-safe.
  */
 public final class RelayedValue implements AutoCloseable {
   private final BlobId name;
@@ -35,7 +36,8 @@ public final class RelayedValue implements AutoCloseable {
   }
 
   /**
-   * Passes what is known before the first byte to the {@link ValueWriter}.
+   * Passes the expected length and the kind of digest to the {@link ValueWriter}. Call this before
+   * the first byte.
    *
    * @param length negative if it is unknown
    */

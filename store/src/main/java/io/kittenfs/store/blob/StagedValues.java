@@ -40,7 +40,8 @@ public final class StagedValues {
   private final Map<BlobId, BlobPeers.Replication> replications = new ConcurrentHashMap<>();
 
   /**
-   * @param inlineMax as {@link StoreOptions#inlineMax}
+   * @param inlineMax the size in bytes of the largest value that is stored in its record instead of
+   *     a file
    * @param random chooses the names of blobs; thread-safe
    */
   public StagedValues(
@@ -61,7 +62,10 @@ public final class StagedValues {
     this.incoming = new IncomingBlobs(files, room, clock, random, scheduler);
   }
 
-  /** As {@link StoreOptions#inlineMax}. */
+  /**
+   * The size in bytes of the largest value that is stored in its record instead of a file; see
+   * {@link StoreOptions#inlineMax}.
+   */
   public int inlineMax() {
     return inlineMax;
   }
@@ -121,7 +125,7 @@ public final class StagedValues {
     }
   }
 
-  /** The files that other copies send. */
+  /** The receiver for the files that other copies send to this one. */
   public IncomingBlobs incoming() {
     return incoming;
   }
@@ -163,7 +167,10 @@ public final class StagedValues {
     checkOtherCopies();
   }
 
-  /** As {@link BlobPeers#areFull}. */
+  /**
+   * Whether so many disks of the other copies are known to be full that no majority has room. Does
+   * not block.
+   */
   public boolean areOtherCopiesFull() {
     return peers.areFull();
   }

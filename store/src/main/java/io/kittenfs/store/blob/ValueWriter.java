@@ -75,7 +75,10 @@ public final class ValueWriter extends OutputStream {
     /** Receives a failed write, and may throw an exception that explains the failure. */
     default void writeFailed(IOException cause) {}
 
-    /** The room that a guard allows. */
+    /**
+     * An implementation that asks the disk's space guard to make room, and reports failed writes to
+     * it.
+     */
     static Room of(SpaceGuard space, Scheduler scheduler) {
       return new Room() {
         @Override
@@ -148,7 +151,10 @@ public final class ValueWriter extends OutputStream {
     write(new byte[] {(byte) value}, 0, 1);
   }
 
-  /** Sets a further check, which gets the expected size, and now and then the size so far. */
+  /**
+   * Sets an additional check of the value's size, which may refuse the value by throwing. It is
+   * called with the expected size, and then at intervals with the size written so far.
+   */
   public void checkSizeWith(LongConsumer check) {
     sizeCheck = check;
   }
@@ -261,7 +267,7 @@ public final class ValueWriter extends OutputStream {
   }
 
   /**
-   * As {@link #finish()}, for a value that must have this digest.
+   * Completes the value like {@link #finish()}, after checking that it has the expected digest.
    *
    * @throws KittenException BAD_GATEWAY when it has a different one; nothing is stored then
    */

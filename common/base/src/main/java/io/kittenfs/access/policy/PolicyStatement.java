@@ -143,7 +143,10 @@ public record PolicyStatement(String name, JsonNode json) {
     return Lists.transform(grants, Grant::prefix);
   }
 
-  /** The parts of a grant for lists that meet the conditions of this statement. */
+  /**
+   * Narrows a grant for listing buckets to the list requests that meet this statement's conditions
+   * on the prefix and the delimiter.
+   */
   List<Grant> lists(Grant buckets, PolicyVariables variables) {
     JsonNode condition = json.path("Condition");
     requireOnly(condition, "StringEquals", "StringLike");
@@ -198,8 +201,8 @@ public record PolicyStatement(String name, JsonNode json) {
   }
 
   /**
-   * Reads a resource, or the value of a condition. Empty if it has a variable without a value, so
-   * that it matches nothing.
+   * Converts a resource, or the value of a condition, to the symbols of a key pattern. Returns
+   * empty if the text uses a variable that has no value; such a text matches nothing.
    */
   Optional<ImmutableIntArray> symbols(
       String text, boolean hasWildcards, PolicyVariables variables) {

@@ -8,10 +8,13 @@ import java.util.Map;
 
 /** The values of variables such as {@code ${aws:username}}, for one owner of tokens. Immutable. */
 public record PolicyVariables(Map<String, String> values) {
-  /** For a policy that is only checked. */
+  /** No values. Used when a policy is only validated, not applied to a token. */
   public static final PolicyVariables NONE = new PolicyVariables(Map.of());
 
-  /** The variables with the claims of a person. They are also the names of notes in its account. */
+  /**
+   * The names of the variables that hold the OpenID claims of a single sign-on user. The values are
+   * stored under the same names in the notes of the user's account.
+   */
   public static final ImmutableSet<String> CLAIMS =
       ImmutableSet.of("jwt:preferred_username", "jwt:email", "jwt:sub");
 

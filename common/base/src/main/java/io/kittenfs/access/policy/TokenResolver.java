@@ -18,7 +18,10 @@ import java.util.stream.Stream;
  * parents. Thread-safe.
  */
 public final class TokenResolver {
-  /** The longest chain of parents. A rotation may add one. */
+  /**
+   * The maximum length of a token's chain of parents. Rotating a token may make the chain one
+   * longer.
+   */
   public static final int MAX_PARENTS = 4;
 
   private final Map<String, Credential> byId = new HashMap<>();

@@ -121,7 +121,10 @@ public final class UserPolicy {
     return found;
   }
 
-  /** Refuses a document as {@link PolicyStatement} says. */
+  /**
+   * Validates a policy document. Throws the errors that {@link PolicyStatement} describes if it is
+   * malformed or unsupported.
+   */
   public static void check(String document) {
     Grants unused = compile(document, PolicyVariables.NONE);
   }
@@ -163,7 +166,8 @@ public final class UserPolicy {
   }
 
   /**
-   * A Deny with an unsupported condition is accepted only if it forbids nothing that is allowed.
+   * The grants that a Deny statement forbids. A Deny with an unsupported condition is accepted only
+   * if, even without the condition, it forbids nothing that is allowed.
    */
   private static Stream<Grant> deniedBy(
       PolicyStatement statement, Grants allowed, PolicyVariables variables) {
@@ -223,7 +227,8 @@ public final class UserPolicy {
     }
     Set<Action> ofLists = Action.all(it -> it.isList() && actions.contains(it));
     if (isConditional) {
-      // Refuses an unsupported condition even if no resource has a value.
+      // This call only validates: it refuses an unsupported condition even if every resource is
+      // skipped for a variable without a value.
       List<Grant> unused = statement.lists(new Grant("", false, ofLists), variables);
       if (ofLists.isEmpty()) {
         throw statement.unsupported("a Condition, except for lists");
@@ -250,7 +255,8 @@ public final class UserPolicy {
   }
 
   /**
-   * As in MinIO, a resource stands for a bucket if it is its name, or matches that with a slash.
+   * The grants for the bucket actions on a resource. As in MinIO, a resource applies to a bucket if
+   * it is the bucket's name, or matches that name followed by a slash.
    */
   private static Stream<Grant> onBuckets(ImmutableIntArray resource, Set<Action> actions) {
     KeyPattern pattern = new KeyPattern(KeyPattern.Part.BUCKET, resource);

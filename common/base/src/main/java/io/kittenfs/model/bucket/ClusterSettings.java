@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  *     a master has lost its disk
  * @param writeVersion the version of the last change of the {@link WriteRules}; 0 if there was none
  * @param buckets the settings of each bucket that has any, by the first segment of their keys
- * @param deletions of buckets whose objects undo may still keep
+ * @param deletions the recently deleted buckets whose objects may still be kept for undo, by name
  * @param policies the documents of the policies for users, by name
  * @param groups the groups of users, by name
  */
@@ -62,7 +62,10 @@ public record ClusterSettings(
    */
   private static final Duration REMOVAL_TIME = Duration.ofHours(1);
 
-  /** The most former owners that all deletions name together. They take about 100 kB. */
+  /**
+   * The maximum number of former owners that are recorded for all deleted buckets together. That
+   * many take about 100 kB.
+   */
   private static final int MAX_FORMER_OWNERS = 5_000;
 
   /**
@@ -139,7 +142,10 @@ public record ClusterSettings(
         json.groups());
   }
 
-  /** All lifecycle rules, from what {@link #expiries} and {@link #newerSettings} return. */
+  /**
+   * Reassembles all lifecycle rules from the two forms in which they are serialized: the results of
+   * {@link #expiries} and {@link #newerSettings}.
+   */
   public static List<LifecycleRule> allRules(
       List<LifecycleRule> expiries, Map<String, BucketSettings> newer) {
     return Stream.concat(
@@ -268,7 +274,9 @@ public record ClusterSettings(
   }
 
   /**
-   * The version of {@link #forStores}. It rises with the format, so that stores add the filters.
+   * The version of the rules that {@link #forStores} returns. If there are or were any such rules,
+   * it rises by one when the cluster reaches data format 7, so that the stores see a change and add
+   * the event filters.
    */
   public long storeVersion(boolean queuesEvents) {
     return queuesEvents && (writeVersion > 0 || haveEvents()) ? writeVersion + 1 : writeVersion;
@@ -279,7 +287,10 @@ public record ClusterSettings(
     return buckets.values().stream().anyMatch(it -> !it.events().isEmpty());
   }
 
-  /** Whether they have a group or a lifecycle rule that version 1.2.0 would not obey. */
+  /**
+   * Whether these settings need data format 7, because they have a user group or a lifecycle rule
+   * that release 1.2.0 would not obey.
+   */
   public boolean needFormat7() {
     return !groups.isEmpty() || allRules().stream().anyMatch(rule -> rule.refinement() != null);
   }
@@ -298,7 +309,8 @@ public record ClusterSettings(
    * The rules after a change; this instance if nothing changes.
    *
    * @param keepDeleted for how long undo keeps objects
-   * @param tokens as {@link FormerOwners#of} takes them
+   * @param tokens supplies all valid tokens with their effective grants, from which {@link
+   *     FormerOwners#of} finds the owners of a deleted bucket
    */
   public ClusterSettings with(
       SettingsChange change,

@@ -69,8 +69,8 @@ public record CorsRule(
   }
 
   /**
-   * Also matches an origin that the rule names with a final slash: browsers send none, but people
-   * copy one from the address bar.
+   * Whether this rule allows an origin. A final slash in the rule is ignored: browsers send none,
+   * but people copy one from the address bar.
    */
   private boolean allows(String origin) {
     return matches(origins, origin) || matches(origins, origin + "/");

@@ -61,7 +61,10 @@ public record LifecycleRule(
     }
   }
 
-  /** Disables a rule with a refinement for earlier releases. */
+  /**
+   * Clears {@code enabled} if the rule has a refinement, so that earlier releases, which cannot
+   * read the refinement, ignore the rule.
+   */
   public LifecycleRule {
     enabled &= refinement == null;
   }
@@ -150,7 +153,10 @@ public record LifecycleRule(
     return date().orElseGet(() -> midnightAfter(modified, days));
   }
 
-  /** As {@link #dueFor}, for an old version that was deleted or replaced at this time. */
+  /**
+   * When an old version expires that was deleted or replaced at this time: at the first midnight
+   * (UTC) after the rule's noncurrent days have passed.
+   */
   public Instant dueForOld(Instant ended) {
     return midnightAfter(ended, noncurrentDays);
   }

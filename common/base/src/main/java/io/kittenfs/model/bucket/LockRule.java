@@ -27,7 +27,7 @@ public record LockRule(
   /** The rule of a new bucket: no object lock. */
   public static final LockRule OFF = new LockRule(false, null, 0, 0, false);
 
-  /** Object lock without a default. */
+  /** Object lock without a default retention period. */
   public static final LockRule ON = new LockRule(true, null, 0, 0, false);
 
   /**
@@ -41,12 +41,16 @@ public record LockRule(
     return new LockRule(true, ObjectLock.Mode.COMPLIANCE, days, 0, true);
   }
 
-  /** The length of the default, with the most leap days that its years can have. */
+  /**
+   * The length of the default retention period, with the most leap days that its years can have.
+   */
   public Duration length() {
     return Duration.ofDays(days + 365L * years + (years + 3L) / 4);
   }
 
-  /** The lock that the default gives a version, with a period up to this time. */
+  /**
+   * The lock that a new version gets by default, with a retention period that ends at this time.
+   */
   public ObjectLock lockUntil(Instant end) {
     return new ObjectLock(
         Optional.of(new ObjectLock.Period(mode, end)), Optional.empty(), renews ? days : 0);

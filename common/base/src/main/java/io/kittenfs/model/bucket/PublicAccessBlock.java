@@ -7,8 +7,8 @@ import com.google.common.collect.ImmutableSortedMap;
 import java.util.Map;
 
 /**
- * S3's block of public access for a bucket. No ACL is ever public, so only the switches for
- * policies act. Immutable.
+ * The PublicAccessBlock configuration of an S3 bucket. In KittenFS no ACL is ever public, so only
+ * the switches for bucket policies have an effect. Immutable.
  *
  * @param switches by their names in S3; empty for a bucket without a block
  */

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  *     a pattern for whole keys
  * @param list anybody may list these
  * @param put anybody may store objects below these through S3, on nodes with {@code --minio}
- * @param delete as {@code put}, for deleting objects
+ * @param delete anybody may delete objects below these through S3, on nodes with {@code --minio}
  */
 public record PublicPrefixes(
     List<String> read, List<String> list, List<String> put, List<String> delete) {
@@ -136,7 +136,9 @@ public record PublicPrefixes(
             .max(Comparator.comparing(String::length));
   }
 
-  /** Whether a pattern that also reaches beyond a prefix may make keys with that prefix public. */
+  /**
+   * Whether a wildcard pattern that starts above this prefix may make keys with the prefix public.
+   */
   public boolean hasPatternAround(String prefix) {
     return patterns().stream()
         .anyMatch(

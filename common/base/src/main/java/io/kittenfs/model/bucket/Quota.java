@@ -113,17 +113,17 @@ public record Quota(Long bytes, Long objects) {
   }
 
   /**
-   * Whether undo may change a bucket like this: up to twice the limits. What a bucket had at some
-   * time and what was stored since each fit into its quota, so going back needs no more. Without a
-   * limit, deleting and undoing would store any amount.
+   * Whether undo may grow a bucket by this much. Undo may use up to twice the quota: the restored
+   * state and the data stored since each fit into the quota, so no more is needed. Some limit is
+   * necessary, or repeated deleting and undoing could store any amount.
    */
   public boolean allowsUndo(Usage used, Usage growth) {
     return allows(used.minus(limits()), growth);
   }
 
   /**
-   * As {@link #require}, for a value that undo brings back. The message does not advise deleting
-   * anything.
+   * Throws QUOTA_EXCEEDED if restoring a value by undo would take the bucket beyond twice its
+   * quota. Unlike that of {@link #require}, the message does not advise deleting anything.
    */
   public void requireForUndo(String bucket, Usage used, Usage growth) {
     if (!allowsUndo(used, growth)) {

@@ -18,7 +18,7 @@ import java.util.Set;
  * #ALL}. Immutable, as its values must be.
  */
 public final class Setting<T> {
-  /** What sets a setting apart from the ordinary ones. */
+  /** A property that gives a setting special treatment. */
   enum Trait {
     /**
      * A token that may write the bucket may change the setting; other settings need the admin
@@ -80,7 +80,10 @@ public final class Setting<T> {
           LockRule.OFF,
           Trait.OBEYED_BY_WRITES);
 
-  /** The gaps in the history that a restore has brought. Only a restore changes them. */
+  /**
+   * The periods that are missing from a bucket's history as it was restored from a backup. Only a
+   * restore changes this setting.
+   */
   public static final Setting<List<Gap>> RESTORED_GAPS =
       new Setting<>("restored_gaps", "restored_gaps", "gaps", new TypeReference<>() {}, List.of());
 
@@ -173,7 +176,10 @@ public final class Setting<T> {
     return traits.contains(trait);
   }
 
-  /** Whether a restore takes its value as a whole, or not at all. */
+  /**
+   * Whether restoring a backup takes the saved value of this setting as a whole or not at all,
+   * instead of merging it with the present value.
+   */
   public boolean isRestoredWhole() {
     return CHANGEABLE.contains(this) && !is(Trait.OF_PREFIXES);
   }

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * When each setting of each bucket was last changed, so that a recovery can name what a thief has
- * touched. Immutable.
+ * When each setting of each bucket was last changed, so that an operator who recovers from a stolen
+ * token can see which settings were touched. Immutable.
  *
  * @param times by bucket and by the name of the setting
  */
@@ -22,7 +22,10 @@ public record SettingChanges(@JsonValue Map<String, Map<String, Instant>> times)
   /** For a cluster in which no setting has changed. */
   public static final SettingChanges NONE = new SettingChanges(Map.of());
 
-  /** So many buckets are remembered after their last setting is gone. */
+  /**
+   * The maximum number of buckets whose change times are remembered although the bucket no longer
+   * has any setting.
+   */
   private static final int MAX_WITHOUT_SETTINGS = 100;
 
   /** Copies the maps. */

@@ -92,8 +92,9 @@ public final class SettingsChange {
   }
 
   /**
-   * Sets all changeable settings to their values in {@code next}. Leaves out settings that writes
-   * obey unless they are in use, because the change would then wait for all stores.
+   * Sets all changeable settings to their values in {@code next}. A setting that writes must obey
+   * is included only if {@code inUse} has it, because a change with such a setting must wait for
+   * all stores.
    */
   @CanIgnoreReturnValue
   private SettingsChange setAll(BucketSettings next, BucketSettings inUse) {
@@ -110,8 +111,8 @@ public final class SettingsChange {
   }
 
   /**
-   * Replaces a setting; null leaves it as it is. Of the public folders, it replaces those that
-   * begin with its scope.
+   * Replaces a setting; null leaves it as it is. For the public folders, only the folders that
+   * begin with this change's scope are replaced.
    */
   @CanIgnoreReturnValue
   public <T> SettingsChange set(Setting<T> setting, T value) {
@@ -190,7 +191,10 @@ public final class SettingsChange {
     return quotaBytes != null || quotaObjects != null;
   }
 
-  /** Whether this change has a setting that only a folder with the name of a bucket can have. */
+  /**
+   * Whether this change is valid only for a top-level folder whose name is a valid bucket name.
+   * Only public folders and lifecycle rules may be set on other top-level folders.
+   */
   public boolean needsBucket() {
     return concernsQuota()
         || versionDays != null

@@ -8,13 +8,16 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What the histories of one store lack. Times are in milliseconds since 1970. Immutable.
+ * The periods for which the key histories of one store are incomplete. Times are in milliseconds
+ * since 1970. Immutable.
  *
  * @param founded when its cluster began; 0 if it is older than format 6
- * @param completeFrom before this, any key may have had a value that is gone without a gap
- * @param undoFrom as {@code completeFrom}, for keys outside the buckets with versions
- * @param ofRecoveries from the last change of a surviving copy to its recovery; these concern all
- *     keys, whereas one of {@code gaps} without a prefix concerns no bucket
+ * @param completeFrom before this time, any key may have lost a value without a recorded gap
+ * @param undoFrom the same limit as {@code completeFrom}, for keys outside the buckets with
+ *     versions
+ * @param ofRecoveries for each recovery of the group, the time from the last change in the
+ *     surviving copy to the recovery. These gaps apply to all keys, whereas an entry of {@code
+ *     gaps} with an empty prefix applies only to keys outside buckets
  */
 public record StoreGaps(
     long founded,
@@ -40,7 +43,7 @@ public record StoreGaps(
             some -> new StoreGaps(founded, completeFrom, undoFrom, some, ofRecoveries));
   }
 
-  /** What this store and another one lack together. */
+  /** Combines the gaps of this store with those of another. */
   public StoreGaps plus(StoreGaps other) {
     return new StoreGaps(
         Math.min(founded, other.founded),
@@ -51,8 +54,9 @@ public record StoreGaps(
   }
 
   /**
-   * All gaps of the keys with a prefix. The time before the cluster began is a gap, except as far
-   * as a restore has brought the history of their bucket.
+   * All gaps in the history of the keys with a prefix. The time before the cluster was created
+   * counts as a gap, except for the periods whose history was restored into the bucket from a
+   * backup.
    */
   public List<Gap> below(String prefix, BucketSettings bucket) {
     List<Gap> beforeFounding =

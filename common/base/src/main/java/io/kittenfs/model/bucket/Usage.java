@@ -6,7 +6,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.function.LongBinaryOperator;
 
 /**
- * What a bucket holds, or a change of that. Immutable.
+ * The objects and bytes that a bucket uses, or a difference between two such figures. Immutable.
  *
  * @param objects all that count towards its quota, old versions and delete markers included
  * @param bytes all that count towards its quota: the bytes of its objects, held values, uploads and

@@ -32,12 +32,12 @@ public record Configuration(
   }
 
   /**
-   * Whether a peer may be a voter according to this configuration, which must be newer than the one
-   * in {@code known}.
+   * Whether this configuration may give a peer a vote: it lists the peer, it is newer than the
+   * configuration in {@code known}, and its log entry may still be committed.
    *
-   * @param agreed the term of an entry about the voters, up to the known one, that the group agreed
-   *     on; 0 when unknown. The group never agrees on a later entry of an earlier term, such as the
-   *     last ones of a leader that was cut off
+   * @param agreed the term of a committed configuration entry that is not newer than the known one;
+   *     0 when unknown. A later entry with a lower term, such as one of the last entries of a
+   *     leader that was cut off, can never be committed
    */
   public boolean mayCountSince(Group known, long agreed, PeerId vote) {
     boolean isVoid = term > 0 && term < agreed;

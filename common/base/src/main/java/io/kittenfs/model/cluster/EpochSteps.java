@@ -6,14 +6,14 @@ package io.kittenfs.model.cluster;
  */
 public final class EpochSteps {
   /**
-   * The step for the group that has the slot and continues with the remaining data. Overrides any
-   * move that this group does not know of.
+   * The increase when the group that owns the slot continues with the data that it still has. It is
+   * large enough to override any move that this group does not know of.
    */
   public static final int GOING_ON = 16;
 
   /**
-   * The step for a group that gets the slot empty. Also overrides any group that has continued with
-   * the slot.
+   * The increase when a group takes over the slot without any data. It also overrides a group that
+   * has continued with the slot's remaining data.
    */
   public static final int FROM_NOTHING = 2 * GOING_ON;
 

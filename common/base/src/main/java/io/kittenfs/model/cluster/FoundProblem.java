@@ -23,7 +23,10 @@ public record FoundProblem(
     boolean planned,
     Optional<String> prefix)
     implements FoundProblemBuilder.With {
-  /** The subject of a type of which the store, or a bucket, has at most one problem. */
+  /**
+   * The empty subject, for a problem that concerns the whole store or a whole bucket and so occurs
+   * at most once there.
+   */
   public static final String WHOLE = "";
 
   /** A problem that is not planned, and that all readers may see. */

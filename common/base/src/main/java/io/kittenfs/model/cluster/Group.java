@@ -87,10 +87,10 @@ public record Group(
   }
 
   /**
-   * The next change of the voters: one more, or one less, so that any majority before it and any
-   * after it have a member in common. With both, the removal comes first, and the new member is
-   * prepared meanwhile. A new member gets what the others have before the group agrees that it
-   * votes.
+   * The next change of the voters. Each step adds or removes one voter, so that any majority before
+   * it and any majority after it have a member in common. If both are set, the removal comes first,
+   * and the new member is prepared meanwhile. A new member catches up with the others before the
+   * group makes it a voter.
    *
    * @param add the voter to add; null, and not written, for none
    * @param remove the voter to remove; null, and not written, for none
@@ -119,8 +119,8 @@ public record Group(
     }
 
     /**
-     * What is left of this change once these are the members; null for nothing. A removal is
-     * decided anew.
+     * The part of this change that is still to do once the group has these members; null if none
+     * is. Only an addition is kept, because a removal is planned again for the new members.
      */
     private Change leftIn(List<Integer> members) {
       return add == null || members.contains(add.worker()) ? null : adding(add);
@@ -134,7 +134,8 @@ public record Group(
     members = members == null ? List.of() : List.copyOf(members);
     members.forEach(Member::requireIndex);
     if (kind == Kind.REPLICATED && copies == 0) {
-      // Earlier versions do not write it; their groups always have the intended number of members.
+      // Earlier versions do not write the field copies; their groups always have the intended
+      // number of members.
       copies = members.size();
     }
     boolean fits =
@@ -239,7 +240,7 @@ public record Group(
         recoveries + 1);
   }
 
-  /** This replicated group after its end: without members, for ever. */
+  /** A copy of this replicated group that is permanently dissolved and has no members. */
   public Group dissolved() {
     return new Group(
         id, kind, List.of(), uuid, List.of(), null, null, copies, null, DISSOLVED, recoveries);

@@ -5,9 +5,9 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.random.RandomGenerator;
 
 /**
- * The id of a voter in replicated groups: the index of a worker and a random name of its vote. A
- * worker that lost its votes with its disk gets a new name, so that it cannot vote twice. Written
- * {@code w3-1f2e3d4c}. Immutable.
+ * The id of a voter in replicated groups: the index of a worker and a random nonce. A worker that
+ * has lost its disk, and with it the record of its Raft votes, gets a new nonce, so that it cannot
+ * vote twice in one term. Written {@code w3-1f2e3d4c}. Immutable.
  *
  * @param worker the index of the worker
  * @param nonce eight lower-case hex digits, drawn when the directory of its votes was made
@@ -40,7 +40,7 @@ public record PeerId(int worker, String nonce) {
     return new PeerId(Integer.parseInt(text.substring(1, dash)), text.substring(dash + 1));
   }
 
-  /** As {@link #parse} reads it. */
+  /** The id as text, such as {@code w3-1f2e3d4c}, which {@link #parse} reads. */
   @JsonValue
   @Override
   public String toString() {

@@ -172,7 +172,10 @@ public final class SlotTable {
     return ranges;
   }
 
-  /** The slots of a group as its leader claims them. */
+  /**
+   * The slots that a group owns, as ranges with their epochs. A leader reports its slots in this
+   * form.
+   */
   public List<SlotRange> rangesOf(int group) {
     return ranges().stream()
         .filter(range -> range[2] == group)

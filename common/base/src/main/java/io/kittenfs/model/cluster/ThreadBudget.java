@@ -15,7 +15,10 @@ public final class ThreadBudget {
   /** Threads that receive large bodies from clients, which may be slow. */
   public static final int CLIENT_BODIES = 64;
 
-  /** How many of the {@link #CLIENT_BODIES} threads may wait for the signature in a form. */
+  /**
+   * How many of the {@link #CLIENT_BODIES} threads may read an HTML form upload whose signature has
+   * not arrived yet, so that its sender is still unauthenticated.
+   */
   public static final int UNKNOWN_SENDERS = 16;
 
   /** Threads that receive large bodies forwarded by other nodes. */
@@ -24,7 +27,7 @@ public final class ThreadBudget {
   /** Threads that wait for the owner of a key. */
   public static final int FORWARDING = 96;
 
-  /** Threads that write a list over all workers. */
+  /** Threads that answer a listing by merging the keys of all workers. */
   public static final int LISTS = 16;
 
   /** Threads that wait for one of the {@link #LISTS} places. They hold no buffers. */

@@ -30,7 +30,10 @@ public record EventQueue(String target, String bucket) implements Comparable<Eve
     return target + "/" + bucket + "/";
   }
 
-  /** The name of an event. Two stores may give the same sequence, but never in one slot. */
+  /**
+   * The unique name of an event in this queue. It includes the slot, because two stores may assign
+   * the same sequence number, but never for the same slot.
+   */
   public Key nameOf(long sequence, int slot) {
     return Key.of(prefix() + HexFormat.of().toHexDigits(sequence) + "-" + slot);
   }

@@ -6,7 +6,7 @@ import okhttp3.Credentials;
 import okhttp3.HttpUrl;
 
 /**
- * Where a webhook is. Immutable.
+ * The URL of a webhook, and the token with which requests to it are authorized. Immutable.
  *
  * @param token empty text for none. One word is sent as a bearer token, and two words as they are
  */

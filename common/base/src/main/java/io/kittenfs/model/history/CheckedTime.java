@@ -3,21 +3,27 @@ package io.kittenfs.model.history;
 import java.util.OptionalLong;
 
 /**
- * The time of a node's wall clock, compared with the clocks of the workers. Nothing is deleted by a
- * clock that the others contradict, and nothing is dated by it if they agree on another time: a
- * wrong date would make a correct clock delete too early. Times are in milliseconds since 1970.
- * Immutable.
+ * A reading of a node's wall clock that was checked against the workers' clocks. If it is far from
+ * their median, it must not be used to delete old data. If most workers also agree on another time,
+ * that time is used for new timestamps, because a wrong timestamp would later make a correct clock
+ * delete too early. Times are in milliseconds since 1970. Immutable.
  *
  * @param forDating the time to store with a value, a deletion or a token
  * @param forDeleting the time by which old things are deleted; empty while nothing may be
  */
 public record CheckedTime(long forDating, OptionalLong forDeleting) {
-  /** The time of a clock that nobody contradicts. */
+  /**
+   * The time of a clock that no other clock contradicts. It is used both for timestamps and for
+   * deleting old data.
+   */
   public static CheckedTime trusted(long own) {
     return new CheckedTime(own, OptionalLong.of(own));
   }
 
-  /** The time of a clock that is still to be compared. */
+  /**
+   * The time of a clock that has not yet been compared with the workers' clocks. It is used for
+   * timestamps, but not for deleting old data.
+   */
   public static CheckedTime unchecked(long own) {
     return new CheckedTime(own, OptionalLong.empty());
   }

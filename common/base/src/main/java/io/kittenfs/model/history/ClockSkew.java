@@ -8,16 +8,19 @@ import java.util.Locale;
  * @param millis above zero when it is ahead
  */
 public record ClockSkew(long millis) {
-  /** The skew in milliseconds above which a clock is apart from the others. */
+  /** The skew in milliseconds above which a worker should not lead replicated groups. */
   private static final long APART = 2_000;
 
   /**
-   * A clock stays apart until its skew has fallen to this limit, so that a clock near {@link
-   * #APART} does not flap.
+   * The skew in milliseconds to which a clock must return before it counts as correct again. It is
+   * lower than {@link #APART}, so that a clock near that limit does not flap.
    */
   private static final long TOGETHER = 1_500;
 
-  /** A clock that is further off would store wrong times, and delete too early. */
+  /**
+   * The skew in milliseconds above which a clock is not trusted: it would store wrong times, and
+   * delete too early.
+   */
   private static final long FAR = 60_000;
 
   /**

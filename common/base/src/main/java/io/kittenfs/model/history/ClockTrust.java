@@ -9,8 +9,8 @@ public enum ClockTrust {
   PLAUSIBLE,
 
   /**
-   * As {@link #PLAUSIBLE}, but the clock has jumped ahead just now or very far, and may still be
-   * corrected.
+   * The clock has jumped ahead just now or very far, and may still be corrected. In all other
+   * respects it is {@link #PLAUSIBLE}.
    */
   AHEAD,
 

@@ -31,7 +31,7 @@ public record Gap(String prefix, Instant from, Instant to) {
         from.toEpochMilli() <= to.toEpochMilli(), "a gap ends before it begins");
   }
 
-  /** A gap that is to be stored. A long prefix is shortened. */
+  /** Creates a gap, and shortens a long prefix so that the gap is small enough to store. */
   public static Gap of(String prefix, Span span) {
     // commonPrefix splits no surrogate pair.
     String kept = Strings.commonPrefix(prefix, Ascii.truncate(prefix, MAX_PREFIX_LENGTH, ""));
@@ -65,8 +65,9 @@ public record Gap(String prefix, Instant from, Instant to) {
   }
 
   /**
-   * Adds a gap to the gaps of a bucket. If they become too many, the two that are nearest in time
-   * are joined. So many removals in a short time cannot hide a long stretch before them.
+   * Adds a gap to the gaps of a bucket. If there are then too many, the two that are nearest in
+   * time are merged. This keeps a burst of removals from turning a long, intact period before them
+   * into a gap.
    */
   public static List<Gap> add(List<Gap> gaps, Gap added) {
     if (added.span().isEmpty() || gaps.stream().anyMatch(gap -> gap.encloses(added))) {

@@ -21,12 +21,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What a backup knows of the {@code Origin} of a version. Immutable; a null stands for nothing.
+ * The {@code Origin} of a version as a backup has recorded it: which tokens stored and deleted it,
+ * and when it was current. A restore sends it with the version. Immutable; null arguments count as
+ * empty.
  *
  * @param spans when the version was the present value; empty if its id and its end imply these
  *     times
  * @param sameAs the id of a newer version whose bytes it shares
- * @param undone as {@code Origin.Trait#UNDONE}
+ * @param undone whether the version is a delete marker whose key was restored ({@code
+ *     Origin.Trait#UNDONE})
  * @param held whether an old version has {@code Origin.Trait#HELD}
  * @param storedAt when the version got its id; null if the id implies this time
  */

@@ -27,7 +27,7 @@ public record GivenTimes(
     return new GivenTimes(modified, expires, Optional.of(place));
   }
 
-  /** Leaves out what format 5 cannot store. */
+  /** A copy without the origin of the version, which data format 5 cannot store. */
   public GivenTimes withoutOrigin() {
     return new GivenTimes(modified, expires, version.map(place -> place.with(GivenOrigin.NONE)));
   }
@@ -64,13 +64,19 @@ public record GivenTimes(
         .isPresent();
   }
 
-  /** Leaves out what format 6 cannot store: the hold of a version, and a date apart from its id. */
+  /**
+   * A copy without the two things that data format 6 cannot store: that a version is held, and a
+   * storage time that differs from the time in its id.
+   */
   public GivenTimes withoutFormat7() {
     return new GivenTimes(
         modified, expires, version.map(place -> place.with(place.origin().withoutFormat7())));
   }
 
-  /** As {@link GivenOrigin#storedAt}. */
+  /**
+   * When the version was originally stored, if the client gave that time; see {@link
+   * GivenOrigin#storedAt}.
+   */
   public Optional<Instant> storedAt() {
     return version.map(place -> place.origin().storedAt());
   }

@@ -43,13 +43,13 @@ public record GivenVersion(
     return new GivenVersion(id, kind, isNull, ended, other);
   }
 
-  /** What the value is. */
+  /** The kind of history entry that the restored value becomes. */
   public enum Kind implements WireName {
     VERSION,
     MARKER,
     HELD,
 
-    /** The right bytes for the entry that has this id already. */
+    /** The value replaces the damaged bytes of the existing entry with this id. */
     REPAIR,
 
     /** An ordinary write that keeps only who stored the value. Its id is {@code null}. */

@@ -9,8 +9,8 @@ import java.time.Instant;
  *
  * @param verifiedAt by when each store has finished a verification of all its data; null if one
  *     never has
- * @param undoGivenUp the kept values that the whole worker has erased early; null if it has given
- *     up nothing, and for a single store
+ * @param undoGivenUp the values kept for undo that the worker, in all its stores, has erased early
+ *     to free space; null if there are none, and in the report of a single store
  * @param clockJump the last jump of the clock; null if there is none to report
  */
 public record Housekeeping(Instant verifiedAt, EarlyRemovals undoGivenUp, ClockJump clockJump) {
@@ -29,7 +29,10 @@ public record Housekeeping(Instant verifiedAt, EarlyRemovals undoGivenUp, ClockJ
             : other.clockJump == null ? clockJump : clockJump.orWorse(other.clockJump));
   }
 
-  /** A copy of this report with the values that its worker has given up, which may be null. */
+  /**
+   * A copy of this report with the totals of the values that its worker has erased early to free
+   * space; null for none.
+   */
   public Housekeeping with(EarlyRemovals ofWorker) {
     return new Housekeeping(verifiedAt, ofWorker, clockJump);
   }

@@ -22,7 +22,10 @@ public record Removal(Kind kind, VersionId version, Instant since, boolean bypas
   /** An ordinary deletion. */
   public static final Removal PRESENT = of(Kind.PRESENT);
 
-  /** An ordinary deletion by S3. */
+  /**
+   * An ordinary deletion through S3, which adds a delete marker in a bucket with versions even if
+   * the key has no value.
+   */
   public static final Removal MARK = of(Kind.MARK);
 
   /** The removal of a key and all its history. */
@@ -36,8 +39,8 @@ public record Removal(Kind kind, VersionId version, Instant since, boolean bypas
     /** The present value, which goes into the history. */
     PRESENT,
     /**
-     * As {@link #PRESENT}, but a bucket with versions gets a delete marker even if there is no
-     * value.
+     * The present value, which goes into the history. Unlike with {@link #PRESENT}, a bucket with
+     * versions gets a delete marker even if the key has no value.
      */
     MARK,
     /** The present value and the history, for good. */
@@ -46,7 +49,10 @@ public record Removal(Kind kind, VersionId version, Instant since, boolean bypas
     HELD,
     /** One version, for good. If it is the newest, the next one takes its place. */
     VERSION,
-    /** As {@link #VERSION}, unless the removal would change which value the key has. */
+    /**
+     * One version, for good. Unlike with {@link #VERSION}, nothing is removed if that would change
+     * the key's present value.
+     */
     OLD_VERSION,
     /** One entry that a token has stored, whatever its lock. Only a worker may ask for this. */
     PURGE
@@ -89,7 +95,7 @@ public record Removal(Kind kind, VersionId version, Instant since, boolean bypas
     return kind == Kind.PRESENT || kind == Kind.MARK || equals(ofVersion(VersionId.NULL));
   }
 
-  /** Its form between nodes. */
+  /** This removal as text, for requests between nodes. */
   public String text() {
     return kind + " " + version + " " + since + (bypassesGovernance ? BYPASS : "");
   }

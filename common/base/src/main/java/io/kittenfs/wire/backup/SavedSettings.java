@@ -20,7 +20,8 @@ import java.util.Objects;
  * The settings of a cluster. Backups contain this record, so every later release must read it.
  *
  * @param sealedTokens the tokens as JSON, sealed by the secret; omitted without tokens
- * @param buckets as {@link ClusterSettings#newerSettings}; omitted without any
+ * @param buckets the remaining settings of each bucket, from {@link ClusterSettings#newerSettings};
+ *     omitted without any
  */
 public record SavedSettings(
     @JsonInclude(JsonInclude.Include.NON_NULL) byte[] sealedTokens,
@@ -28,7 +29,7 @@ public record SavedSettings(
     List<LifecycleRule> lifecycleRules,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, BucketSettings> buckets,
     @JsonInclude(JsonInclude.Include.NON_NULL) Users users) {
-  /** Users, policies and groups in clear, which only an import sends. */
+  /** Unencrypted users, policies and groups. Only an import from MinIO sends these. */
   public record Users(
       List<Credential> tokens,
       Map<String, String> policies,
@@ -51,7 +52,7 @@ public record SavedSettings(
     }
   }
 
-  /** The settings in a backup, which has no users in clear. */
+  /** Creates the settings for a backup, which never contains unencrypted users. */
   public SavedSettings(
       byte[] sealedTokens,
       PublicPrefixes publicFolders,

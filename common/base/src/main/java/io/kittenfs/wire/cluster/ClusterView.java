@@ -77,7 +77,10 @@ public record ClusterView(
     return replicas == null ? 1 : replicas;
   }
 
-  /** The rules for prefixes, which may be none. */
+  /**
+   * The settings of the buckets, with the policies and user groups; empty settings if the cluster
+   * never had any.
+   */
   public ClusterSettings settings() {
     return rules == null ? ClusterSettings.NONE : rules;
   }

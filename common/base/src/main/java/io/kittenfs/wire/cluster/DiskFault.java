@@ -47,7 +47,9 @@ public record DiskFault(
       this.remedy = remedy;
     }
 
-    /** Continues a sentence that begins with the disk. */
+    /**
+     * The fault as the predicate of a sentence whose subject is the disk, such as "is read-only".
+     */
     public String text() {
       return text;
     }

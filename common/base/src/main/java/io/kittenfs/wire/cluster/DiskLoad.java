@@ -6,11 +6,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a master needs to know of a worker's disk to give it its share. Immutable.
+ * The used and free space of a worker's disk, from which the master computes the worker's share of
+ * the slots. Immutable.
  *
  * @param directory the worker's data directory
  * @param disk equal for directories of one machine that share their free space
- * @param slotBytes the size of its copies of slots, without what gives way to new values
+ * @param slotBytes the size of its copies of slots, without data that is erased when new values
+ *     need the space
  * @param room how many more bytes it can take; negative while it has too many
  * @param largeSlots the sizes of those slots that are far larger than its others
  * @param beneath the file system, if {@code --capacity} gives the worker only a part of it;

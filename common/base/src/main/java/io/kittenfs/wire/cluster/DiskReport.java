@@ -24,8 +24,8 @@ import java.util.List;
  * @param stalled whether a write has recently waited for five seconds; not written when false
  * @param cache null, and not written, if the worker does not report it
  * @param encrypted the operator's statement; not written when false
- * @param cautiousLagMs how far the cautious clock, which the disk keeps, is behind the wall clock;
- *     not written when it is 0
+ * @param cautiousLagMs how far the cautious clock, by which object locks end and whose time is
+ *     saved on this disk, is behind the wall clock; not written when it is 0
  * @param load null, and not written, if the worker does not report it
  * @param faults of all disks in the worker's process; not written when there are none
  * @param housekeeping null, and not written, if the worker does not report it
@@ -63,7 +63,7 @@ public record DiskReport(
     this(free, total, nearlyFull, 0, full, false, null, 0, false, null, false, 0, null, null, null);
   }
 
-  /** This state with these faults. */
+  /** A copy of this report with the number of damaged values, and whether a store has failed. */
   public DiskReport with(long damagedValues, boolean hasFailed) {
     return with().corrupt(damagedValues).failed(hasFailed).build();
   }

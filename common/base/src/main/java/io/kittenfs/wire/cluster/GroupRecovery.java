@@ -5,9 +5,10 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A replicated group that lost a majority for good, or changes that one copy still has, and what is
- * left of it on one worker. The group can continue with that copy; data that only the others had
- * are lost then. Immutable.
+ * The plan or the result of recovering a replicated group from the copy on one worker. A recovery
+ * is needed when the group has permanently lost its majority, or has lost changes that one copy
+ * still has. The group then continues with that copy, and data that only the others had are lost.
+ * Immutable.
  *
  * @param group its id
  * @param worker the worker whose copy would be used: a member, or a former one from before the last

@@ -52,7 +52,10 @@ public record GroupReport(
         boolean renewing,
     UUID uuid)
     implements GroupReportBuilder.With {
-  /** A new leader that is behind by more log entries than this would delay writes. */
+  /**
+   * The most log entries by which a member may be behind and still be chosen as the new leader. A
+   * leader that is further behind would delay writes.
+   */
   public static final long MAX_LAG = 1_000;
 
   private static final String STALLED = "This copy is behind its leader and makes no progress.";

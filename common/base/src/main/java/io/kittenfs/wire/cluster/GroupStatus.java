@@ -28,7 +28,7 @@ public record GroupStatus(
     long leaseMs,
     long missingBlobs)
     implements GroupStatusBuilder.With {
-  /** The role of a worker whose commands are applied. */
+  /** The role of the worker that leads the group and accepts its commands. */
   public static final String LEADER = "leader";
 
   /** Instead of a role: the copy was closed by an operator, or is not opened yet. */
@@ -40,7 +40,10 @@ public record GroupStatus(
   /** Instead of a role: the copy could not be opened. */
   public static final String FAILED = "failed";
 
-  /** The last state of a copy that takes no part in the group, with the reason. */
+  /**
+   * This status for a copy that no longer takes part in the group: the reason replaces the role,
+   * and there is no leader and no lease.
+   */
   public GroupStatus away(String why) {
     return with().role(why).leader(null).leaseMs(0).build();
   }

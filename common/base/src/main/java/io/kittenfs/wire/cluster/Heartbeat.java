@@ -102,7 +102,7 @@ public record Heartbeat(
       Objects.requireNonNull(session, "session");
     }
 
-    /** The view of a worker that understands changes. */
+    /** The acknowledgement of a worker that accepts incremental updates of its view. */
     public AcknowledgedView(String session, long version) {
       this(session, version, true);
     }
@@ -131,7 +131,8 @@ public record Heartbeat(
         endingCertificates == null
             ? Stream.ofNullable(certificateEndsAt).map(CertificateEnd::ofOwn).toList()
             : List.copyOf(endingCertificates);
-    // Any master accepts a heartbeat without a session, and their steady clocks are days apart.
+    // An offset is relative to the steady clock of one master. A heartbeat without a session may
+    // be accepted by any master, whose steady clock may differ by days, so the offset is dropped.
     clockOffsetMs = heard == null ? null : clockOffsetMs;
   }
 

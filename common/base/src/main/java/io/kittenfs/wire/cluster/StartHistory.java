@@ -4,16 +4,19 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The starts of a worker's data directory since a master last accepted one. They show whether the
- * directory has seen the start that the master knows; one from a backup has not, however often it
- * is started. Immutable.
+ * The starts of a worker's data directory since a master last accepted one. The master uses them to
+ * detect a directory that was restored from a backup: such a directory does not contain the last
+ * start that the master knows, however often it is started. Immutable.
  *
  * @param accepted the incarnation of the last start that is known to be accepted
  * @param later the process ids of the starts after it. A master may have accepted them, too, with a
  *     reply that was lost
  */
 public record StartHistory(long accepted, List<String> later) {
-  /** Why a worker that has started takes no part in its groups, and the remedies. */
+  /**
+   * The message for a worker that has started but keeps its copies closed until a master has
+   * accepted the start. It includes the remedies.
+   */
   public static final String WAITING_COPIES =
       "The copies of a worker stay closed until a master has checked that its directory is not"
           + " from a backup. Start a master or another machine; or, if the directory is not from a"
@@ -31,7 +34,7 @@ public record StartHistory(long accepted, List<String> later) {
     return new StartHistory(incarnation, List.of());
   }
 
-  /** These starts and one more. */
+  /** A copy of this history with one more start, by the process with this id. */
   public StartHistory and(String process) {
     return new StartHistory(
         accepted,

@@ -21,12 +21,12 @@ public record Traffic(long reads, long writes, long failures, List<Long> times) 
     times = times == null ? List.of() : List.copyOf(times);
   }
 
-  /** These requests and others. */
+  /** The sum of these counters and those of another reading. */
   public Traffic plus(Traffic other) {
     return with(other, 1);
   }
 
-  /** These requests without earlier ones, which they include. */
+  /** The requests since an earlier reading of the same counters: this reading minus that one. */
   public Traffic since(Traffic earlier) {
     return with(earlier, -1);
   }

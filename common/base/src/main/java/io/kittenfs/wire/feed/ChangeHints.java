@@ -4,7 +4,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Tells a node which of its waiters should look again: the answer to {@code GET /local/hints}.
+ * The keys that have recently changed in a group: the answer to {@code GET /local/hints}. A node
+ * uses them to decide which of the requests that wait for changes should read the feed again.
  *
  * @param index of the last command of the group that these hints cover
  * @param slots the slots that have arrived, so that any of their keys may have changed

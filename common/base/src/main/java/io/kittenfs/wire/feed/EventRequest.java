@@ -12,7 +12,7 @@ import java.util.List;
  * @param withChanges false for only the names
  */
 public record EventRequest(List<String> done, String prefix, int limit, boolean withChanges) {
-  /** The highest limit, and the most names that are done. */
+  /** The maximum of {@code limit}, and the maximum number of names in {@code done}. */
   public static final int MAX_EVENTS = 500;
 
   /** Asks for the name of the oldest event in each queue. */

@@ -24,8 +24,9 @@ import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 
 /**
- * The positions of a consumer in all slots. Stores follow different clocks, so one number would
- * miss changes.
+ * A consumer's place in the feed of changes, with one position for each slot. A single version
+ * number for all slots would miss changes, because each store takes its versions from its own
+ * clock.
  */
 public record FeedCursor(List<FeedPosition> slots) {
   private static final int FORMAT = 1;
@@ -41,8 +42,8 @@ public record FeedCursor(List<FeedPosition> slots) {
   }
 
   /**
-   * Compressed, in Base64 for URLs: the number of each slot's position, and the position where it
-   * first occurs.
+   * This cursor as text: compressed, and in URL-safe Base64. Each slot refers to its position by a
+   * number, and each distinct position is written out only at its first use.
    */
   @JsonValue
   public String text() {
@@ -90,7 +91,7 @@ public record FeedCursor(List<FeedPosition> slots) {
             number < known.size() && known.get(number).after().length() <= Key.MAX_BYTES);
         slots.add(known.get(number));
       }
-      // Also compares the checksum.
+      // Reading to the end of the stream also makes the inflater verify its checksum.
       Preconditions.checkArgument(in.read() < 0);
       return new FeedCursor(slots);
     } catch (IOException | IllegalArgumentException e) {

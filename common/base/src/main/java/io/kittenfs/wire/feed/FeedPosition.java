@@ -37,7 +37,10 @@ public record FeedPosition(long version, long backlog, String after) {
     return new FeedPosition(later, backlog, after);
   }
 
-  /** The version above which the consumer needs the marks of deleted keys. */
+  /**
+   * The oldest version from which the consumer still needs changes. The store must still have its
+   * records of the keys that were deleted after this version.
+   */
   public long oldest() {
     return backlog > 0 ? backlog : version;
   }

@@ -10,8 +10,8 @@ import java.util.Map;
 /**
  * Asks the leader of a group for changes: the body of {@code POST /local/changes}.
  *
- * @param durable whether slots keep marks from now on; if not, the cursor holds only as far as
- *     their memory reaches
+ * @param durable whether the slots should store records of deleted keys from now on; if not, the
+ *     cursor is valid only while the store still has the changes in memory
  * @param limit roughly how many changes are wanted
  * @param objects whether the page has {@link ObjectChange}s, and so no new tags or times to live
  * @param closedUntil by bucket, the time up to which the consumer must not learn of deletions

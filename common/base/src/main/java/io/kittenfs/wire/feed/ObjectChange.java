@@ -22,7 +22,7 @@ import java.util.Objects;
  * @param value null for a removal
  * @param fields the header fields of the value
  * @param version the id of the value or of the delete marker; null without one
- * @param author as in the history; empty text if that is unknown
+ * @param author the name of the token that made the change; empty text if that is unknown
  * @param date null if the sequence tells the time
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
