@@ -25,12 +25,19 @@ import java.util.stream.IntStream;
 
 /** Asks the leaders of all groups the same question, and adds up their answers. Thread-safe. */
 record AllGroups(NodeHttp http, KnownCluster known, RetryPolicy retries) {
-  /** As {@link io.kittenfs.keys.ClusterKeys#usage}. */
+  /**
+   * Asks every group for its usage and returns the sum. Implements {@link
+   * io.kittenfs.keys.ClusterKeys#usage}.
+   */
   UsagePage usage(String from, int limit) {
     return UsagePage.sum(ask(new UsageQuestion(http, from, limit), UsagePage::slots));
   }
 
-  /** As {@link io.kittenfs.keys.ClusterKeys#gaps}. */
+  /**
+   * Asks every group how far its history of the prefix reaches, and combines the answers. Fails
+   * with UNAVAILABLE if a slot is in no answer. Implements {@link
+   * io.kittenfs.keys.ClusterKeys#gaps}.
+   */
   StoreGaps gaps(String prefix) {
     List<GapsPage> pages = ask(new GapsQuestion(http, prefix), GapsPage::slots);
     if (missingSlots(pages, GapsPage::slots) > 0) {

@@ -22,8 +22,8 @@ final class BuildRequest extends ReplayableBody {
   }
 
   /**
-   * The owner may take long, and it reports its progress only for a request with {@code Expect:
-   * 100-continue}.
+   * Always true: the owner may need a long time to build the value, and it reports its progress
+   * only for a request with {@code Expect: 100-continue}.
    */
   @Override
   public boolean expectContinue() {

@@ -48,8 +48,8 @@ public final class ClusterClient {
   private static final Duration INSPECT_TIMEOUT = Duration.ofSeconds(2);
 
   /**
-   * The prefix that the serving check lists. Any prefix would do, but one that has no keys is the
-   * fastest to list.
+   * The prefix that this node lists to check whether it can serve keys. Any prefix would do, but
+   * one that has no keys is the fastest to list.
    */
   private static final ListScope PROBED = ListScope.of("kittenfs-probe/");
 
@@ -68,10 +68,10 @@ public final class ClusterClient {
    *
    * @param client provides the connections, and the id of the cluster
    * @param maps the map of the cluster, which this client and others update
-   * @param others nodes to ask for the map besides the known workers: the master, or any
+   * @param others the nodes to ask for the map besides the known workers, such as the master
    * @param local the workers in this process
    * @param down the workers that do not answer, which this client updates
-   * @param jitter of the pauses between attempts
+   * @param jitter randomises the pauses between attempts
    */
   public ClusterClient(
       NodeClient client,
@@ -182,8 +182,9 @@ public final class ClusterClient {
   }
 
   /**
-   * As {@link #send(KvRequest, LocalHandler)}, but runs {@code beforeWaiting} before the request
-   * waits for another node. That action may throw to refuse the request.
+   * Sends a request to the owner of its key, or answers it here, like {@link #send(KvRequest,
+   * LocalHandler)}. Runs {@code beforeWaiting} before the request waits for another node; that
+   * action may throw to refuse the request.
    */
   Optional<NodeStream> send(KvRequest request, LocalHandler handler, Runnable beforeWaiting)
       throws IOException {
@@ -247,12 +248,18 @@ public final class ClusterClient {
     return new ClusterListing(new GroupPages(client, cluster, scope), after, atMost, retries);
   }
 
-  /** As {@link io.kittenfs.keys.ClusterKeys#usage}. */
+  /**
+   * Asks every group for its usage and returns the sum. Implements {@link
+   * io.kittenfs.keys.ClusterKeys#usage}.
+   */
   public UsagePage usage(String from, int limit) {
     return new AllGroups(client.http(), cluster, retries).usage(from, limit);
   }
 
-  /** As {@link io.kittenfs.keys.ClusterKeys#gaps}. */
+  /**
+   * Asks every group how far its history of the prefix reaches, and combines the answers.
+   * Implements {@link io.kittenfs.keys.ClusterKeys#gaps}.
+   */
   public StoreGaps gaps(String prefix) {
     return new AllGroups(client.http(), cluster, retries).gaps(prefix);
   }
@@ -262,7 +269,7 @@ public final class ClusterClient {
     return serving;
   }
 
-  /** The changes of all groups. */
+  /** Returns a reader of the change feeds of all groups, which asks their leaders. */
   public GroupFeeds feeds() {
     return new LeaderFeeds(client.http(), cluster);
   }

@@ -21,10 +21,11 @@ import java.util.concurrent.CompletionException;
 
 /**
  * Returns the keys of all groups in order, one by one, with a page or two of each group in memory.
- * A key that exists all the time is returned exactly once: pages are merged as they arrive only
- * while their groups together own every slot once, and under the same epochs from page to page.
- * While slots move, pages are fetched again from after the last returned key, until each slot was
- * in one of them, and merged slot by slot. The list is not a snapshot. Used by one thread.
+ * The list is not a snapshot, but a key that exists throughout the listing is returned exactly
+ * once. To ensure this, pages are merged as they arrive only while their groups together own each
+ * slot exactly once, and the epochs stay the same from page to page. While slots move, the pages
+ * after the last returned key are fetched repeatedly until every slot has appeared in one, and are
+ * then merged slot by slot. Used by one thread.
  */
 public final class ClusterListing implements KeyListing {
   private static final int NOBODY = -1;
@@ -41,7 +42,10 @@ public final class ClusterListing implements KeyListing {
    */
   private GroupKeys current;
 
-  /** Where to continue after the keys that are being merged; empty when they go to the end. */
+  /**
+   * The key after which the listing fetches new pages once the current pages are used up; empty if
+   * the current pages lead to the end of the listing.
+   */
   private Optional<Key> rest = Optional.empty();
 
   /**
@@ -63,7 +67,7 @@ public final class ClusterListing implements KeyListing {
       }
       GroupKeys first = groups.poll();
       if (first != null) {
-        // Several groups may have keys with the same prefix.
+        // Several groups may list the same common prefix, which must be returned only once.
         boolean isToldAlready = last.filter(first.first()::equals).isPresent();
         ListedKey entry = first.take();
         last = Optional.of(entry.key());

@@ -32,7 +32,10 @@ final class Deadline {
     return scheduler.nanoTime() - start >= time.toNanos();
   }
 
-  /** Whether the pauses have reached their full length: by then, waiting alone may not help. */
+  /**
+   * Whether the pauses between attempts have grown to their maximum. After so many failed attempts,
+   * waiting alone is unlikely to help.
+   */
   boolean isLong() {
     return meanPause.equals(BACKOFF.longest());
   }
@@ -45,7 +48,7 @@ final class Deadline {
   }
 
   /**
-   * Waits, each time a little longer.
+   * Sleeps before the next attempt. The pauses grow from call to call, up to a limit.
    *
    * @throws KittenException UNAVAILABLE when this thread is interrupted
    */
@@ -54,7 +57,7 @@ final class Deadline {
   }
 
   /**
-   * Waits in the given way, which receives the remaining time.
+   * Waits by calling {@code pause} with the time that is left until the deadline.
    *
    * @throws KittenException UNAVAILABLE when this thread is interrupted
    */

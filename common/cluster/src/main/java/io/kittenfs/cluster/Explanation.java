@@ -33,7 +33,10 @@ public final class Explanation {
     this.local = client.localWorkers();
   }
 
-  /** The answer for a key. Waits for the workers that have it. */
+  /**
+   * Builds the JSON document that describes the key's slot, owner and copies. Blocks while it asks
+   * the workers that hold a copy.
+   */
   public Map<String, Object> document(Key key) {
     int slot = key.slot();
     List<Object> copies = new ArrayList<>();

@@ -27,10 +27,16 @@ import org.eclipse.jetty.util.Callback;
  * threads.
  */
 final class FirstAttempt {
-  /** After this time a {@link RoutedCall} asks again, or asks another worker. */
+  /**
+   * The idle timeout of a read. When it expires, a {@link RoutedCall} asks the same worker again,
+   * or another worker.
+   */
   private static final Timeouts READ = Timeouts.idle(Duration.ofSeconds(1));
 
-  /** Longer than an owner lets a write wait for a moving slot, since a write is not sent twice. */
+  /**
+   * The idle timeout of a write. A write is never sent twice, so this is longer than the time for
+   * which an owner may make the write wait for a moving slot.
+   */
   private static final Timeouts WRITE = Timeouts.idle(Duration.ofSeconds(10));
 
   /**
@@ -146,7 +152,8 @@ final class FirstAttempt {
         Content.Source.consumeAll(body, Callback.NOOP);
         failed(NodeHttp.Sent.ALL);
       } else {
-        // A smaller response arrives whole before the client has to take any of it.
+        // Only a large response needs the longer timeout: a small one arrives completely even if
+        // the client reads none of it.
         if (fields.getLongField(HttpHeader.CONTENT_LENGTH) > SMALL_RESPONSE_BYTES) {
           NodeHttp.allowSilence(sent, BODY);
         }
@@ -185,7 +192,10 @@ final class FirstAttempt {
       }
     }
 
-    /** Ends a request without a usable response. Does nothing after a usable one. */
+    /**
+     * Completes a request that got no usable response: with false if it may be retried, otherwise
+     * with OUTCOME_UNKNOWN. Does nothing if a response is already being read.
+     */
     private void failed(NodeHttp.Sent arrived) {
       if (isTaken) {
         return;
@@ -198,7 +208,10 @@ final class FirstAttempt {
       }
     }
 
-    /** The worker or the client went away while the answer passed. */
+    /**
+     * Returns the error to report when the worker or the client disconnected in the middle of the
+     * response.
+     */
     private Throwable brokenOff(Throwable failure) {
       return request.reads()
           ? new KittenException(

@@ -24,7 +24,10 @@ import java.util.concurrent.ConcurrentHashMap;
 final class GroupLeaders {
   private static final Duration DEADLINE = Duration.ofSeconds(5);
 
-  /** For the first request to a worker when other members may answer as well. */
+  /**
+   * The timeout for a member of a replicated group that has not yet failed to answer. It is short
+   * because another member can be asked instead.
+   */
   private static final Duration BRIEF_DEADLINE = Duration.ofSeconds(1);
 
   private final KnownCluster cluster;

@@ -35,7 +35,10 @@ final class GroupPages implements PageSource {
    */
   private static final int MAX_TOTAL_ENTRIES = 4_000;
 
-  /** The limit in bytes for one page of each group together, since keys may be short or long. */
+  /**
+   * The most bytes in one page of each group, added up over all groups. A limit on entries alone is
+   * not enough, because keys differ in length.
+   */
   private static final long MAX_TOTAL_BYTES = 512 << 10;
 
   private static final long MAX_BYTES = 128 << 10;

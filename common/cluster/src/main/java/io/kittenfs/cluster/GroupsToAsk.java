@@ -4,7 +4,10 @@ import io.kittenfs.model.cluster.Group;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The groups that a question about all slots goes to. Used by one thread. */
+/**
+ * Chooses the groups to ask for a request that must cover all slots, such as a listing. Used by one
+ * thread.
+ */
 final class GroupsToAsk {
   private final KnownCluster cluster;
   private boolean askAll;
@@ -38,7 +41,7 @@ final class GroupsToAsk {
    * every slot.
    */
   void refresh() {
-    // A group that owns no slots by the map may own some by now.
+    // The map may be outdated: a group that has no slots in the map may have received some.
     askAll = true;
     cluster.refresh();
   }

@@ -100,7 +100,7 @@ public final class KeyCallsJson {
       boolean holds,
       String author) {}
 
-  /** What a put stores. */
+  /** The JSON form of the header fields, time to live and bytes that a put stores. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record Content(Map<String, String> fields, Long ttlMs, byte[] value) {}
 

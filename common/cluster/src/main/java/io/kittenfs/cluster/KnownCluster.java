@@ -79,9 +79,9 @@ final class KnownCluster {
   }
 
   /**
-   * Since when a worker is known to be down; empty if requests may be sent to it. Now and then this
-   * probes the worker, and refreshes the map if the probe fails, so afterwards the map may have
-   * another owner or address.
+   * Returns the time since which a worker is known to be down; empty if requests may be sent to it.
+   * This method occasionally probes a worker that is down, and refreshes the map if the probe
+   * fails. So after a call, the map may name another owner or address.
    */
   Optional<Instant> downSince(int worker, NodeAddress address) {
     Optional<Instant> since = down.downSince(worker, address);

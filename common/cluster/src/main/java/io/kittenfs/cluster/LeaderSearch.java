@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Lets one of the requests that wait for a group's leader search for it, by asking the members
- * repeatedly. The others wait for its result. If all asked, they would take processor time from the
- * members during the election, and more clients would delay it further. Safe for use by many
- * threads.
+ * Ensures that only one of the requests that wait for a group's leader searches for it, by asking
+ * the members repeatedly. The other requests wait for the result. If every request asked, the
+ * members would lose processor time during their election, and each further client would delay the
+ * election more. Safe for use by many threads.
  */
 final class LeaderSearch {
   /**

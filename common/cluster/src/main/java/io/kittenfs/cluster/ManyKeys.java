@@ -26,8 +26,9 @@ import java.util.function.Consumer;
  * Runs the calls of one {@link KeyOperations#runAll}. The leader of each group gets its calls in
  * one request, and all groups work at once. Calls for the same key run in order.
  *
- * <p>A call that a leader refuses for the moment, as when its slot has just moved, is sent once
- * more with the others that are left. After that it runs by itself, as large values always do.
+ * <p>If a leader refuses a call temporarily, for example because its slot has just moved, the call
+ * is sent once more, together with the other unfinished calls. If that fails too, the call runs as
+ * a single operation. Calls with large values always run as single operations.
  */
 final class ManyKeys {
 
@@ -84,7 +85,8 @@ final class ManyKeys {
 
   List<KeyOutcome> run(List<? extends KeyCall> calls) {
     List<Task> tasks = calls.stream().map(Task::new).toList();
-    // Calls run in waves: the first call of each key, then the second call of each key, and so on.
+    // Calls run in waves, one wave after the other, to keep the order for each key: the first wave
+    // has the first call of every key, the second wave the second call, and so on.
     Map<Key, Task> last = new HashMap<>();
     Map<Integer, List<Task>> waves = new TreeMap<>();
     for (Task task : tasks) {
@@ -100,7 +102,7 @@ final class ManyKeys {
 
   /**
    * Whether a call removes a version by its id. Such calls for one key are independent of each
-   * other, so they can share a wave.
+   * other, so they may run at the same time.
    */
   private static boolean removesById(KeyCall call) {
     return call instanceof KeyCall.Delete delete && !delete.removal().version().isNull();
@@ -153,7 +155,10 @@ final class ManyKeys {
     }
   }
 
-  /** Whether nothing has happened, and another attempt may succeed. */
+  /**
+   * Whether the call was refused without changing anything, for a reason that may be gone at the
+   * next attempt.
+   */
   private static boolean isTemporary(KeyOutcome outcome) {
     return outcome instanceof KeyOutcome.Failed failed
         && switch (failed.failure().code()) {

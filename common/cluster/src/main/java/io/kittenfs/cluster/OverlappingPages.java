@@ -41,7 +41,7 @@ final class OverlappingPages {
   }
 
   /**
-   * The merged keys.
+   * A range of the listing that was merged from the pages, and is complete up to {@code end}.
    *
    * @param entries all keys up to the end, in order
    * @param end keys after this one are not known yet; empty when there are none
@@ -80,7 +80,8 @@ final class OverlappingPages {
           for (ListedKey entry : page.entries()) {
             Key key = entry.key();
             boolean isKnown = end.isEmpty() || key.compareTo(end.get()) <= 0;
-            // A prefix belongs to no slot, but every page has it while there are keys with it.
+            // A common prefix belongs to no single slot, so it is accepted from any page. A page
+            // lists the prefix as long as its group has keys with it.
             boolean isOfThisPage = entry.isPrefix() || pageOf[slotOf.applyAsInt(key)] == number;
             if (isKnown && isOfThisPage) {
               entries.put(key, entry);

@@ -26,22 +26,25 @@ public final class OwnerClient {
   /** The HTTP status of a worker that refers to another one. */
   private static final int MISDIRECTED_REQUEST = ErrorCode.NOT_OWNER.status();
 
-  /** For reads, until the response begins. */
+  /** The idle timeout of a read, which applies until the response begins. */
   private static final Timeouts READ = Timeouts.idle(Duration.ofSeconds(5));
 
   /**
-   * The time for a worker to answer a read, or to accept a large body, when another one may do so
-   * as well. A suspended process keeps its connections, and by then the others have elected a
-   * leader.
+   * How long a worker may take to answer a read, or to accept a large body, if another member could
+   * be asked instead. A suspended process keeps its connections open, so only a timeout reveals it.
+   * By the end of this time, the other members have elected a new leader.
    */
   private static final Duration BRIEF = Duration.ofSeconds(1);
 
-  /** Longer than an owner lets a write wait for a moving slot. */
+  /**
+   * The idle timeout of a write. It is longer than the time for which an owner may make the write
+   * wait for a moving slot.
+   */
   private static final Timeouts WRITE = Timeouts.idle(Duration.ofSeconds(10));
 
   /**
-   * Twice the usual limit, so that an owner whose followers are silent can report that before this
-   * request times out.
+   * The idle timeout of a write with a large body. It is twice the usual timeout of a transfer, so
+   * that an owner whose followers do not answer can report that before this request times out.
    */
   private static final Timeouts LARGE_WRITE =
       Timeouts.idle(Timeouts.TRANSFER.silence().multipliedBy(2));
@@ -72,9 +75,10 @@ public final class OwnerClient {
   }
 
   /**
-   * Sends a request once where another worker may answer instead. A read waits one second for the
-   * response to begin, and a large body as long for the worker to accept it. Other writes wait as
-   * long as usual, since they must not be sent to another worker.
+   * Sends a request once, with a short timeout because another worker could be asked instead. A
+   * read waits one second for the response to begin, and a write with a large body waits one second
+   * for the worker to accept the body. Other writes keep their usual timeout, since they must not
+   * be sent again to another worker.
    *
    * @throws KittenException what the body throws
    */
@@ -167,7 +171,10 @@ public final class OwnerClient {
         || status == HttpStatus.REQUEST_HEADER_FIELDS_TOO_LARGE_431;
   }
 
-  /** The meaning of a 421 or 503 with this body. */
+  /**
+   * Converts a refusal (HTTP status 421 or 503, with a problem document as its body) into the
+   * result of the attempt.
+   */
   static AttemptResult refusal(int status, byte[] body) {
     ProblemDocument problem = ProblemDocument.parse(body);
     return switch (ErrorCode.ofAnswer(status, problem.reason())) {

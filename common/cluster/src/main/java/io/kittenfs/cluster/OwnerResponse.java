@@ -33,7 +33,10 @@ import org.eclipse.jetty.util.Promise;
  */
 record OwnerResponse(int status, HttpFields fields, byte[] body) implements WriteReceipt {
 
-  /** Reads and closes a response. If its body breaks off, its status still holds. */
+  /**
+   * Reads and closes a response. If reading the body fails, the result has the response's status
+   * and an empty body.
+   */
   static OwnerResponse read(NodeStream response) {
     byte[] body;
     try (response) {
@@ -113,7 +116,10 @@ record OwnerResponse(int status, HttpFields fields, byte[] body) implements Writ
     return HttpStatus.isSuccess(status);
   }
 
-  /** The result of a change of a key that may be missing. */
+  /**
+   * Returns the result of the write, or empty if the key did not exist. Throws if the response
+   * reports a failure.
+   */
   Optional<WriteResult> changed() {
     return hasChanged() ? Optional.of(written()) : Optional.empty();
   }

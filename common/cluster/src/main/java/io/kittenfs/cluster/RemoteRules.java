@@ -18,7 +18,7 @@ import org.eclipse.jetty.client.Request;
 
 /** Sends changes of bucket settings and accounts to a master. Safe for use by many threads. */
 public final class RemoteRules implements RuleChanges {
-  /** The route on masters. */
+  /** The path at which masters accept changes of bucket settings. */
   public static final String PATH = "/local/rules/buckets";
 
   /** An alias of {@link #PATH}, to which nodes of 1.2.0 send some changes. */
@@ -36,7 +36,10 @@ public final class RemoteRules implements RuleChanges {
       Endpoint.of("POST /local/accounts")
           .taking(AccountChange.class, MAX_BODY_BYTES, "Only nodes use this route.");
 
-  /** Long enough for a standby master to take over, and for all nodes to learn of the change. */
+  /**
+   * How long to wait for the master's answer: long enough for a standby master to take over, and
+   * for all nodes to learn of the change.
+   */
   private static final Duration DEADLINE = Duration.ofSeconds(30);
 
   private final NodeHttp http;

@@ -42,7 +42,10 @@ final class ReplicaSelector {
     return next(of, member -> false);
   }
 
-  /** As {@link #next(int)}, but prefers a member that matches {@code isFirst} to all others. */
+  /**
+   * Returns the member of this group to ask now, like {@link #next(int)}, but prefers a member that
+   * matches {@code isFirst} to all others.
+   */
   Optional<GroupMember> next(int of, Predicate<GroupMember> isFirst) {
     if (of != group) {
       group = of;
@@ -66,7 +69,7 @@ final class ReplicaSelector {
     return member.leads() ? Rank.SPARED : Rank.OTHER;
   }
 
-  /** In the order in which members are asked. */
+  /** The priority of a member. Members are asked in the order of these constants. */
   private enum Rank {
     FIRST,
     LEADER,
@@ -110,7 +113,7 @@ final class ReplicaSelector {
     return isNews;
   }
 
-  /** Begins another round. */
+  /** Forgets which members were asked or failed, so that all of them can be asked again. */
   void startOver() {
     asked.clear();
     silent.clear();

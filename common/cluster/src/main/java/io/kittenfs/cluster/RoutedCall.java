@@ -25,7 +25,7 @@ import java.util.Set;
  * if it reads, or if that server reported that nothing happened. Used by one thread, once.
  */
 final class RoutedCall {
-  /** Longer than the members of a group take to elect a leader. */
+  /** An upper estimate of the time that the members of a group need to elect a leader. */
   private static final Duration ELECTION = Duration.ofSeconds(1);
 
   /**
@@ -81,7 +81,10 @@ final class RoutedCall {
     this.members = new ReplicaSelector(cluster, request.takesAnyReplica());
   }
 
-  /** The response of the slot's group; throws as {@link ClusterClient#send} does. */
+  /**
+   * Sends the request until a worker answers. Returns that worker's response, or empty if a worker
+   * in this process answered. Throws as {@link ClusterClient#send} does.
+   */
   Optional<NodeStream> run(Runnable beforeWaiting) throws IOException {
     try {
       while (true) {
@@ -235,8 +238,8 @@ final class RoutedCall {
     }
     requireReplayable();
     closedMember = " " + text;
-    // A stale read keeps trying: a copy may be new enough by the next round, because the leader is
-    // being asked meanwhile.
+    // A stale read does not give up at this refusal: the copy is contacting its leader meanwhile,
+    // and may be recent enough at the next attempt.
     pass(member, text, !request.takesAnyReplica());
   }
 
@@ -339,7 +342,8 @@ final class RoutedCall {
       throw unavailable(why);
     }
     whyNot = null;
-    // Between rounds this request waits for no worker.
+    // This request now pauses before it asks all members again, so it releases its place among the
+    // requests that wait for a failing worker.
     stopWaiting();
     boolean isForItself = request.takesAnyReplica() || isBetweenGroups;
     isBetweenGroups = false;

@@ -96,8 +96,9 @@ public final class RoutedKeys implements ClusterKeys {
   }
 
   /**
-   * Opens the bytes that the owner has left out. The value may be read after the request has left
-   * its thread, so {@link #beforeWaiting} does not apply.
+   * Opens a local copy of a large value, after the owner has answered with only the value's
+   * metadata. The value may still be read after the request has released its thread, so {@link
+   * #beforeWaiting} does not apply.
    */
   private CompletableFuture<Optional<Value>> openNearest(Key key, HttpFields answer) {
     return client.nearest().open(key, answer, beforeWaiting(() -> {}));

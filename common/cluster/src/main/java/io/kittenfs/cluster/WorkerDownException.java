@@ -29,7 +29,10 @@ final class WorkerDownException extends KittenException {
     this.since = null;
   }
 
-  /** For a group without a majority, which the detail names. */
+  /**
+   * Creates the exception for a replicated group that has lost its majority. {@code detail} is the
+   * message, and must name the group.
+   */
   static WorkerDownException withoutMajority(String detail) {
     return new WorkerDownException(detail);
   }

@@ -56,15 +56,16 @@ public final class FeedReader {
   private final UUID cluster;
 
   /**
-   * The start of each cursor, before the positions: a digest of the cluster's id, and a digest of
-   * the prefix and the durable flag.
+   * The text with which each cursor of this reader begins, before its positions in the slots: a
+   * digest of the cluster's id, and a digest of the prefix and the durable flag.
    */
   private final String head;
 
   private FeedCursor cursor;
 
   /**
-   * @param closedUntil as in a {@link FeedRequest}
+   * @param closedUntil for each bucket, the time up to which the consumer must not learn of
+   *     deletions; sent in each {@link FeedRequest}
    * @throws KittenException GONE for a cursor of another cluster, INVALID_REQUEST for any other
    *     wrong one
    */

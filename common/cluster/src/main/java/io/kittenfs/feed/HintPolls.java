@@ -28,7 +28,10 @@ public final class HintPolls {
    */
   private static final Duration LINGERING = Duration.ofSeconds(10);
 
-  /** Receives the hints of all groups. Its methods must not block. */
+  /**
+   * Receives the change hints of all groups, which name the keys that may have changed. Its methods
+   * must not block.
+   */
   public interface Listener {
     boolean isWaiting();
 
@@ -62,7 +65,7 @@ public final class HintPolls {
 
   /**
    * Starts polling, unless it is running. Call this after a request has begun to wait. The first
-   * hints of a new poll report a gap.
+   * answer to a new poll reports a gap, which means that any key of the group may have changed.
    */
   public synchronized void start() {
     neededAt = scheduler.nanoTime();

@@ -35,11 +35,14 @@ final class Subscription {
 
   /**
    * When the stream must send its next cursor, measured from the start of the request. Used only by
-   * steps, which run one at a time.
+   * the tasks that read pages, which run one at a time.
    */
   private Duration heartbeatAt = Duration.ZERO;
 
-  /** Whether the last page sent had more changes to follow, or was delayed. Used only by steps. */
+  /**
+   * Whether the last page sent had more changes to follow, or was delayed. Used only by the tasks
+   * that read pages, which run one at a time.
+   */
   private boolean wasBehind;
 
   private volatile boolean isInterrupted;
@@ -73,7 +76,7 @@ final class Subscription {
     }
   }
 
-  /** Schedules a step that reads all groups. */
+  /** Schedules a read of the next page from all groups. */
   synchronized void readAll() {
     areAllDue = true;
     stepSoon();
@@ -162,7 +165,10 @@ final class Subscription {
             });
   }
 
-  /** Ends a step, and schedules the next one. */
+  /**
+   * Marks the subscription as idle after a page. Schedules the next read: at once if changes are
+   * waiting, otherwise for the next retry, heartbeat or the end of the client's wait.
+   */
   private synchronized void rest(FeedReader.Page last) {
     isBusy = false;
     wasDelayed = last.delayed() != null;

@@ -71,7 +71,10 @@ public final class Subscriptions {
     return polls;
   }
 
-  /** Takes a place as {@link WaitLimit#tryEnter} does, or refuses with UNAVAILABLE. */
+  /**
+   * Counts one more request against the limit on waiting requests, with {@link WaitLimit#tryEnter}.
+   * Throws UNAVAILABLE if the limit is reached.
+   */
   public WaitLimit.Place enter(int memory, boolean isAnonymous) {
     return places
         .tryEnter(memory, isAnonymous)

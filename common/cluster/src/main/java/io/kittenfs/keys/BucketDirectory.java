@@ -84,7 +84,8 @@ public record BucketDirectory(
   }
 
   /**
-   * Whether a bucket exists. The name of a bucket at a past time exists if the bucket itself does.
+   * Whether a bucket exists. A name that denotes a view of a bucket at a past time counts as
+   * existing if that bucket exists.
    */
   public boolean exists(String name) {
     return PastBucket.namedIn(name + "/").filter(past -> isReal(past.bucket())).isPresent()
@@ -92,8 +93,8 @@ public record BucketDirectory(
   }
 
   /**
-   * Whether a bucket of exactly this name exists. Names of buckets at a past time get no special
-   * treatment.
+   * Whether a bucket of exactly this name exists. The name is never interpreted as a view of
+   * another bucket at a past time.
    */
   public boolean isReal(String name) {
     return flagged.contains(name)
@@ -103,9 +104,9 @@ public record BucketDirectory(
   }
 
   /**
-   * Whether deleted objects are kept for undo under a bucket name for which no deletion is
-   * recorded. A bucket that was never explicitly created vanishes with its last object, but only
-   * deleting the bucket closes its history.
+   * Whether deleted objects of this bucket are still kept for undo, and the bucket was never
+   * explicitly deleted. This can be true of a bucket that no longer exists: a bucket that was never
+   * explicitly created vanishes with its last object, and no deletion of the bucket is recorded.
    */
   public boolean hasOpenHistory(String name) {
     return !rules.get().deletions().containsKey(name)
@@ -128,7 +129,8 @@ public record BucketDirectory(
   private Iterator<Key> uploadsOf(ListScope bucket) {
     try {
       Iterator<Key> indexed = keysOf(bucket.ofUploads()).iterator();
-      // The first page shows whether all groups have the index.
+      // hasNext fetches the first page here, so that a group without an index of uploads throws
+      // NoIndexException inside this try block.
       return indexed.hasNext() ? indexed : Collections.emptyIterator();
     } catch (NoIndexException e) {
       return UploadDescription.all(keys)
@@ -182,7 +184,11 @@ public record BucketDirectory(
     return new BucketNames(keys, declared).list(allowed, prefix, after, count);
   }
 
-  /** The same, but only the buckets that a token's patterns and Deny leave to it. */
+  /**
+   * Lists up to {@code count} buckets after a name, each with its creation time. Leaves out the
+   * buckets that {@code isShown} rejects, which are those that a token's patterns or Deny
+   * statements hide.
+   */
   public NavigableMap<String, Instant> list(
       List<String> allowed, Predicate<String> isShown, String prefix, String after, int count)
       throws IOException {
@@ -217,7 +223,8 @@ public record BucketDirectory(
   /**
    * Deletes an empty bucket with its settings and unfinished uploads, or returns the obstacle.
    *
-   * @param token of the sender, who may write all of the bucket; empty if it needs none
+   * @param token the token of the client, which must allow writing to the whole bucket; empty if
+   *     the client needs no token
    * @throws KittenException FORBIDDEN if the token may not remove those settings
    */
   public Optional<Obstacle> delete(String name, Optional<Credential> token) {

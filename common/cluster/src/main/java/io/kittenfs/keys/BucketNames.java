@@ -44,7 +44,10 @@ record BucketNames(ClusterKeys keys, NavigableSet<String> declared) {
     }
   }
 
-  /** As {@link BucketDirectory#list}. */
+  /**
+   * Returns up to {@code count} buckets whose names start with {@code prefix} and sort after {@code
+   * after}, each with its creation time. Implements {@link BucketDirectory#list}.
+   */
   NavigableMap<String, Instant> list(List<String> allowed, String prefix, String after, int count)
       throws IOException {
     NavigableMap<String, Instant> dates = new TreeMap<>();
@@ -74,8 +77,8 @@ record BucketNames(ClusterKeys keys, NavigableSet<String> declared) {
 
   private void addOne(String name, Range range, Map<String, Instant> dates) throws IOException {
     if (range.has(name) && BucketName.isValid(name)) {
-      // The marker is read by a listing, because a listing has its time in milliseconds and a read
-      // only in seconds.
+      // The key that marks the bucket as created is listed instead of read, because a listing
+      // returns its time in milliseconds, and a read only in seconds.
       Key mark = Key.of(InternalKeys.BUCKETS + name);
       Optional<ListedKey> first = keys.list(ListScope.of(mark.text()), Optional.empty(), 1).next();
       if (first.isPresent() && first.get().key().equals(mark)) {
@@ -112,7 +115,10 @@ record BucketNames(ClusterKeys keys, NavigableSet<String> declared) {
     }
   }
 
-  /** At least the first buckets of a range that have objects, in any order. */
+  /**
+   * Returns the names of the first {@code count} buckets in the range that contain objects, and
+   * possibly a few more, in any order.
+   */
   private List<String> withObjects(Range range) {
     List<String> names = new ArrayList<>();
     // One extra entry, because the listing starts with the folder of the previous page's last
@@ -130,7 +136,9 @@ record BucketNames(ClusterKeys keys, NavigableSet<String> declared) {
         names.add(name);
       }
     }
-    // The folder logs/ follows logs-1/ and logs.1/, but its name comes before theirs.
+    // Folders and bucket names sort differently: the folder logs/ is listed after logs-1/ and
+    // logs.1/, but the name logs comes first. So the listing may have stopped before such a
+    // bucket, and each prefix of the last name is checked.
     String last = Iterables.getLast(names);
     for (int end = 1; end < last.length(); end++) {
       String name = last.substring(0, end);

@@ -12,8 +12,8 @@ import java.util.Optional;
  *
  * @param condition must hold, or nothing changes
  * @param idempotencyKey by which a repeated write is recognised, and gets its first result again
- * @param holds whether a value that the write deletes or replaces is held, that is, kept so that
- *     nothing displaces it. The write fails if the value cannot be held
+ * @param holds whether a value that the write deletes or replaces must be held: kept so that it can
+ *     be restored, and never dropped to make room. The write fails if the value cannot be held
  * @param author names the token that the write comes from, in at most {@link #MAX_AUTHOR_LENGTH}
  *     characters of ASCII; empty if there is none
  * @param event the type of the event, if the write stores a value
@@ -24,7 +24,10 @@ public record ChangeOptions(
     boolean holds,
     String author,
     EventType event) {
-  /** The name of a token has up to 64 characters, but a root user may have a longer name. */
+  /**
+   * The most characters in {@code author}. The name of a token has up to 64 characters, but a root
+   * user may have a longer name.
+   */
   public static final int MAX_AUTHOR_LENGTH = 128;
 
   /** A write that always applies. */

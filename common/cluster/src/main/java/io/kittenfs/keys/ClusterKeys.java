@@ -18,7 +18,10 @@ public interface ClusterKeys extends KeyOperations {
   /** How many keys of a long list go into one {@link #runAll}. */
   int KEYS_PER_STEP = 1_000;
 
-  /** As {@link #head}, for many keys at once. */
+  /**
+   * Reads the metadata of many keys at once, and returns the outcome for each key. It is the batch
+   * form of {@link #head}.
+   */
   default Map<Key, KeyOutcome> headAll(List<Key> keys) {
     List<KeyCall> calls = keys.stream().distinct().map(KeyCall::head).toList();
     Map<Key, KeyOutcome> outcomes = new HashMap<>();
@@ -45,8 +48,9 @@ public interface ClusterKeys extends KeyOperations {
   UsagePage usage(String from, int limit);
 
   /**
-   * The gaps in the histories of the keys with a prefix, over all groups. Gaps only grow, so the
-   * answer covers every list that was read before.
+   * Returns the gaps in the history of the keys with a prefix, that is, where past values are no
+   * longer known, combined over all groups. Gaps only grow, so the result includes every gap that
+   * affected an earlier listing.
    *
    * @throws io.kittenfs.error.KittenException UNAVAILABLE if a group does not answer
    */

@@ -102,7 +102,10 @@ public record DueRemovals(ClusterKeys keys, LifecycleRule rule, Instant now, Dur
     };
   }
 
-  /** A list has no tags, so they are read for many keys at once. */
+  /**
+   * Returns the candidates that have the tags of the rule. A listing does not include tags, so this
+   * reads them, for all candidates in one batch.
+   */
   private List<Due> withTags(List<Due> candidates) {
     if (rule.tags().isEmpty() || candidates.isEmpty()) {
       return candidates;
@@ -209,14 +212,17 @@ public record DueRemovals(ClusterKeys keys, LifecycleRule rule, Instant now, Dur
       Instant ended = old.kind() == VersionEntry.Kind.MARKER ? successor.storedAt() : old.endedAt();
       return rule.noncurrentDays() > 0
           && !now.isBefore(rule.dueForOld(ended))
-          // The owner of the key enforces locks and holds, by a more cautious clock. Checking them
-          // here only saves calls.
+          // The owner of the key enforces object locks and holds, with a clock that errs towards
+          // keeping a version. Checking them here only saves calls that the owner would refuse.
           && !ListedKey.lockOf(old).isHeld()
           && ListedKey.lockOf(old).periodAt(now).isEmpty()
           && !(old.held() && now.isBefore(ended.plus(keepDeleted)));
     }
 
-    /** As at AWS, a rule that deletes keys also removes their markers. */
+    /**
+     * Whether the rule removes a delete marker that has no versions left below it. As in AWS S3, a
+     * rule that deletes keys also removes such markers.
+     */
     private boolean isExpired(VersionEntry alone) {
       return rule.expiredMarkers()
           || (rule.deletesKeys()

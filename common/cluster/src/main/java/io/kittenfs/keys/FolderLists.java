@@ -11,7 +11,10 @@ import java.util.Iterator;
  * is fetched lazily.
  */
 public interface FolderLists {
-  /** The present, the deleted or the kept values. */
+  /**
+   * Lists the values of the folder. {@code kind} selects the current values, the values of deleted
+   * keys, or all values that are kept for undo.
+   */
   Iterator<ListingEntry> values(ListScope.Kind kind);
 
   /** The entries of the histories, those of each key with the newest first. */

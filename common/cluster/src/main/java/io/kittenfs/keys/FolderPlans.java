@@ -25,8 +25,10 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Finds what a change of a folder does to each of its keys, for the server, the commands and the
- * console. A plan reads its listings lazily, as it is iterated. Used by one thread.
+ * Plans operations on a whole folder, such as deleting or restoring it. A plan is an iterator of
+ * steps, each of which describes what happens to one key or version. The server, the commands and
+ * the console all use these plans. A plan reads its listings lazily, as it is iterated. Used by one
+ * thread.
  */
 public record FolderPlans(FolderLists lists) {
 
@@ -47,7 +49,10 @@ public record FolderPlans(FolderLists lists) {
                 Note.NONE));
   }
 
-  /** Marks the steps of a deletion whose key has a present value and also holds an earlier one. */
+  /**
+   * Adds the note {@code NOT_KEPT} to each step of a deletion plan whose key has both a current
+   * value and an older value that is held.
+   */
   public Iterator<FolderStep> notingHeld(Iterator<FolderStep> plan) {
     return noting(plan, Note.NOT_KEPT, entry -> entry.latest() && entry.value() != null);
   }
@@ -139,7 +144,7 @@ public record FolderPlans(FolderLists lists) {
         || (entry.latest() && lock.daysAfter() > 0);
   }
 
-  /** Gives the default lock of their bucket to the present values that lack it. */
+  /** Plans to apply the bucket's default object lock to each current value that lacks it. */
   public Iterator<FolderStep> protect(LockRule rule, Instant now) {
     ObjectLock lock = rule.lockUntil(now.plus(rule.length()));
     return Iterators.transform(
@@ -199,9 +204,9 @@ public record FolderPlans(FolderLists lists) {
    * Brings back deleted keys and, if asked, replaced values. Running the plan a second time does
    * not revert the first run.
    *
-   * <p>With a {@linkplain FolderUndo#time time}, each key gets the value that it had then. A key
-   * that had none gets its last former value if that value is dated earlier, as values restored
-   * from a backup are.
+   * <p>If the undo has a {@linkplain FolderUndo#time time}, each key gets the value that it had at
+   * that time. A key that had no value then gets its most recent former value, provided that this
+   * value's modification time is earlier. That is the case for values restored from a backup.
    */
   public Iterator<FolderStep> undo(FolderUndo undo) {
     if (undo.time().isEmpty()) {

@@ -11,7 +11,7 @@ import java.util.Optional;
 /**
  * What one of the {@link FolderPlans} does to a key, or to one of its versions. Immutable.
  *
- * @param etag of the present value; null if there is none
+ * @param etag the ETag of the key's current value; null if there is none
  * @param version the entry that is restored or destroyed, or the newest of several; may be null
  * @param since entries that were stored before this are not destroyed
  * @param bytes the size of the values that the step concerns
@@ -44,7 +44,8 @@ public record FolderStep(
   }
 
   /**
-   * Why a key stays unchanged, or needs attention. The totals count these notes beside the changes.
+   * The reason why a key stays unchanged, or needs the user's attention. The summary of a folder
+   * operation counts these notes as well as the changes.
    */
   public enum Note {
     NONE,
@@ -55,7 +56,10 @@ public record FolderStep(
     UNKNOWN,
     OVERTAKEN,
     LOCKED,
-    /** An old version without a lock, which its owner keeps for a while. */
+    /**
+     * The version is old and has no object lock, but the key's owner still holds it for a while and
+     * so refuses to remove it.
+     */
     HELD,
     NOT_KEPT,
     OLDER_HELD

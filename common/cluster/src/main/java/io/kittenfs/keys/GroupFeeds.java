@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
-/** The changes of the groups of a cluster. Thread-safe. */
+/** Reads the change feeds and the webhook events of the groups of a cluster. Thread-safe. */
 public interface GroupFeeds {
   /** The groups that own slots, as far as is known. */
   Set<Integer> groups();
@@ -21,7 +21,7 @@ public interface GroupFeeds {
   /** The id of the cluster, if it is known. */
   Optional<UUID> cluster();
 
-  /** Updates the map, because a slot was not where it should be. */
+  /** Refreshes this node's map of the cluster. Called when no group has answered for some slots. */
   void refresh();
 
   /**

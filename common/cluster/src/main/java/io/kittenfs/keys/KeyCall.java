@@ -27,8 +27,8 @@ public sealed interface KeyCall {
   }
 
   /**
-   * As {@link KeyOperations#get}. The outcome includes the bytes only if there are at most {@code
-   * maxBytes}.
+   * Reads the value of a key, like {@link KeyOperations#get}. The outcome includes the bytes only
+   * if there are at most {@code maxBytes}.
    */
   record Read(Key key, int maxBytes) implements KeyCall {
 
@@ -51,7 +51,7 @@ public sealed interface KeyCall {
     }
   }
 
-  /** As {@link KeyOperations#put}. */
+  /** Stores a value that is in memory under a key, like {@link KeyOperations#put}. */
   record Put(
       Key key,
       ChangeOptions change,
@@ -87,9 +87,12 @@ public sealed interface KeyCall {
     }
   }
 
-  /** As {@link KeyOperations#remove}. */
+  /** Deletes a key, or removes entries of its history; see {@link KeyOperations#remove}. */
   record Delete(Key key, ChangeOptions change, Removal removal) implements Change {
-    /** As {@link KeyOperations#delete}. */
+    /**
+     * Deletes a key. With {@code forever} it also removes the key's history, unless the options
+     * require the value to be held. See {@link KeyOperations#delete}.
+     */
     public Delete(Key key, ChangeOptions change, boolean forever) {
       this(key, change, forever && !change.holds() ? Removal.FOREVER : Removal.PRESENT);
     }
@@ -100,15 +103,20 @@ public sealed interface KeyCall {
     }
   }
 
-  /** As {@link KeyOperations#restore}. */
+  /**
+   * Brings back the former value with this id, or the newest former value if the id is empty; see
+   * {@link KeyOperations#restore}.
+   */
   record Undo(Key key, ChangeOptions change, Optional<VersionId> id) implements Change {
-    /** As {@link KeyOperations#undo}. */
+    /** Brings back the newest former value of a key; see {@link KeyOperations#undo}. */
     public Undo(Key key, ChangeOptions change) {
       this(key, change, Optional.empty());
     }
   }
 
-  /** As {@link KeyOperations#lock}. */
+  /**
+   * Changes the retention period or the legal hold of a version; see {@link KeyOperations#lock}.
+   */
   record Lock(Key key, Optional<VersionId> id, ObjectLock change, boolean bypasses)
       implements Change {
     /** Changes the lock of the present value, without bypassing governance. */
@@ -122,7 +130,10 @@ public sealed interface KeyCall {
     }
   }
 
-  /** As {@link KeyOperations#tag}. */
+  /**
+   * Replaces the tags of a version, or of the current value if the id is empty; see {@link
+   * KeyOperations#tag}.
+   */
   record Tag(Key key, Optional<VersionId> id, String tags) implements Change {
     @Override
     public KeyOutcome outcomeOf(Metadata changed) {
@@ -131,7 +142,7 @@ public sealed interface KeyCall {
   }
 
   /**
-   * Sets the time to live of a key, if there is one. Its value and its ETag do not change.
+   * Sets the time to live of a key, if the key exists. Its value and its ETag do not change.
    *
    * @param ttl the time from now until the key expires, 1 ms to 100 years; empty for never
    */

@@ -95,7 +95,10 @@ public interface KeyOperations {
     return run(new KeyCall.Undo(key, options, id)).written();
   }
 
-  /** As {@link #restore}, for the newest former value. */
+  /**
+   * Brings back the value that a key had before it was last deleted or replaced, if that value is
+   * kept. This is {@link #restore} without an id.
+   */
   default Optional<WriteResult> undo(Key key, ChangeOptions options) {
     return restore(key, options, Optional.empty());
   }
@@ -104,7 +107,8 @@ public interface KeyOperations {
    * Replaces the tags of a value, whose ETag stays. Returns its version; empty if there is none.
    *
    * @param id empty for the present value. A delete marker is returned, and gets no tags
-   * @param tags as {@link io.kittenfs.model.RepresentationFields#TAGS}; empty for none
+   * @param tags the new tags, in the format of {@link io.kittenfs.model.RepresentationFields#TAGS};
+   *     empty for none
    */
   default Optional<VersionTag> tag(Key key, Optional<VersionId> id, String tags) {
     return amend(new KeyCall.Tag(key, id, tags));
@@ -113,7 +117,8 @@ public interface KeyOperations {
   /**
    * Changes the period or the legal hold of a version. Returns the version as {@link #tag} does.
    *
-   * @param change as {@link ObjectLock#changedBy} takes it
+   * @param change the parts of the lock to change, in the form that {@link ObjectLock#changedBy}
+   *     expects
    * @throws KittenException FORBIDDEN if the change would weaken the lock
    */
   default Optional<VersionTag> lock(
@@ -136,7 +141,8 @@ public interface KeyOperations {
   }
 
   /**
-   * As {@link #get}, without blocking.
+   * Tries to read a value without blocking, and passes the result to the receiver. It is the
+   * non-blocking form of {@link #get}.
    *
    * @return completes with true once the receiver has the result, or with false if the caller must
    *     use {@link #get}. Fails with the exceptions of that method, or of the receiver
@@ -144,7 +150,8 @@ public interface KeyOperations {
   CompletableFuture<Boolean> tryGet(Key key, ReadOptions options, ValueReceiver receiver);
 
   /**
-   * As {@link #put}, without blocking. Callbacks on the result must not block either.
+   * Tries to store a value without blocking. It is the non-blocking form of {@link #put}. Callbacks
+   * on the result must not block either.
    *
    * @return completes empty if nothing happened, and the caller must use {@link #put}. Fails with
    *     the exceptions of that method

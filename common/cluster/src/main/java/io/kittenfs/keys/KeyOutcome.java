@@ -17,7 +17,8 @@ public sealed interface KeyOutcome {
   /**
    * A value was deleted.
    *
-   * @param version the marker that was added, or else what was removed; empty for the version null
+   * @param version the delete marker that was added, or else the version that was removed; empty if
+   *     the value had no version id
    */
   record Removed(Optional<VersionTag> version) implements KeyOutcome {}
 

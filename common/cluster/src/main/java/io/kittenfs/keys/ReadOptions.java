@@ -95,8 +95,9 @@ public record ReadOptions(
   }
 
   /**
-   * The range to send. A date in If-Range never allows a part: two values may have been stored
-   * within its second, and half of each would be neither.
+   * Returns the range of the value to send. If If-Range has a date instead of an ETag, the whole
+   * value is sent: two values may have been stored within that second, and the client could then
+   * combine parts of both.
    */
   private ByteRange rangeOf(ValueInfo present) {
     return wantsContent && range.isPresent() && ifRange.map(present::isTagged).orElse(true)

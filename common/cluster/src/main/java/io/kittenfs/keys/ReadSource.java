@@ -41,11 +41,13 @@ public sealed interface ReadSource {
     }
   }
 
-  /** See {@link #HELD}. */
+  /**
+   * Selects the newest value that is held for undo under the key. Use the constant {@link #HELD}.
+   */
   record Held() implements ReadSource {}
 
   /**
-   * The value that any copy has, whether or not it leads.
+   * Selects a stale read: any copy of the group may answer, not only the leader's.
    *
    * @param maxAge the read fails with UNAVAILABLE if every copy may be older
    * @param listener is called before the read returns, also if the key is missing or a condition

@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 @FunctionalInterface
 public interface RuleChanges {
   /**
-   * Returns when all live nodes know the change, and every write obeys a quota in it. Fails as a
-   * write of {@link KeyOperations} does.
+   * Applies a change of settings. Returns once all live nodes know the change and, if it sets a
+   * quota, once every write obeys that quota. Fails as a write of {@link KeyOperations} does.
    */
   void apply(SettingsChange change);
 

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * An unfinished upload, as read from its own key. Needed when the index of uploads is not ready, or
- * has truncated the target.
+ * An unfinished multipart upload, read from the internal key that records it. Needed when the index
+ * of uploads is not ready, or has only a truncated form of the target key.
  *
  * @param target the key that the upload will store
  */

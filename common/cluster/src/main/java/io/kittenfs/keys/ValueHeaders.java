@@ -24,15 +24,19 @@ public final class ValueHeaders {
   /** The field with the SHA-256 of a value (RFC 9530). */
   public static final String DIGEST = "Repr-Digest";
 
-  /** The header that marks a Cache-Control as stored with the value, when it equals the default. */
+  /**
+   * The header that is sent when a value was stored with a Cache-Control that equals the default.
+   * It lets the receiver distinguish that case from a value stored without a Cache-Control.
+   */
   public static final String STORED = "Kitten-Stored";
 
   /** The Cache-Control of a value that was stored without one. */
   public static final String DEFAULT_CACHE_CONTROL = "no-cache";
 
   /**
-   * A stored page must not act in the name of its reader: it cannot run scripts, send forms or
-   * ping. Its links, downloads and fonts work.
+   * The Content-Security-Policy that is sent with every value. A stored HTML page must not act with
+   * its reader's credentials, so it cannot run scripts, submit forms or send pings. Its links,
+   * downloads and fonts still work.
    */
   private static final String SANDBOX =
       "sandbox allow-downloads allow-popups allow-popups-to-escape-sandbox allow-same-origin;"
@@ -147,7 +151,10 @@ public final class ValueHeaders {
         version(response));
   }
 
-  /** As {@link RepresentationFields#anyMd5}. */
+  /**
+   * Reads the MD5 of the value from a response or, if there is none, the MD5 of its parts. The
+   * result matches {@link RepresentationFields#anyMd5}.
+   */
   public static Optional<String> md5(HttpFields response) {
     return optional(response, RepresentationFields.MD5)
         .or(() -> optional(response, RepresentationFields.PARTS_MD5));

@@ -15,7 +15,8 @@ import java.util.Optional;
  * @param expires empty for never
  * @param fields as they were put; they include a type
  * @param digest its SHA-256; empty from workers of the oldest supported release
- * @param version empty for the version null, as all values are without versioning
+ * @param version the version of the value; empty if it has no version id, as in a bucket without
+ *     versioning
  */
 public record ValueInfo(
     String etag,
@@ -46,7 +47,10 @@ public record ValueInfo(
     return Instant.ofEpochSecond(time.getEpochSecond());
   }
 
-  /** As {@link Metadata#isTagged}. */
+  /**
+   * Whether an entity tag from a request identifies this value, by its ETag or by its MD5. Agrees
+   * with {@link Metadata#isTagged}.
+   */
   public boolean isTagged(String tag) {
     return tag.equals(etag) || fields.isMd5Tag(tag);
   }

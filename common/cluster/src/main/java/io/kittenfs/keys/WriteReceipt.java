@@ -2,9 +2,9 @@ package io.kittenfs.keys;
 
 /** The result of a put. Another node's answer is parsed only if the caller needs all of it. */
 public interface WriteReceipt {
-  /** What identifies the value. */
+  /** The ETag, MD5 and version of the stored value. */
   ValueTags tags();
 
-  /** All that is known of the value. */
+  /** The full result of the write, including the value's size and times. */
   WriteResult written();
 }

@@ -21,8 +21,9 @@ public interface AsyncExchange extends Exchange {
   CompletableFuture<?> sendPiece(byte[] piece);
 
   /**
-   * Declares that this request, which has no body, waits. Its connection does not time out until
-   * the response begins. Call it at most once, before another thread can answer.
+   * Marks this request, which must have no body, as a long poll: its connection does not time out
+   * until the response begins. Call this at most once, and before another thread can send the
+   * response.
    *
    * @param interrupt runs if the client leaves, or sends another request that this one would hold
    *     up; possibly at once, or after the response. It must not block, and should cause the

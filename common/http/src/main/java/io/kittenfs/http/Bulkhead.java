@@ -51,15 +51,15 @@ public final class Bulkhead {
     this.detail = detail;
   }
 
-  /** For requests that other nodes answer. */
+  /** Creates the limit for requests that this node forwards to other nodes. */
   public static Bulkhead forForwarding() {
     return new Bulkhead(
         ThreadBudget.FORWARDING, "Too many forwarded requests. Retry, or use another node.");
   }
 
   /**
-   * For lists over all workers. Each keeps pages of every worker in memory. Further lists wait for
-   * some seconds.
+   * Creates the limit for listings over all workers, each of which keeps pages of every worker in
+   * memory. A listing beyond the limit waits for up to five seconds.
    *
    * @param heap how much memory this process may use, in bytes
    */
@@ -75,8 +75,8 @@ public final class Bulkhead {
   }
 
   /**
-   * For batches. They also count as lists, but take at most half of those places, so that slow
-   * clients leave room for others.
+   * Creates the limit for batches. A batch also counts against the limit for listings. Batches may
+   * use at most half of that limit, so that slow clients leave room for others.
    *
    * @param heap how much memory this process may use, in bytes
    */
@@ -85,7 +85,10 @@ public final class Bulkhead {
     return new Bulkhead(max, "Too many batches at once. Retry, or use another node.");
   }
 
-  /** For Argon2, which takes 64 MiB. One runs at a time, and some wait. */
+  /**
+   * Creates the limit for Argon2 hashes, which commands of {@code mc admin} need. Each takes 64
+   * MiB, so one runs at a time, and a limited number wait.
+   */
   public static Bulkhead forPasswordHashes(Scheduler scheduler) {
     return new Bulkhead(
         1,
@@ -97,7 +100,8 @@ public final class Bulkhead {
   }
 
   /**
-   * For the hashes of passwords that log in. One runs at a time, so guesses take at most one core.
+   * Creates the limit for hashing passwords at login. One hash is computed at a time, so guessing
+   * passwords can occupy at most one core.
    */
   public static Bulkhead forLogins(Scheduler scheduler) {
     return new Bulkhead(
@@ -109,14 +113,17 @@ public final class Bulkhead {
         "Too many passwords are being checked at once. Try again.");
   }
 
-  /** For ZIP files. They also count as lists, and take at most a quarter of those places. */
+  /**
+   * Creates the limit for ZIP downloads. A download also counts against the limit for listings, of
+   * which downloads may use at most a quarter.
+   */
   public static Bulkhead forArchives(long heap) {
     return new Bulkhead(maxArchives(heap), "Too many ZIP downloads at once. Try again later.");
   }
 
   /**
-   * For ZIP files of public folders. Anonymous readers get half of the places for ZIP files, so
-   * that other users always get one.
+   * Creates the limit for anonymous ZIP downloads of public folders. It is half the limit for all
+   * ZIP downloads, so that anonymous readers cannot block other users.
    */
   public static Bulkhead forAnonymousArchives(long heap) {
     return new Bulkhead(
@@ -127,25 +134,31 @@ public final class Bulkhead {
     return (int) Math.max(2, Math.min(ThreadBudget.LISTS, heap / HEAP_PER_LIST) / 4);
   }
 
-  /** For requests that a master sends to workers while a client waits. */
+  /** Creates the limit for requests that a master sends to workers while a client waits. */
   public static Bulkhead forQuestions() {
     return new Bulkhead(
         ThreadBudget.UNREACHABLE_WORKER,
         "Too many requests to workers at once. Retry, or ask the worker itself.");
   }
 
-  /** For requests that a standby sends to the acting master. */
+  /** Creates the limit for requests that a standby sends to the acting master. */
   public static Bulkhead forActingMaster() {
     return new Bulkhead(
         ThreadBudget.ACTING_MASTER, "Too many requests wait for the acting master. Retry.");
   }
 
-  /** For forms whose sender is not known yet, because their signature is in the body. */
+  /**
+   * Creates the limit for forms and logins whose sender is not yet authenticated, because the
+   * signature or password is in the body.
+   */
   public static Bulkhead forUnknownSenders() {
     return new Bulkhead(ThreadBudget.UNKNOWN_SENDERS, "Too many forms or logins at once. Retry.");
   }
 
-  /** For list pages that other nodes request. A node that is refused asks again. */
+  /**
+   * Creates the limit for pages of listings that other nodes request. A node that is refused asks
+   * again.
+   */
   public static Bulkhead forPages() {
     return new Bulkhead(ThreadBudget.PAGES, "Too many list pages at once. Retry.");
   }
@@ -170,7 +183,10 @@ public final class Bulkhead {
     }
   }
 
-  /** A place for a request that may turn out not to need one. */
+  /**
+   * Returns a handle with which a request can take one of the limited places later, if it turns out
+   * to need one.
+   */
   public Place place() {
     return new Place();
   }

@@ -20,7 +20,10 @@ public final class Documents {
 
   private Documents() {}
 
-  /** Opens a body, which asks the client to send it. */
+  /**
+   * Opens the body of a request. Opening it is the signal for a client that waits for 100 Continue
+   * to send the body.
+   */
   public interface Source {
     InputStream open() throws IOException;
   }

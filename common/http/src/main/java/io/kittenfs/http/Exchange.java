@@ -59,8 +59,9 @@ public interface Exchange extends RequestHeaders {
   }
 
   /**
-   * The id of this request in logs, in problems and on other nodes: that of the client, see {@link
-   * io.kittenfs.model.RequestId}, or one that is made on first use.
+   * The id that identifies this request in logs, in error responses and on other nodes. It is the
+   * id that the client sent (see {@link io.kittenfs.model.RequestId}), or else one that is
+   * generated on first use.
    */
   String requestId();
 
@@ -83,7 +84,8 @@ public interface Exchange extends RequestHeaders {
   }
 
   /**
-   * Reserves memory for the document of this request, until its route returns.
+   * Reserves memory for a body that the route reads and parses as a whole, such as JSON or XML. The
+   * reservation lasts until the route returns.
    *
    * @throws KittenException UNAVAILABLE if other documents use the memory, VALUE_TOO_LARGE if it
    *     can never fit
@@ -94,8 +96,8 @@ public interface Exchange extends RequestHeaders {
   long contentLength();
 
   /**
-   * The body. Calling this tells a client that sent {@code Expect: 100-continue} to send it, so
-   * refuse what can be refused before.
+   * Opens the body of the request. This signals a client that sent {@code Expect: 100-continue} to
+   * send the body, so do all checks that can refuse the request before calling it.
    */
   InputStream body() throws IOException;
 
@@ -114,8 +116,8 @@ public interface Exchange extends RequestHeaders {
   void header(String name, String value);
 
   /**
-   * Begins a response that is made for this request: no cache keeps it, and no browser guesses its
-   * type.
+   * Sets the status and content type of a generated response, with headers that forbid caching and
+   * keep browsers from guessing another type.
    */
   default void begin(int status, String contentType) {
     status(status);

@@ -13,8 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers failed requests: a {@link KittenException} as a problem with its detail, everything else
- * as a 500 without details, which go to this node's log.
+ * Sends the error response for a failed request. A {@link KittenException} becomes a problem
+ * document (RFC 9457) with the exception's message. Any other exception becomes a 500 without
+ * details, and the details go to this node's log.
  */
 public final class Failures {
   private static final Logger LOG = LoggerFactory.getLogger(Failures.class);
@@ -72,7 +73,9 @@ public final class Failures {
     response.setStatus(ErrorCode.INTERNAL.status());
   }
 
-  /** The problem that clients get for a defect. */
+  /**
+   * The error response for an unexpected exception, which indicates a bug: a 500 without details.
+   */
   public static Problem unexpected() {
     return Problem.of(ErrorCode.INTERNAL, KittenException.DEFECT);
   }
@@ -87,7 +90,8 @@ public final class Failures {
     if (refusal.code() == ErrorCode.INTERNAL) {
       LOG.error("{} failed", nameOf(exchange), refusal);
     } else if (refusal.code() == ErrorCode.OUTCOME_UNKNOWN) {
-      // Without a stack trace: the cause has its own, and a crashed leader leaves many of these.
+      // No stack trace is logged here: the underlying failure logs its own, and the crash of a
+      // leader causes many of these warnings.
       LOG.warn("{}: {}", nameOf(exchange), refusal.getMessage());
     } else if (LOG.isDebugEnabled()) {
       LOG.debug("{} refused", nameOf(exchange), refusal);

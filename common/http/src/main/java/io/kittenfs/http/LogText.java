@@ -7,12 +7,18 @@ import java.util.regex.Pattern;
 public final class LogText {
   private static final CharMatcher NOT_VISIBLE = CharMatcher.inRange('!', '~').negate();
 
-  /** A parameter with a credential, or whose escaped name may be that of one. */
+  /**
+   * Matches a query parameter whose name suggests a credential, or whose name is percent-encoded
+   * and so might hide such a name.
+   */
   private static final Pattern PARAMETER =
       Pattern.compile(
           "(?i)(?<=[?&])((?=[^?&=]*(?:signature|token|secret|password|%))[^?&=]*+)=[^&]*+");
 
-  /** Anything longer than the id of a token may be the token itself. */
+  /**
+   * Matches a path under /tokens in which the id is longer than a token id can be. The client may
+   * have sent the secret token instead of its id.
+   */
   private static final Pattern MISTAKEN_ID =
       Pattern.compile("(?i)^(/+tokens?/)(?![0-9a-f]{12}/(?:rotate|password))[^?]{13,}");
 
@@ -38,7 +44,10 @@ public final class LogText {
     return NOT_VISIBLE.replaceFrom(text, '?');
   }
 
-  /** As {@link #visible}, but spaces stay. */
+  /**
+   * The text with a question mark for each character that is not printable ASCII. Unlike {@link
+   * #visible}, this keeps spaces.
+   */
   public static String inOneLine(String text) {
     return NOT_VISIBLE.and(CharMatcher.isNot(' ')).replaceFrom(text, '?');
   }

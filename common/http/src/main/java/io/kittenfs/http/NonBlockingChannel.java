@@ -6,7 +6,10 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
 import java.util.concurrent.CompletableFuture;
 
-/** Bytes that may still be on their way to this process. Used by one thread at a time. */
+/**
+ * A source of bytes that may not all have arrived in this process yet, and that can be read without
+ * waiting for them. Used by one thread at a time.
+ */
 public interface NonBlockingChannel extends Closeable {
   /**
    * Reads what has arrived, and may wait for the disk. Returns 0 if nothing has, and -1 at the end.
@@ -16,7 +19,7 @@ public interface NonBlockingChannel extends Closeable {
   /** After a read of 0 bytes: completes when another read is worth trying. */
   CompletableFuture<?> readable();
 
-  /** The bytes of a file, which are all there. */
+  /** Wraps a file. All of its bytes are available, so the result is always readable. */
   static NonBlockingChannel of(ReadableByteChannel file) {
     return new NonBlockingChannel() {
       @Override

@@ -11,10 +11,13 @@ import java.util.concurrent.CompletableFuture;
  */
 @FunctionalInterface
 public interface NonBlockingRoute {
-  /** The response is in the exchange. */
+  /** The result of a route that has answered the request. */
   CompletableFuture<Boolean> ANSWERED = CompletableFuture.completedFuture(true);
 
-  /** Nothing happened, and a thread that may wait must take over. */
+  /**
+   * The result of a route that did nothing, so that the request must be handled again on a thread
+   * that may block.
+   */
   CompletableFuture<Boolean> NEEDS_THREAD = CompletableFuture.completedFuture(false);
 
   /**
@@ -24,8 +27,9 @@ public interface NonBlockingRoute {
    * @param body all of the request's body; empty when it has none
    * @return completes with whether the response is in the exchange; if not, nothing happened. Fails
    *     with what this may throw
-   * @throws KittenException for a refusal, after which the {@link KeyRoute} tries as well; the
-   *     client gets only UNAUTHENTICATED, FORBIDDEN and the unknown outcome of a PUT at once
+   * @throws KittenException for a refusal. Most refusals make the request run again in the {@link
+   *     KeyRoute}. Only UNAUTHENTICATED, FORBIDDEN and the unknown outcome of a PUT go to the
+   *     client at once
    * @throws IOException when the connection fails
    */
   CompletableFuture<Boolean> answer(AsyncExchange exchange, Key key, byte[] body)

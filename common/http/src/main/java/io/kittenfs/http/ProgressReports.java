@@ -13,20 +13,20 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
 /**
- * An exchange that tells another node each second that its request makes progress. That node cannot
- * see this by itself, because the buffers of a slow line hold many seconds of data. With the
- * reports, the sending node needs only an idle timeout.
+ * An exchange that reports to the sending node each second, with {@code 102 Processing}, that its
+ * request is making progress. The sender cannot see this by itself, because the buffers of a slow
+ * connection hold many seconds of data. With the reports, the sender needs only an idle timeout.
  *
- * <p>There is progress while bytes of the body are read, while the route waits for further nodes,
- * and from the end of the body until the answer. Both waits have a bound, after which a disk that
- * hangs means silence.
+ * <p>Reports are sent while bytes of the body are being read, while the route forwards data to
+ * other nodes, and from the end of the body until the response. The last two phases are limited in
+ * time. After that the reports stop, so that a hanging disk makes the sender time out.
  */
 public final class ProgressReports extends ForwardingExchange implements AutoCloseable {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
   /**
-   * A wait for further nodes may last one more report for each so many bytes of the body, to allow
-   * for the slowest line.
+   * While data is forwarded to other nodes, one additional report is allowed for each this many
+   * bytes of the body. This leaves time for even the slowest connection.
    */
   private static final int BYTES_PER_REPORT = 4096;
 

@@ -12,11 +12,12 @@ import java.util.function.IntConsumer;
 import java.util.regex.Pattern;
 
 /**
- * What the access log cannot see in the head of a request: who sent it, and what only its route
- * knows. Safe for use by many threads.
+ * The details of a request that the access log cannot take from its request line and headers: the
+ * authenticated sender, and facts that only the route knows, such as the keys in a batch. Safe for
+ * use by many threads.
  */
 public final class RequestNotes {
-  /** For a read that is not logged. It keeps nothing. */
+  /** The shared instance for reads that are not logged. It records nothing. */
   public static final RequestNotes NONE = new RequestNotes();
 
   private final boolean isLogged;
@@ -41,7 +42,10 @@ public final class RequestNotes {
     /** A sender of the cluster's secret. */
     public static final Sender SECRET = new Sender("secret", null);
 
-    /** Leaves room for the id within the 128 characters that the history has for an author. */
+    /**
+     * The most characters of a token's name in an author. The history stores 128 characters for an
+     * author, and the rest is needed for the token's id.
+     */
     private static final int MAX_NAME_LENGTH = 113;
 
     private static final Pattern ESCAPED = Pattern.compile("(%[89A-F][0-9A-F])+");
@@ -149,8 +153,8 @@ public final class RequestNotes {
   }
 
   /**
-   * The notes of a request that is not logged. They keep only its sender, whom the history of a key
-   * names.
+   * Creates the notes of a request that is not logged. They record only the sender, because the
+   * history of a key names the author of each change.
    */
   public static RequestNotes ofSender() {
     return new RequestNotes();
@@ -215,7 +219,10 @@ public final class RequestNotes {
     return status -> one.status = status;
   }
 
-  /** Logs the keys that are listed so far, for a request with any number of them. */
+  /**
+   * Writes a line with the keys noted so far to the access log. Used by requests that may name an
+   * unlimited number of keys, so that the keys do not pile up in memory.
+   */
   public void flush(String requestId) {
     logListed.accept(requestId);
   }
@@ -227,7 +234,10 @@ public final class RequestNotes {
     }
   }
 
-  /** Keeps what a route has read from the request, for its next attempt on a thread. */
+  /**
+   * Stores the parsed form of the request, so that it need not be parsed again if the request moves
+   * from the non-blocking route to a thread.
+   */
   public void keep(Object request) {
     if (this != NONE) {
       parsed = request;

@@ -12,9 +12,9 @@ public final class WaitLimit {
   private static final int MAX_READS = 100_000;
 
   /**
-   * At most one waiting request is allowed for each so many connections. A process may run a master
-   * and a worker, and each answer may need a connection to another node. Even then, a fifth of the
-   * connections remains.
+   * The number of allowed connections for each waiting request. A process may run a master and a
+   * worker, each with its own limit, and each waiting request may need a second connection to
+   * another node. Even then, a fifth of the connections stays free.
    */
   private static final int CONNECTIONS_PER_REQUEST = 5;
 

@@ -44,8 +44,9 @@ public final class Histogram {
     }
 
     /**
-     * An upper limit, as reported, for this share of the values; 0 when there are none. For values
-     * beyond the last limit, that limit.
+     * Estimates a percentile: returns the upper bound of the bucket that contains it, in the unit
+     * that is reported to Prometheus. Returns 0 if there are no values, and the highest finite
+     * bound if the percentile lies beyond it.
      *
      * @param counts how many values are in each bucket
      * @param share from 0 to 1

@@ -31,8 +31,8 @@ final class AwaitedResponse extends InputStreamResponseListener {
   }
 
   /**
-   * A response that comes before the body was sent makes the request fail, but can be read all the
-   * same.
+   * Ignores a failure after the whole response has arrived. Jetty fails a request whose response
+   * comes before the request's body was sent, but that response is still valid.
    */
   @Override
   public void onFailure(Response response, Throwable failure) {

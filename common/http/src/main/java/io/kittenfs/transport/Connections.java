@@ -10,7 +10,7 @@ public interface Connections extends Closeable {
   /** A request to a node, without header fields. */
   Request newRequest(NodeUrl node);
 
-  /** Sets the deadline and the longest silence of a request that is about to be sent. */
+  /** Sets the deadline and the idle timeout of a request that is about to be sent. */
   Request prepare(Request request, Timeouts timeouts);
 
   /**

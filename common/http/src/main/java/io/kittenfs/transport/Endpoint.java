@@ -24,7 +24,10 @@ public record Endpoint<B, A>(
     String method, String path, List<String> parameters, Optional<Body<B>> body, Class<A> answer) {
   private static final Pattern VARIABLE = Pattern.compile("\\{\\w+}");
 
-  /** The arguments of {@link JsonBodies#read}. */
+  /**
+   * The type of a request's body, its size limit, and the message with which a longer or malformed
+   * body is refused. They are passed to {@link JsonBodies#read}.
+   */
   public record Body<B>(Class<B> type, int maxBytes, String refusal) {}
 
   /** A request to an endpoint, which {@link NodeHttp} can send to any node. */

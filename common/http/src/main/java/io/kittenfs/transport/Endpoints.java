@@ -18,7 +18,7 @@ import io.kittenfs.wire.feed.FeedRequest;
  * constant of that class instead.
  */
 public final class Endpoints {
-  /** Whether a master acts, or forwards requests to one that does. */
+  /** Whether a master is the acting master, or can forward requests to the acting master. */
   public static final Endpoint<Void, Boolean> ACTING =
       Endpoint.of("GET /local/acting").returning(Boolean.class);
 
@@ -66,11 +66,14 @@ public final class Endpoints {
       Endpoint.of("POST /local/groups/{group}/registry/lease?uuid&master")
           .returning(RegistryLease.class);
 
-  /** What the buckets hold in one group. */
+  /** The usage of each bucket, as counted in one group. */
   public static final Endpoint<Void, UsagePage> USAGE =
       Endpoint.of("GET /local/usage?from&limit&group").returning(UsagePage.class);
 
-  /** What the histories below a prefix lack in one group. */
+  /**
+   * The gaps in one group's history of the keys with a prefix, that is, where past values are no
+   * longer known.
+   */
   public static final Endpoint<Void, GapsPage> GAPS =
       Endpoint.of("GET /local/gaps?prefix&group").returning(GapsPage.class);
 

@@ -30,8 +30,9 @@ import okhttp3.Response;
  */
 public final class HttpWebhook implements Webhook {
   /**
-   * The statuses with which a receiver refuses a single change. Any other status may come from a
-   * fault that all changes would meet.
+   * The statuses with which a receiver rejects one particular document, which is then skipped. Any
+   * other status may indicate a general fault of the receiver, so it does not justify skipping the
+   * document.
    */
   private static final Set<Integer> FINAL_REFUSALS = Set.of(413, 422);
 

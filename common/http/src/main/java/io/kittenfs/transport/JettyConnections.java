@@ -41,11 +41,15 @@ public final class JettyConnections implements Connections {
    */
   private static final int THREADS = 8;
 
-  /** High, because each client that downloads a large value slowly holds a connection. */
+  /**
+   * The most connections to one node. The limit is high because each client that slowly downloads a
+   * large value occupies one connection.
+   */
   private static final int CONNECTIONS_TO_ONE_NODE = 4096;
 
   /**
-   * Longer than any request head that a node accepts from a client, so that the recipient decides.
+   * The size limit for the line and headers of an outgoing request. It exceeds what a node accepts
+   * from a client, so that only the receiving node refuses a forwarded request as too large.
    */
   private static final int MAX_HEAD_BYTES = 32 << 10;
 
@@ -75,7 +79,10 @@ public final class JettyConnections implements Connections {
     return handshakes;
   }
 
-  /** For nodes without TLS: reading the system's certificates takes long. */
+  /**
+   * A TLS factory that never initialises, for plain HTTP. It saves reading the system's
+   * certificates, which takes long.
+   */
   private static final class NoTls extends SslContextFactory.Client {
     @Override
     protected void doStart() {}
@@ -112,7 +119,8 @@ public final class JettyConnections implements Connections {
         };
     // The thread that reads a response also passes it on; work that may wait gets another thread.
     transport.setInvocationType(Invocable.InvocationType.NON_BLOCKING);
-    // Otherwise Content-Encoding: GZIP arrives as gzip: see JettySetup.
+    // Keep header values exactly as they were sent, as the server does in JettySetup. Otherwise
+    // Jetty would turn Content-Encoding: GZIP into gzip.
     transport.setHeaderCacheCaseSensitive(true);
     transport.setHeaderCacheSize(0);
     transport.setConnectionPoolFactory(node -> new LiveConnections(node, CONNECTIONS_TO_ONE_NODE));
@@ -183,14 +191,20 @@ public final class JettyConnections implements Connections {
         .onComplete(this::noticeFailure);
   }
 
-  /** A server that closes a connection with its response is stopping: it will close the others. */
+  /**
+   * Closes the idle connections to a node whose response has {@code Connection: close}. Such a node
+   * is stopping, and will close those connections too.
+   */
   private void noticeClose(Response response) {
     if (response.getHeaders().contains(HttpHeader.CONNECTION, "close")) {
       dropIdle(response.getRequest());
     }
   }
 
-  /** Where one connection has failed, others to the same node may fail, too. */
+  /**
+   * Closes the idle connections to a node after a request to it got no response, since they may be
+   * broken too.
+   */
   private void noticeFailure(Result result) {
     if (result.getResponse().getStatus() == 0) {
       dropIdle(result.getRequest());

@@ -10,9 +10,10 @@ import org.eclipse.jetty.util.BufferUtil;
 import org.eclipse.jetty.util.IO;
 
 /**
- * The connections to one node. A connection that the node has closed is not used again, since it
- * would be unknown whether a request on it arrived: a server that stops closes its connections
- * before this client detects it.
+ * The pool of connections to one node. Before an idle connection is reused, the pool checks that
+ * the node has not closed it. A stopping server closes its connections before this client notices,
+ * and if a request failed on such a connection, it would be unknown whether the request had
+ * arrived.
  */
 final class LiveConnections extends DuplexConnectionPool {
   /**

@@ -10,11 +10,14 @@ import org.eclipse.jetty.client.Response;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
 
-/** Interprets the responses of other nodes: records, refusals. */
+/**
+ * Converts the responses of other nodes into records, or into exceptions if they are refusals or do
+ * not come from the intended node.
+ */
 final class NodeAnswers {
   private static final String PROBLEM = "application/problem+json";
 
-  /** The meaning of a status of 401 from another node. */
+  /** The end of the error message for a 401 response from another node. */
   private static final String STRANGER =
       "rejected this node's credentials, and did nothing. Start both with the same"
           + " --cluster-secret-file.";

@@ -159,7 +159,10 @@ public final class NodeClient implements Closeable {
     return http.call(get(node, RequestTarget.of("/health")), deadline, NodeHealth.class);
   }
 
-  /** As {@link #health}, without a waiting thread. Failures complete the future. */
+  /**
+   * Asks which node answers at this address, like {@link #health}, but without blocking. Failures
+   * complete the future.
+   */
   public CompletableFuture<NodeHealth> askHealth(NodeAddress node, Duration deadline) {
     return http.ask(get(node, RequestTarget.of("/health")), deadline, NodeHealth.class);
   }
@@ -177,8 +180,8 @@ public final class NodeClient implements Closeable {
   }
 
   /**
-   * Whether a master acts, or forwards requests to one that does: {@code GET /local/acting}.
-   * Failures complete the future.
+   * Whether a master is the acting master, or can forward requests to it: {@code GET
+   * /local/acting}. Failures complete the future.
    */
   public CompletableFuture<Boolean> hasActingMaster(NodeAddress master, Duration deadline) {
     return http.ask(master, Endpoints.ACTING.with(), deadline);

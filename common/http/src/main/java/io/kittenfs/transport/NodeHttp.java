@@ -90,7 +90,7 @@ public final class NodeHttp implements Closeable {
     credentials.ifPresent(value -> fields.put(HttpHeader.AUTHORIZATION, value));
   }
 
-  /** A command without a body. */
+  /** Builds a POST request with an empty body. */
   public Request command(NodeAddress node, RequestTarget target) {
     return request(node, "POST", target).body(new BytesRequestContent((String) null, new byte[0]));
   }
@@ -109,14 +109,15 @@ public final class NodeHttp implements Closeable {
     connections.prepare(request, timeouts).send(listener);
   }
 
-  /** Changes the longest silence of a request whose response has begun. */
+  /** Changes the idle timeout of a request whose response has begun. */
   public static void allowSilence(Request request, Duration atMost) {
     LiveConnections.setIdleTimeout(request.getConnection(), atMost.toMillis());
   }
 
   /** How much of a request that failed for this cause may have arrived. */
   public static Sent sent(Request request, Throwable cause) {
-    // Over TLS a request begins before it is known whether the other node can be trusted.
+    // Over TLS, Jetty assigns the connection before the handshake has verified the other node. If
+    // that check fails, nothing was sent although the request has a connection.
     if (request.getConnection() == null || NodeUnreachableException.isUntrusted(cause)) {
       return Sent.NOTHING;
     }

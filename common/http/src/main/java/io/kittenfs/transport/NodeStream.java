@@ -20,7 +20,10 @@ import org.eclipse.jetty.io.EofException;
  * IOException, never an early end. The caller closes it. Used by one thread.
  */
 public final class NodeStream implements Closeable {
-  /** Up to this size, reading the rest costs less than another connection. */
+  /**
+   * The largest body whose unread rest is read and discarded on close, to keep the connection. For
+   * larger bodies, opening a new connection is cheaper.
+   */
   private static final long SHORT = 64 << 10;
 
   private static final int BUFFER_BYTES = 32 << 10;

@@ -49,7 +49,10 @@ public final class NodeUnreachableException extends KittenException {
     return cause instanceof SSLHandshakeException || cause instanceof SSLPeerUnverifiedException;
   }
 
-  /** This node cannot be used, for a reason that continues the sentence after its name. */
+  /**
+   * Creates the exception for a node that cannot be used. {@code what} completes the message, which
+   * begins with "The node at" and the node's address.
+   */
   public NodeUnreachableException(String node, String what) {
     this(node, what, false);
   }

@@ -17,12 +17,12 @@ public record Timeouts(Duration silence, Duration deadline, Duration head) {
    */
   public static final Timeouts TRANSFER = idle(Duration.ofSeconds(30));
 
-  /** Only a deadline. */
+  /** Timeouts that limit only the total duration of a request. */
   public static Timeouts within(Duration deadline) {
     return new Timeouts(deadline, deadline, Duration.ZERO);
   }
 
-  /** Only a limit for silence. */
+  /** Timeouts that limit only the time without any byte sent or received. */
   public static Timeouts idle(Duration idle) {
     return new Timeouts(idle, Duration.ZERO, Duration.ZERO);
   }

@@ -19,7 +19,9 @@ public interface Webhook extends AutoCloseable {
   /** Makes one attempt. Empty if it succeeded. */
   Optional<Rejection> post(String json);
 
-  /** The chain that the receiver had at its last answer; empty without TLS. */
+  /**
+   * The certificate chain that the receiver presented with its last response; empty without TLS.
+   */
   default List<X509Certificate> certificates() {
     return List.of();
   }

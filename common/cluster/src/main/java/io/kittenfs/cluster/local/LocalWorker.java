@@ -63,7 +63,10 @@ public interface LocalWorker {
    */
   UsagePage usage(int group, String from, int limit) throws IOException;
 
-  /** The gaps in a group's histories of the keys with a prefix. Throws as {@link #page} does. */
+  /**
+   * Returns the gaps in one group's history of the keys with a prefix, that is, where past values
+   * are no longer known. Throws as {@link #page} does.
+   */
   GapsPage gaps(int group, String prefix) throws IOException;
 
   /** The next changes of a group. Throws as {@link #page} does. */
@@ -114,7 +117,7 @@ public interface LocalWorker {
    * Opens a part of a large value from this worker's copy or, if it has no copy, from its cache.
    * May wait for the disk.
    *
-   * @param version as the owner has just described it
+   * @param version the metadata of the value, which the owner has just returned
    * @return completes empty if the bytes must come from the owner. The channel fails with an
    *     IOException if the owner can send the rest
    */

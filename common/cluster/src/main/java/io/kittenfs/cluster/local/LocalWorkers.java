@@ -55,7 +55,10 @@ public final class LocalWorkers {
     return disks.stream().flatMap(faults -> faults.get().stream()).toList();
   }
 
-  /** Adds the disk of one worker, as {@link #addDisks} does. */
+  /**
+   * Registers the disk of one worker: adds its source of faults with {@link #addDisks}, and
+   * increments the number of disks.
+   */
   public void addDisk(Supplier<List<DiskFault>> faults) {
     addDisks(faults);
     diskCount.incrementAndGet();
@@ -106,7 +109,10 @@ public final class LocalWorkers {
     return find(worker -> worker.answersFor(slot));
   }
 
-  /** As {@link LocalWorker#open}, on the first worker that has the bytes. */
+  /**
+   * Opens the source of a copy operation on the first worker in this process that has its bytes on
+   * disk; empty if none has them. See {@link LocalWorker#open}.
+   */
   public Optional<InputStream> open(ValueSource.Copied source) {
     for (LocalWorker worker : workers) {
       Optional<InputStream> bytes = worker.open(source);

@@ -50,10 +50,11 @@ public final class NearestBytes {
   }
 
   /**
-   * Opens the value whose bytes an owner has left out. Does not block.
+   * Opens a large value from a copy or cache in this process, after the key's owner has answered
+   * with only the value's metadata. Does not block.
    *
    * @param answer the head of the owner's response
-   * @param owner sends the rest if the bytes here fail
+   * @param owner used to read the rest of the value from the owner if the local read fails
    * @return completes empty if this process does not have the bytes
    */
   public CompletableFuture<Optional<Value>> open(Key key, HttpFields answer, KeyOperations owner) {

@@ -30,7 +30,7 @@ final class ResumingChannel implements ReadableByteChannel, NonBlockingChannel {
   private long position;
   private boolean isOpen = true;
 
-  /** The next bytes from the owner; null while the local ones are good. */
+  /** The next bytes from the owner; null as long as no local read has failed. */
   private CompletableFuture<ByteBuffer> piece;
 
   /** The rest of the value, from the owner; null until the owner has answered. */

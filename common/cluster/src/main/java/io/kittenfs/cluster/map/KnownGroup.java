@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What is known of a replicated group. Of two leaders, the one with the higher term is right,
- * whatever the source. Immutable.
+ * The members and the leader of a replicated group, as far as this node knows them. If two sources
+ * name different leaders, the leader with the higher term wins. Immutable.
  *
  * @param members the indices of its workers, as far as is known
  * @param led the leader; empty while unknown

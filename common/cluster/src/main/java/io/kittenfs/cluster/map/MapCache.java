@@ -81,7 +81,10 @@ public final class MapCache {
     this.source = source;
   }
 
-  /** As {@link io.kittenfs.keys.ClusterKeys#areDisksEncrypted}. */
+  /**
+   * Whether the operator has declared the disk of every worker as encrypted. Removed workers need
+   * no such declaration. Implements {@link io.kittenfs.keys.ClusterKeys#areDisksEncrypted}.
+   */
   public boolean areDisksEncrypted() {
     List<Member> members = source.get().members();
     return members.stream().allMatch(member -> member.removed() || member.encrypted())

@@ -97,8 +97,8 @@ public final class UnreachableWorkers {
   }
 
   /**
-   * As {@link #isFailing}, but false if the failure was so long ago that the worker has probably
-   * returned.
+   * Whether the last request from this node to the worker failed, less than ten seconds ago. Unlike
+   * {@link #isFailing}, this ignores older failures, after which the worker has probably returned.
    */
   public boolean hasFailedRecently(int worker) {
     Failing known = failing.get(worker);

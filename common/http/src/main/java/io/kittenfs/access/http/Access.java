@@ -17,20 +17,30 @@ public enum Access {
    */
   PER_KEY,
   /**
-   * As {@link #PER_KEY} for one key, or a URL that was signed for the key: see {@link
-   * UrlSignature}. Reading a public key needs no right.
+   * For one key: needs the right for that key, as {@link #PER_KEY} does, or a URL that was signed
+   * for the key (see {@link UrlSignature}). Reading a public key needs no right.
    */
   PER_KEY_OR_SIGNED,
   /**
-   * As {@link #PER_KEY}, for storing what no quota counts. Below a bucket with a quota, it needs
-   * the right for all keys.
+   * For routes that store data which no quota counts, such as node-local keys. Needs the same
+   * rights as {@link #PER_KEY}; in a bucket with a quota, it needs the right to write all keys.
    */
   PER_UNCOUNTED_KEY,
-  /** As {@link #PER_KEY}, but not for the past of a bucket. */
+  /**
+   * Needs the same rights as {@link #PER_KEY}, and refuses keys in a view of a bucket at a past
+   * time.
+   */
   PER_PRESENT_KEY,
-  /** As {@link #PER_PRESENT_KEY} for former values, which {@link HistoryAccess} guards too. */
+  /**
+   * For routes that access former values. Needs the same rights as {@link #PER_PRESENT_KEY}, and
+   * {@link HistoryAccess} also checks that the values are not those of a deleted bucket of the same
+   * name.
+   */
   PER_HISTORY,
-  /** As {@link #PER_KEY} for a list. A prefix that anybody may list needs no right. */
+  /**
+   * For listings: needs the right to list the prefix, checked as for {@link #PER_KEY}. A prefix
+   * that anybody may list needs no right.
+   */
   PER_LIST,
   /**
    * The right to read all keys with the prefix, or a URL that was signed for the prefix. No right
@@ -43,9 +53,12 @@ public enum Access {
   PER_FOLDER_DELETION,
   /** The right to put the key, for each step of an upload in parts. */
   PER_UPLOAD,
-  /** All rights, but no session: the route may give credentials that would outlast the session. */
+  /**
+   * Needs the admin right, and refuses the temporary credentials of a session, because the route
+   * may issue credentials that would outlast the session.
+   */
   ADMINS,
-  /** All rights, also in a session. */
+  /** Needs the admin right, and also accepts the temporary credentials of an admin's session. */
   ADMINS_AND_THEIR_SESSIONS,
   /**
    * As {@link #ADMINS}, for a route with which a sender could pose as a node, or make the master
@@ -59,7 +72,10 @@ public enum Access {
     return this == ADMINS || this == ADMINS_AND_THEIR_SESSIONS || this == NODES;
   }
 
-  /** Whether the route refuses the past of a bucket, whose feed and versions would be empty. */
+  /**
+   * Whether the route refuses views of a bucket at a past time. The feed and the list of versions
+   * of such a view would be empty.
+   */
   boolean refusesPast() {
     return this == PER_PRESENT_KEY
         || this == PER_HISTORY

@@ -169,7 +169,11 @@ public final class AccessControl {
     tokenOf(exchange).ifPresent(token -> history.requireOwn(token, start));
   }
 
-  /** As {@link #requireOwnHistory}, for a request that only lists the names of former values. */
+  /**
+   * Prevents the new owner of a deleted bucket's name from listing the keys that undo still keeps
+   * of the old bucket. Unlike {@link #requireOwnHistory}, this admits a token that may list the
+   * versions of all keys.
+   */
   public void requireOwnNames(Exchange exchange, String start) {
     tokenOf(exchange).ifPresent(token -> history.requireOwnNames(token, start));
   }
@@ -189,8 +193,9 @@ public final class AccessControl {
   }
 
   /**
-   * Refuses a token while any bucket has object lock. A lock must hold against a stolen admin
-   * token, so any operation that could give up data needs the secret, which only the machines have.
+   * Requires the cluster's secret instead of a token while any bucket has object lock. Called for
+   * operations that could discard data. A lock must hold even against a stolen admin token, and
+   * only the cluster's machines have the secret.
    */
   public void requireSecretBesideLocks(Exchange exchange) {
     if (callers != null
@@ -276,7 +281,7 @@ public final class AccessControl {
 
   /**
    * Whether the sender of a request for {@code /kv}, who may read a key, may also see its tags.
-   * Waits only for a key in the past.
+   * Blocks only if the key is in a view of a bucket at a past time.
    */
   public boolean showsTags(Exchange exchange, String key) {
     if (callers == null || rules().of(key).publicPrefixes().mayRead(key)) {
@@ -289,7 +294,7 @@ public final class AccessControl {
               : identified(exchange);
       return caller.token().map(token -> showsTags(token, key)).orElse(true);
     } catch (KittenException e) {
-      // The credentials have just ended.
+      // The credentials have expired or were deleted since the request was admitted.
       return false;
     }
   }
@@ -379,8 +384,8 @@ public final class AccessControl {
   }
 
   /**
-   * The session with this token, which may have expired. Its holder has yet to prove its secret
-   * key.
+   * Opens the session with this session token; the session may have expired. The caller must still
+   * verify that the sender knows the session's secret key.
    */
   public Optional<Credential> session(String token) {
     return callers.sessions().open(token);
@@ -407,7 +412,10 @@ public final class AccessControl {
     return made;
   }
 
-  /** Compares a signature with the keys of a token, unless somebody seems to guess them. */
+  /**
+   * Runs a comparison of a request's signature with the keys of a token. If the token has a
+   * password and the sender's address has sent too many wrong ones, throws UNAVAILABLE instead.
+   */
   public <T> Optional<T> verify(
       Exchange exchange, Credential token, Supplier<Optional<T>> comparison) {
     return callers.guesses().check(exchange, token, comparison);
@@ -454,7 +462,10 @@ public final class AccessControl {
         || identified(exchange).may(KeyActions.of(exchange, Access.PER_KEY, ""), "");
   }
 
-  /** Checks a signed URL, which gives every sender the same access. */
+  /**
+   * Verifies a signed URL, checks that its signer may make this request, and returns the signer.
+   * The sender's own credentials play no part.
+   */
   private Caller requireSigned(Exchange exchange, Access access, String used, String key) {
     String method = used.equals("HEAD") ? "GET" : used;
     Caller signer;
@@ -497,8 +508,8 @@ public final class AccessControl {
   }
 
   /**
-   * Refuses a key in the past of a bucket. Also checked when a signed URL is used, since programs
-   * can sign without asking a node.
+   * Refuses signed URLs for keys in a view of a bucket at a past time. This is checked both when a
+   * URL is signed and when it is used, since programs can sign without asking a node.
    */
   private void requirePresent(String key) {
     if (history.pastOf(key).isPresent()) {
@@ -537,7 +548,8 @@ public final class AccessControl {
     try {
       return identified(exchange);
     } catch (KittenException e) {
-      // A request without credentials is no attempt: browsers begin with one.
+      // A request without credentials is not counted as a failed attempt, because browsers always
+      // send their first request without any.
       if (e.code() == ErrorCode.UNAUTHENTICATED && exchange.header("Authorization").isPresent()) {
         failed.add(exchange.remoteAddress());
       }

@@ -6,7 +6,10 @@ import io.kittenfs.http.RequestNotes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes to the log of a node who changed something about the cluster. */
+/**
+ * Logs administrative changes to the cluster, each with the token or secret that made it, in this
+ * node's log.
+ */
 public final class AdminLog {
   private static final Logger LOG = LoggerFactory.getLogger(AdminLog.class);
   private static final int MAX_TARGET_LENGTH = 200;
@@ -14,8 +17,8 @@ public final class AdminLog {
   private AdminLog() {}
 
   /**
-   * Logs a change that has ended, if it was {@link RequestNotes#administers noted}. Failed ones are
-   * logged too, since they may have taken effect.
+   * Logs a finished request if it was {@link RequestNotes#administers marked as an administrative
+   * change}. Failed requests are logged too, since they may have taken effect.
    */
   public static void ended(Exchange exchange, int status) {
     exchange
@@ -42,8 +45,8 @@ public final class AdminLog {
   }
 
   /**
-   * The target of a request, in a form that cannot look like two lines of the log, and that a
-   * reader of the log cannot send again.
+   * The path and query of a request, made safe for the log: without control characters, which could
+   * forge a log line, and without credentials, with which a reader could repeat the request.
    */
   private static String target(Exchange exchange) {
     String query = exchange.query().raw();

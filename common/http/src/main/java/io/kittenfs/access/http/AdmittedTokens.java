@@ -8,10 +8,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The stored tokens that are valid under a node's settings for single sign-on. The people of any
- * other provider are left out, so their sessions and keys are refused. A person whose groups no
- * longer give their policies has none until the next login. The acting master then stores that
- * their rights have ended. Does not wait. Thread-safe.
+ * Supplies the stored tokens that are valid under this node's settings for single sign-on. Accounts
+ * from any other identity provider are left out, so their sessions and keys are refused. If a
+ * person's groups no longer map to all of the person's stored policies, the person has no policies
+ * until the next login; the acting master then stores that these rights have ended. Does not block.
+ * Thread-safe.
  */
 public final class AdmittedTokens implements Supplier<List<Credential>> {
   private final Supplier<List<Credential>> stored;

@@ -193,8 +193,9 @@ final class Callers {
   }
 
   /**
-   * The maps for the current tokens. Two threads that see new tokens at once both make them, so
-   * that neither waits.
+   * Returns the lookup tables for the current tokens, and rebuilds them if the tokens or policies
+   * have changed. Two threads that notice a change at once both rebuild the tables, so that neither
+   * waits.
    */
   @SuppressWarnings("ReferenceEquality") // Comparing the content of the lists would take long.
   private Known known() {

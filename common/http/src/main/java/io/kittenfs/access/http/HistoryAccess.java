@@ -33,14 +33,18 @@ public final class HistoryAccess {
   }
 
   /**
-   * The past bucket that a key or a prefix is in; empty for a real bucket. May wait for other nodes
-   * if {@link PastBucket#namedIn} finds a name.
+   * Returns the view of a bucket at a past time to which a key or a prefix belongs; empty if it
+   * belongs to an ordinary bucket. May wait for other nodes if {@link PastBucket#namedIn}
+   * recognises the name of such a view.
    */
   public Optional<PastBucket> pastOf(String start) {
     return pasts.apply(start);
   }
 
-  /** Refuses a key or a prefix in the past, for a route that serves only real buckets. */
+  /**
+   * Throws if a key or a prefix is in a view of a bucket at a past time. Used by routes that serve
+   * only ordinary buckets.
+   */
   public void refusePast(String start) {
     Optional<PastBucket> past = pastOf(start);
     if (past.isPresent()) {
@@ -49,8 +53,8 @@ public final class HistoryAccess {
   }
 
   /**
-   * Checks an action in a past bucket. Only grants for the real bucket apply, and they must include
-   * old versions.
+   * Checks that a token may perform an action in a view of a bucket at a past time. Only the grants
+   * for the underlying bucket apply, and they must include old versions.
    */
   void require(Credential token, Action action, PastBucket past, String start, boolean isKey) {
     if (!action.verb().reads()) {
@@ -79,14 +83,21 @@ public final class HistoryAccess {
     requireOwn(token, source);
   }
 
-  /** As {@link #requireOwn}, for a request that lists only the names of former values. */
+  /**
+   * Prevents the new owner of a deleted bucket's name from listing the keys that undo still keeps
+   * of the old bucket. Unlike {@link #requireOwn}, this admits a token that may list the versions
+   * of all keys.
+   */
   void requireOwnNames(Credential token, String start) {
     if (!seesAllNames(token)) {
       requireOwn(token, start);
     }
   }
 
-  /** The time of each deletion of a bucket whose earlier keys a token must not learn of. */
+  /**
+   * Returns the deleted buckets whose former keys must stay hidden from this token, each with the
+   * time of its deletion.
+   */
   public Map<String, Instant> closedNames(Credential token, String start) {
     return seesAllNames(token)
         ? Map.of()

@@ -69,7 +69,8 @@ public record KeyActions(List<Action> all, boolean isForKey) {
           && !exchange.query().raw().isEmpty()) {
         return forAll(Action.LIST_BUCKET);
       }
-      // The key of a folder may be answered with its page.
+      // A GET of a key that ends with a slash may return a page that lists the folder, so it also
+      // needs the right to list.
       return isOfValue && !start.endsWith("/")
           ? GET
           : isOfValue || access == Access.PER_FOLDER || access == Access.PER_FEED ? FOLDER : READ;

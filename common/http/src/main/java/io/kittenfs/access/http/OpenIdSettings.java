@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The provider through which people log in.
+ * The settings of the OpenID Connect provider through which people log in.
  *
  * @param issuer its URL, or that of its discovery document
  * @param clientSecret empty for a public client
@@ -30,8 +30,9 @@ public record OpenIdSettings(
   public static final String DISCOVERY = "/.well-known/openid-configuration";
 
   /**
-   * The claim to read. At some providers users name their own groups, so by default the groups are
-   * read only if the admin has mapped some to policies.
+   * The name of the claim from which a person's policies are derived. At some providers, users can
+   * name their own groups. So unless a claim is configured, "groups" is read only if the admin has
+   * mapped groups to policies, and "policy" otherwise.
    */
   public String claim() {
     return chosenClaim.orElse(groups.isEmpty() ? "policy" : "groups");
@@ -44,7 +45,10 @@ public record OpenIdSettings(
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** A hash of the issuer and the client id, which a stored person has as its provider. */
+  /**
+   * Identifies this provider by a hash of the issuer and the client id. Each person's account
+   * stores the id of the provider through which the person logged in.
+   */
   public String id() {
     return Credential.hashOf(
             CharMatcher.is('/').trimTrailingFrom(issuer.replace(DISCOVERY, "")) + " " + clientId)

@@ -24,8 +24,9 @@ final class PasswordGuesses {
   private static final long INTERVAL_MILLIS = 2_000;
 
   /**
-   * How much higher the shared limit of all clients behind one address is. They need a shared
-   * limit, because a client can forge X-Forwarded-For.
+   * The factor by which the rate limit of a whole address exceeds that of one client behind it.
+   * Clients behind a proxy are told apart by X-Forwarded-For, which they can forge, so the address
+   * needs a limit too.
    */
   private static final int CLIENTS_OF_PROXY = 20;
 

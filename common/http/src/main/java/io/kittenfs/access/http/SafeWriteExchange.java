@@ -10,8 +10,9 @@ import java.util.List;
 /** A request of a token with the right safe_write. */
 final class SafeWriteExchange extends ForwardingExchange {
   /**
-   * Parameters that safe_write does not allow: two destroy data, and with a false time a value
-   * would look like one from before the token was stolen.
+   * The query parameters that safe_write does not allow. {@code FOREVER} and {@code HELD} destroy
+   * data. With {@code MODIFIED_AT}, a thief could make a new value look as if it had been stored
+   * before the token was stolen.
    */
   private static final List<String> REFUSED =
       List.of(KvProtocol.FOREVER, KvProtocol.HELD, KvProtocol.MODIFIED_AT);

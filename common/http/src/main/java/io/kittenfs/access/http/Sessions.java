@@ -19,7 +19,8 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Seals and opens sessions, for a snapshot of the tokens and policies. Does not wait. Thread-safe.
+ * Issues and verifies session tokens, each of which contains its session in encrypted form. An
+ * instance works with one snapshot of the tokens and policies. Does not block. Thread-safe.
  */
 final class Sessions {
   /** The prefix of each session token. */
@@ -77,7 +78,8 @@ final class Sessions {
             parent -> {
               String accessKey =
                   "ASIA" + BaseEncoding.base32().encode(Credential.hashOf(token).asBytes(), 0, 10);
-              // Another password of the parent gives another secret key.
+              // The session's secret key depends on the secret key of the token that began it, so
+              // changing that password invalidates the session.
               String secretKey = key.sign(token + "\n" + parent.secretKey());
               return parent
                   .resolved(

@@ -21,7 +21,8 @@ import java.util.Optional;
  */
 public record UrlSignature(String token, String until, String signature) {
   /**
-   * Takes the place of the method in the signature for a folder, which no request for a key has.
+   * The pseudo-method with which a URL for a folder's ZIP download is signed. No request for a key
+   * has this method, so such a signature cannot be used for a key.
    */
   public static final String ZIP = "ZIP";
 
@@ -29,8 +30,8 @@ public record UrlSignature(String token, String until, String signature) {
   public static final List<String> PARAMETERS = List.of("token", "until", "signature");
 
   /**
-   * Whether a query has a signature, so that the response must contain nothing else than was
-   * signed.
+   * Whether a query has a signature. If so, the response must contain only what the URL was signed
+   * for.
    */
   public static boolean isWhatIsAskedFor(Query query) {
     return query.get("signature").isPresent();

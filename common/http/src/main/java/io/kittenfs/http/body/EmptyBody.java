@@ -11,7 +11,10 @@ import java.util.Set;
 public final class EmptyBody {
   private static final Set<String> NOTHING = Set.of("", "{}", "null");
 
-  /** Longer than any body that means nothing. */
+  /**
+   * The longest body, in bytes, that is read to check whether it stands for no content, as {@code
+   * null} does.
+   */
   private static final int NOTHING_BYTES = 8;
 
   private EmptyBody() {}

@@ -3,9 +3,10 @@ package io.kittenfs.http.body;
 import java.util.concurrent.Semaphore;
 
 /**
- * Limits the memory for small bodies, each of which is kept from before it is read until its
- * request was answered. Late bodies have a separate limit, so that slow clients take no memory from
- * others. Safe for use by many threads.
+ * Limits the memory for small request bodies, each of which is reserved from before it is read
+ * until its request is answered. A body is prompt if it arrives with the headers, and late if the
+ * server must wait for it. Late bodies have a separate limit, so that slow clients take no memory
+ * from others. Safe for use by many threads.
  */
 public final class SmallBodies {
   private final Semaphore forPrompt;
@@ -20,7 +21,8 @@ public final class SmallBodies {
   }
 
   /**
-   * The share of a body of this size.
+   * Creates the handle with which a request reserves memory for a body of this size. Reserves
+   * nothing yet.
    *
    * @param bytes 0 for one that is not kept
    */
@@ -38,20 +40,24 @@ public final class SmallBodies {
     }
 
     /**
-     * Reserves memory for the body, before it is known whether it is late; false when there is
-     * none.
+     * Reserves memory for the body, on the assumption that it has already arrived. Returns false if
+     * no memory is free.
      */
     public boolean take() {
       return bytes == 0 || takeFrom(forPrompt);
     }
 
-    /** Counts the body as late; false when there is no memory for more late ones. */
+    /**
+     * Moves the reservation to the limit for late bodies, which are those that the server must wait
+     * for. Returns false if that limit is reached.
+     */
     public boolean turnLate() {
       return from == forLate || takeFrom(forLate);
     }
 
     /**
-     * Counts a complete body as prompt again, if there is room, so that another one may be late.
+     * Moves the reservation of a body that has now arrived back to the ordinary limit, if there is
+     * room. This frees memory for another body that the server must wait for.
      */
     public void turnPrompt() {
       boolean unused = takeFrom(forPrompt);

@@ -18,14 +18,20 @@ import org.eclipse.jetty.server.Request;
  * write. Safe for use by many threads.
  */
 public final class UnreadBody {
-  /** Longer bodies that no route began to read are cut off; their clients may lose the response. */
+  /**
+   * The most bytes that are read and discarded of a body that no route began to read. The client of
+   * a longer body may lose the response.
+   */
   private static final int MAX_BYTES = 1 << 20;
 
   private static final int PIECE_BYTES = 8 << 10;
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final long SILENCE_MILLIS = 2_000;
 
-  /** Limits the threads that wait here, since even clients without any right can cause that. */
+  /**
+   * Limits the threads that wait for the rest of a body, since even unauthenticated clients can
+   * cause such a wait.
+   */
   private final Semaphore threads = new Semaphore(ThreadBudget.CLIENT_BODIES / 2);
 
   /**

@@ -23,9 +23,10 @@ public final class ValueStreams {
   private static final int SMALL_BYTES = 32 << 10;
 
   /**
-   * The large buffers that are still free. Windows gets none: there, Java sends a buffer in pieces
-   * of less than 128 KiB, and goes on with the next piece after a short write. Where sockets write
-   * short, as under Wine, that would send wrong bytes.
+   * The number of large buffers that are still free. None are used on Windows: there, Java sends a
+   * buffer in pieces of less than 128 KiB, and continues with the next piece even if the socket
+   * took only part of the previous one. On systems where that happens, such as Wine, a large buffer
+   * would corrupt the response.
    */
   private final Semaphore largeLeft =
       new Semaphore(System.getProperty("os.name").startsWith("Windows") ? 0 : LARGE_BUFFERS);

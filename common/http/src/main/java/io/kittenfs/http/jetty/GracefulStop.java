@@ -64,7 +64,7 @@ public final class GracefulStop extends GracefulHandler {
   public CompletableFuture<Void> shutdown() {
     CompletableFuture<Void> done = super.shutdown();
     for (Connector connector : getServer().getConnectors()) {
-      // For connections that are being accepted.
+      // Connections that are being accepted right now also get the short idle timeout.
       ((AbstractConnector) connector).setIdleTimeout(silenceMillis);
       connector.getConnectedEndPoints().forEach(this::closeUnlessBusy);
     }

@@ -85,7 +85,7 @@ public final class Http2Connections extends HTTP2ServerConnectionFactory {
     return new Requests(endPoint);
   }
 
-  /** Handles cases of unfinished requests that Jetty does not. */
+  /** Handles the incomplete and malformed requests that Jetty's own listener overlooks. */
   private final class Requests extends HTTPServerSessionListener {
     Requests(EndPoint endPoint) {
       super(endPoint);
@@ -118,7 +118,10 @@ public final class Http2Connections extends HTTP2ServerConnectionFactory {
       }
     }
 
-    /** Ignores the timeout of a client that has sent everything. */
+    /**
+     * Ignores the idle timeout while a client that has sent its whole request waits for the
+     * response to begin.
+     */
     @Override
     public void onIdleTimeout(Stream stream, TimeoutException silence, Promise<Boolean> giveUp) {
       if (stream.isRemotelyClosed() && !((HTTP2Stream) stream).isCommitted()) {

@@ -22,7 +22,7 @@ public final class InputWatch implements Callback {
   private boolean isOver;
 
   /**
-   * @param reading the lock of all that read from the connection
+   * @param reading the lock that every reader of the connection holds
    * @param putBack gets the first byte of the next request
    * @param listener runs at most once, and must not block
    */

@@ -6,8 +6,9 @@ import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
 /**
- * The threads of a node's server, which may wait. A thread that completes a response, such as that
- * of a log, runs the tasks of that connection inline instead of passing them to this pool.
+ * The thread pool of a node's HTTP server; its threads may block. If a thread outside the pool
+ * completes a response, such as the thread of a command log, it also runs that connection's
+ * follow-up task, instead of handing the task to this pool.
  */
 public final class RequestThreads extends QueuedThreadPool {
   private static final int MIN_THREADS = 8;

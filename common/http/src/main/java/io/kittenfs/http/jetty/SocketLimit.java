@@ -7,8 +7,9 @@ import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.util.thread.Scheduler;
 
 /**
- * Limits the sockets of a server. A closed socket stays an open file until its selector has dropped
- * it, and a busy selector lags by so many that the stores would get no files. Thread-safe.
+ * Limits the number of sockets of a server. A closed socket is still counted until its selector has
+ * deregistered it, because it keeps its file descriptor until then. A busy selector can fall so far
+ * behind that no descriptors would be left for the stores. Thread-safe.
  */
 public final class SocketLimit extends NetworkConnectionLimit {
   private static final Duration PAUSE = Duration.ofMillis(20);

@@ -68,7 +68,10 @@ public sealed interface ByteRange {
 
     private Syntax() {}
 
-    /** A number too large for a long lies beyond every value, and so does the largest long. */
+    /**
+     * Parses a position; empty if there are no digits. A number too large for a long becomes the
+     * largest long, which has the same effect: both lie beyond the end of any value.
+     */
     private static Optional<Long> number(String digits) {
       if (digits.isEmpty()) {
         return Optional.empty();

@@ -73,7 +73,7 @@ public final class MultipartValue extends MultiPart.AbstractPartsListener {
   public static MultiPart.Parser parser(String contentType, MultiPart.Parser.Listener parts) {
     MultiPart.Parser parser = new MultiPart.Parser(boundary(contentType), parts);
     parser.setMaxParts(MAX_PARTS);
-    // Unbounded otherwise, and kept in memory.
+    // By default the headers of a part have no size limit, and the parser keeps them in memory.
     parser.setPartHeadersMaxLength(MAX_HEADER_BYTES);
     return parser;
   }
@@ -91,8 +91,8 @@ public final class MultipartValue extends MultiPart.AbstractPartsListener {
   }
 
   /**
-   * The boundary in a Content-Type. Its name may be in any case; Jetty's own extraction accepts
-   * only one.
+   * Extracts the boundary from a Content-Type. The parameter's name may be in upper or lower case,
+   * whereas Jetty's own method accepts only one spelling.
    */
   private static String boundary(String contentType) {
     Map<String, String> parameters = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -176,7 +176,10 @@ public final class MultipartValue extends MultiPart.AbstractPartsListener {
     }
   }
 
-  /** The parser would wrap what is thrown here, so it is kept and thrown after parsing. */
+  /**
+   * Writes a piece of the value. A failure is stored and thrown after parsing, because the parser
+   * would wrap an exception that is thrown here.
+   */
   private void write(ByteBuffer content) {
     if (failure != null) {
       return;

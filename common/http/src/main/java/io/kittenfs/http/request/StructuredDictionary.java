@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
  */
 public final class StructuredDictionary {
   /**
-   * Digests take a few hundred characters. The limit is for the expressions below, which recurse.
+   * The longest text that is parsed. The limit keeps the recursive regular expressions of this
+   * class from overflowing the stack. Real digest headers have only a few hundred characters.
    */
   private static final int MAX_CHARACTERS = 4096;
 

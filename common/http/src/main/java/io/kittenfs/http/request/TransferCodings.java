@@ -12,7 +12,7 @@ import java.util.List;
 public final class TransferCodings {
   private TransferCodings() {}
 
-  /** Refuses a request with such a coding. */
+  /** Throws NOT_IMPLEMENTED if the request has a transfer coding other than chunked. */
   public static void check(Exchange exchange) {
     List<String> codings = exchange.headers("Transfer-Encoding");
     if (!codings.isEmpty() && !String.join(",", codings).strip().equalsIgnoreCase("chunked")) {

@@ -54,13 +54,14 @@ final class AccessLines {
   private String lastTime;
 
   /**
-   * @param keyRoutes as {@link KeyRouter#prefix}
+   * @param keyRoutes maps a path to the key route that it begins with, such as {@code /kv}, or to
+   *     empty; see {@link KeyRouter#prefix}
    */
   AccessLines(Function<String, Optional<String>> keyRoutes) {
     this.keyRoutes = keyRoutes;
   }
 
-  /** Adds the line of a request, with its end. */
+  /** Appends the log line for a request, including the final newline. */
   void append(AnsweredRequest request, StringBuilder out) {
     AnsweredRequest.End end = request.end();
     out.append("{\"time\":\"").append(time(end.millis())).append('"');
@@ -145,7 +146,10 @@ final class AccessLines {
     return S3 + ":" + CaseFormat.UPPER_UNDERSCORE.to(CaseFormat.UPPER_CAMEL, operation);
   }
 
-  /** A key that cannot be decoded stays as it was sent. */
+  /**
+   * Returns the decoded key that follows the route in a path. A key that cannot be decoded is
+   * returned as it was sent.
+   */
   private static Optional<String> keyIn(String path, String route) {
     String raw = KeyPath.rawKey(path, route);
     try {
@@ -155,7 +159,10 @@ final class AccessLines {
     }
   }
 
-  /** Empty also if the query is malformed; such a request was refused. */
+  /**
+   * Returns a parameter of the query. Empty if it is missing, or if the query is malformed, in
+   * which case the request was refused.
+   */
   private static Optional<String> parameter(Query query, String name) {
     try {
       return query.get(name);

@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * A request that has ended, as it waits for its line in the access log.
  *
- * @param id null if nobody has needed one
+ * @param id the id of the request; null if the client sent none and none was generated
  * @param path as it was sent
  * @param query as it was sent, so it may hold a signature; empty for none
  */

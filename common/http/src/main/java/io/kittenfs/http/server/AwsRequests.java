@@ -169,8 +169,9 @@ final class AwsRequests extends Handler.Wrapper {
   }
 
   /**
-   * Whether a request is for STS, which has its credentials in a parameter. {@code POST /} of a
-   * master has them in the header instead.
+   * Whether a request is for the AWS Security Token Service (STS): a {@code POST /} with its
+   * credentials in a parameter. The master's own route {@code POST /} is distinguished by its
+   * Authorization header.
    */
   private boolean isForSts(Request request) {
     return request.getMethod().equals("POST")

@@ -10,11 +10,14 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Limits the memory that the documents in the requests of clients take together, from before they
- * are read until they are answered. Thread-safe.
+ * Limits the total memory of the request bodies that routes parse as a whole, such as JSON and XML,
+ * from before they are read until the request is answered. Thread-safe.
  */
 final class DocumentBudget {
-  /** Enough for the largest batch, and for the list of 10,000 parts. */
+  /**
+   * The smallest budget: enough for the largest batch, and for the request that completes a
+   * multipart upload of 10,000 parts.
+   */
   private static final long MIN_BYTES = 24 << 20;
 
   /**

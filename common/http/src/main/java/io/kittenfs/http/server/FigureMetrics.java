@@ -97,9 +97,10 @@ final class FigureMetrics implements MultiCollector {
   }
 
   /**
-   * Counts the problems that the reader may see. Each problem is the list of the prefixes that its
-   * readers must be allowed to read. A standby of 1.2.0 ignores that form, whereas it would export
-   * numbers to all readers.
+   * Counts the problems that the reader of the metrics may see. In the JSON, each problem is a list
+   * of prefixes, and is visible only to a reader who may read all of them. Lists are used instead
+   * of counts because a standby of release 1.2.0 ignores lists, but would export counts to every
+   * reader.
    */
   private JsonNode countVisible(JsonNode problems) {
     return LongNode.valueOf(

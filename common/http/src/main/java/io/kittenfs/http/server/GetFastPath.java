@@ -64,7 +64,10 @@ final class GetFastPath {
   /** The fields of the request that was last handed to Jetty; null unless it is a plain read. */
   private volatile byte[] last;
 
-  /** Fields that may be repeated; null when there are none. */
+  /**
+   * The header fields of an earlier, accepted request. The fast path answers requests that repeat
+   * them exactly. Null if there are none.
+   */
   private volatile Known known;
 
   /** Fields as they were sent, and as parsed from these very bytes. */
@@ -82,8 +85,10 @@ final class GetFastPath {
   }
 
   /**
-   * Remembers the fields of the last plain read, if Jetty has accepted equal ones. Jetty also reads
-   * requests itself, so the accepted one may be a later request: its fields are only compared.
+   * Enables the fast path for the header fields of the last plain GET, if they equal the fields of
+   * a request that Jetty has accepted. Jetty also reads requests directly from the connection, so
+   * the accepted request may be a later one. Therefore {@code accepted} is only compared, and the
+   * fields that are stored are parsed from the recorded bytes.
    */
   void enableFor(HttpFields accepted) {
     byte[] sent = last;
@@ -194,7 +199,10 @@ final class GetFastPath {
     return text.getBytes(StandardCharsets.US_ASCII);
   }
 
-  /** Whether a character of a key means itself, and is not the dot of a segment like {@code ..}. */
+  /**
+   * Whether a character of a key needs no percent-decoding, and is not a dot at the start of a path
+   * segment, as in {@code ..}.
+   */
   private static boolean isPlain(byte[] sent, int index) {
     byte c = sent[index];
     return (c >= 'a' && c <= 'z')

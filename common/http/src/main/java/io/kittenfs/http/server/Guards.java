@@ -61,7 +61,10 @@ final class Guards {
     checkRecipient(exchange);
   }
 
-  /** Refuses invalid UTF-8: keys that differ only in such bytes would be one. */
+  /**
+   * Refuses a request target with invalid UTF-8. Invalid bytes are all decoded to the same
+   * character, so different keys would otherwise collide.
+   */
   private static void requireUtf8(Exchange exchange) {
     if (exchange.rawPath().indexOf(REPLACEMENT) >= 0
         || exchange.query().raw().indexOf(REPLACEMENT) >= 0) {
@@ -78,7 +81,8 @@ final class Guards {
    * request without a Host (HTTP/1.0) does not come from a browser.
    */
   private void checkHost(Exchange exchange, boolean isS3) {
-    // With a secret, S3 answers only what is signed or public.
+    // Two cases need no check of the host: S3 in a cluster with a secret, which answers only
+    // signed or public requests, and MinIO's health routes.
     if (isS3 ? hasSecret : exchange.rawPath().startsWith(Routes.MINIO_HEALTH)) {
       return;
     }

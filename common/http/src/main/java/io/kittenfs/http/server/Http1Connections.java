@@ -47,10 +47,11 @@ final class Http1Connections extends HttpConnectionFactory {
   }
 
   /**
-   * Prevents a race in Jetty, which answers an invalid request on a second thread. A third may wait
-   * for the next request before the first has returned its read buffer, and then use or return a
-   * buffer that belongs to another connection by now: responses would break off, or go to other
-   * clients (compare jetty.project#12939).
+   * A connection that only one thread reads at a time. This prevents a race in Jetty, which answers
+   * an invalid request on a second thread. A third thread may then wait for the next request before
+   * the first has released its read buffer, and later use or release a buffer that already belongs
+   * to another connection. Responses would then break off, or go to other clients (compare
+   * jetty.project#12939).
    */
   final class SingleReaderConnection extends HttpConnection {
     private final Object reading = new Object();
@@ -95,7 +96,10 @@ final class Http1Connections extends HttpConnectionFactory {
       skipsRead = skips;
     }
 
-    /** Jetty asks this first when it continues, and reads only into an empty buffer. */
+    /**
+     * Returns false once when a read should be skipped. Jetty calls this first when it resumes a
+     * connection, and reads from the socket only if the buffer is empty.
+     */
     @Override
     public boolean isRequestBufferEmpty() {
       boolean isEmpty = !skipsRead && super.isRequestBufferEmpty();
@@ -115,9 +119,10 @@ final class Http1Connections extends HttpConnectionFactory {
     }
 
     /**
-     * Jetty reads nothing after an invalid request, unless it was handed over. It would then close
-     * the connection of a client that sends no more, before that has the response. After any other
-     * last request it must read, or the socket stays open until the idle timeout.
+     * Waits for more input, except after an invalid request whose bytes were passed to Jetty by
+     * this class. In that case Jetty would read again, and close the connection of a client that
+     * has finished sending before the client receives the error response. After any other last
+     * request Jetty must read, or the socket stays open until the idle timeout.
      */
     @Override
     public void fillInterested(Callback callback) {
@@ -145,8 +150,9 @@ final class Http1Connections extends HttpConnectionFactory {
     }
 
     /**
-     * Jetty continues here after a response. Other threads than those for requests, such as that of
-     * a log, have more responses to send, and leave the next request to the selector.
+     * Called by Jetty after a response, to continue with the next request. Only a request thread
+     * tries to read that request at once. Any other thread, such as that of a command log, has more
+     * responses to send, and leaves the next request to the selector.
      */
     @Override
     public void run() {

@@ -68,7 +68,10 @@ public final class HttpService implements Port.Service {
         routes);
   }
 
-  /** As {@link Port#serve}. */
+  /**
+   * Starts the service on a port that is already open. The service closes the port and {@code tls},
+   * also if it fails to start. Implements {@link Port#serve}, which describes the parameters.
+   */
   public static HttpService start(
       HttpSettings settings,
       ListeningPort port,

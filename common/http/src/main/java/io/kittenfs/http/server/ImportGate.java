@@ -11,11 +11,11 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * During an import, admits only nodes, the cluster's secret, and checks whether the node is alive.
- * Thread-safe.
+ * Refuses clients with 503 while an import runs. Only other nodes, requests with the cluster's
+ * secret, and liveness probes pass. Thread-safe.
  */
 final class ImportGate extends Handler.Wrapper {
-  /** The attribute of a refused request that has the reason. */
+  /** The name of the request attribute that holds the message for a refused request. */
   static final String REASON = ImportGate.class.getName();
 
   private final HttpSettings settings;

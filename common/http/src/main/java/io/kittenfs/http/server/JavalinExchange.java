@@ -129,7 +129,10 @@ final class JavalinExchange implements Exchange {
     fields().put(name, value);
   }
 
-  /** Bypasses the servlet response, which would rewrite a type such as "text/plain; charset=x". */
+  /**
+   * Returns Jetty's own header fields of the response. The servlet API is bypassed because it would
+   * rewrite a content type such as "text/plain; charset=x".
+   */
   private HttpFields.Mutable fields() {
     return jetty().getServletContextResponse().getWrapped().getHeaders();
   }
@@ -139,7 +142,10 @@ final class JavalinExchange implements Exchange {
     return response.getOutputStream();
   }
 
-  /** A thread waits for the client: bodies of these routes are not large enough for more effort. */
+  /**
+   * Sends the body on this thread, which blocks until the client has taken it. The responses of
+   * Javalin's routes are too small to need asynchronous sending.
+   */
   @Override
   public void send(ReadableByteChannel body) throws IOException {
     try (InputStream bytes = Channels.newInputStream(body)) {

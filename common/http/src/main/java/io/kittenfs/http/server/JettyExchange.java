@@ -68,7 +68,7 @@ final class JettyExchange implements ServedExchange {
   /** Whether the request was read to its end. */
   private boolean isRead;
 
-  /** Made on first use, unless the client gave one. */
+  /** The id of the request: the client's, or else one that is generated on first use. */
   private String requestId;
 
   /** Whether all of the response was sent. */
@@ -111,7 +111,8 @@ final class JettyExchange implements ServedExchange {
 
   @Override
   public List<String> headers(String name) {
-    // Most fields that a route asks for are missing.
+    // Most fields that a route asks for are missing, so this checks for the field before it
+    // allocates a list.
     HttpFields fields = request.getHeaders();
     return fields.getField(name) == null ? List.of() : fields.getValuesList(name);
   }
@@ -284,7 +285,8 @@ final class JettyExchange implements ServedExchange {
     waiting.ifPresent(WaitingClient::beginAnswer);
     isSent = true;
     Callback.Completable sent = new Callback.Completable();
-    // A small body is sent when it is complete, so that it can be replaced if it breaks off before.
+    // A small body is buffered until it is complete, so that an error response can still replace
+    // it if its source fails.
     Content.copy(body, Response.asBufferedSink(request, response), sent);
     return sent.thenApply(nothing -> true);
   }
@@ -336,7 +338,8 @@ final class JettyExchange implements ServedExchange {
     }
     waiting.ifPresent(WaitingClient::end);
     if (source != request && !response.isCommitted()) {
-      // The rest of this body would be read as the next request.
+      // Reading the request's body has failed. Close the connection, because the rest of the body
+      // would otherwise be parsed as the next request.
       response.getHeaders().put(HttpHeader.CONNECTION, "close");
     }
     if (isSent) {

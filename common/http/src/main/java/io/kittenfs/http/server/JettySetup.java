@@ -21,7 +21,10 @@ import org.eclipse.jetty.server.ServerConnector;
 
 /** Sets up the Jetty below Javalin. */
 final class JettySetup {
-  /** Room for a key of 1,088 bytes, all percent-encoded, and for the usual fields. */
+  /**
+   * The size limit for the request line and headers. It leaves room for a key of 1,088 bytes, all
+   * percent-encoded, and for the usual header fields.
+   */
   private static final int MAX_HEADER_BYTES = 16 * 1024;
 
   private JettySetup() {}
@@ -88,7 +91,7 @@ final class JettySetup {
       HttpSettings settings, RequestThreads threads, AwsRequests handler, RequestLog requests) {
     Server server = new Server(threads);
     server.setRequestLog(requests);
-    // Javalin puts its own handler below the last of these.
+    // Javalin later adds its own handler at the end of this chain of handlers.
     server.setHandler(
         new GracefulStop(
             settings.importing().isRunning() ? new ImportGate(handler, settings) : handler,
@@ -107,8 +110,8 @@ final class JettySetup {
     // Caching the fields that a client has sent would take 100 kB for each connection.
     http.setHeaderCacheSize(0);
     http.setRequestHeaderSize(MAX_HEADER_BYTES);
-    // Four times the default, for fewer system calls. Each upload that waits for a thread holds
-    // one.
+    // The read buffer is four times Jetty's default, which saves system calls. It is not larger
+    // because each upload that waits for a thread holds one such buffer.
     http.setInputBufferSize(32 << 10);
     // A path may contain any key, and only KeyPath decides what it means. Nothing here maps paths
     // to files.

@@ -35,7 +35,10 @@ final class KeyHandler extends Handler.Wrapper {
     return keys;
   }
 
-  /** Work that may wait is handed to another thread. */
+  /**
+   * Declares to Jetty that this handler never blocks: it hands all work that may block to another
+   * thread.
+   */
   @Override
   public InvocationType getInvocationType() {
     return InvocationType.NON_BLOCKING;
@@ -65,7 +68,7 @@ final class KeyHandler extends Handler.Wrapper {
         Response.writeError(request, response, callback, 404);
       }
     } catch (Throwable e) {
-      // As the server does for a handler that throws.
+      // Send the error response that Jetty itself would send if a handler threw on its own thread.
       Response.writeError(request, response, callback, e);
     }
   }

@@ -52,7 +52,7 @@ final class KeyRouter {
   /** The routes for requests that name no key, by the start of their path and by method. */
   private final Map<String, Map<String, Route>> lists = new HashMap<>();
 
-  /** The GETs that answer later, by their whole path. */
+  /** The asynchronous GET routes, such as long polls, by their whole path. */
   private final Map<String, Later> later = new HashMap<>();
 
   private record Later(Predicate<Exchange> takes, AsyncRoute route) {}
@@ -169,7 +169,8 @@ final class KeyRouter {
     } else if (Thread.currentThread() instanceof RequestThread) {
       answerWithoutBlocking(exchange, prefix, nonBlocking, body.get());
     } else {
-      // Do not run pipelined requests on the log's thread.
+      // This thread has just completed the previous response of the connection, and may be that of
+      // a command log. It must not be kept busy with the next, pipelined request.
       execute(
           threads,
           exchange,
@@ -242,8 +243,9 @@ final class KeyRouter {
   }
 
   /**
-   * Tries again on a thread that may wait, since nothing happened before the refusal. A sender
-   * without valid credentials, or without the right, gets no thread.
+   * Handles a failure of a non-blocking route. A refusal that changed nothing is retried on a
+   * thread that may block. The failure goes to the client at once if a PUT may have been stored, or
+   * if the sender lacks valid credentials or the right, so that such senders cannot occupy threads.
    */
   private void refused(ServedExchange exchange, String prefix, Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
@@ -331,7 +333,10 @@ final class KeyRouter {
     }
   }
 
-  /** Answers a failure. Errors too, so that running out of memory is answered and logged. */
+  /**
+   * Sends the error response for a failure. This includes an {@code Error}, so that a request that
+   * runs out of memory is still answered and logged.
+   */
   private void fail(ServedExchange exchange, Throwable failure) {
     Failures.answer(exchange, failure);
     finish(exchange);

@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * A port of the system. Clients that connect wait until an {@link HttpService} takes over.
- * Immutable.
+ * A TCP port that this node has bound. Clients that connect wait in its backlog until an {@link
+ * HttpService} starts to accept them. Immutable.
  */
 public final class ListeningPort implements Port {
   private static final int FIRST_UNPRIVILEGED = 1024;

@@ -45,7 +45,9 @@ final class LoggedRequests implements RequestLog, AutoCloseable {
     metrics.add(log);
   }
 
-  /** Lets the routes of a request take notes. */
+  /**
+   * Attaches empty notes to a request, in which its route can record details for the access log.
+   */
   Request withNotes(Request request) {
     request.setAttribute(
         NOTES,
@@ -111,7 +113,7 @@ final class LoggedRequests implements RequestLog, AutoCloseable {
   }
 
   /**
-   * Logs a read that Jetty did not see.
+   * Logs a GET that the fast path answered, bypassing Jetty's request handling.
    *
    * @param begun when it arrived, by {@link System#nanoTime}
    */
@@ -146,7 +148,10 @@ final class LoggedRequests implements RequestLog, AutoCloseable {
         || control.areOfNode(fields.get(NodeIdentity.FORWARDER));
   }
 
-  /** As {@link AccessLog#close}. */
+  /**
+   * Writes the pending lines, unless that takes long, and stops the writer thread. See {@link
+   * AccessLog#close}.
+   */
   @Override
   public void close() {
     log.close();

@@ -5,7 +5,9 @@ import io.kittenfs.http.Exchange;
 import java.util.function.BiConsumer;
 import java.util.function.IntSupplier;
 
-/** Takes the routes whose paths do not end in a key: Javalin, except in a simulation. */
+/**
+ * Registers the routes whose paths do not end in a key. They go to Javalin, except in a simulation.
+ */
 @FunctionalInterface
 interface OtherRoutes {
   /**

@@ -11,8 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /**
- * The files of a web page in the jar. They contain no data of the cluster, so they need no token.
- * Browsers run only scripts that are among them.
+ * Serves the static files of a web page from the jar. They contain no data of the cluster, so they
+ * need no token. Their Content-Security-Policy lets browsers run only scripts from this node.
  */
 public final class PageFiles {
   private static final String INDEX = "index.html";

@@ -21,7 +21,7 @@ import org.eclipse.jetty.http.HttpGenerator;
 final class ReadExchange extends InternalExchange {
   private static final byte[] OK = "HTTP/1.1 200 OK\r\n".getBytes(StandardCharsets.US_ASCII);
 
-  /** More than the fields of any response take. */
+  /** An upper bound for the size of the status line and header fields of any response. */
   private static final int MAX_HEAD_BYTES = 16 << 10;
 
   private final HttpFields fields;
@@ -86,7 +86,7 @@ final class ReadExchange extends InternalExchange {
   void writeTo(ByteBuffer out, HttpField date) {
     out.put(OK);
     HttpGenerator.putTo(date, out);
-    // With the empty line that ends them.
+    // This also writes the empty line that ends the header fields.
     HttpGenerator.putTo(answered(), out);
     out.put(answeredBody().toByteArray());
   }

@@ -34,7 +34,10 @@ final class RequestMetrics implements RequestLog, MultiCollector {
   private static final List<String> METHODS =
       List.of("GET", "PUT", "HEAD", "POST", "DELETE", "PATCH", "OPTIONS", "LOCK", "UNLOCK");
 
-  /** By the first part of the path. Requests for unknown paths create no series. */
+  /**
+   * The metrics of each route, by the first segment of its path. Requests for unknown paths are
+   * counted as "other", so that they create no new time series.
+   */
   private final Map<String, Route> routes = new ConcurrentHashMap<>(Map.of(OTHER, new Route()));
 
   /** The requests below one first part of a path. */
@@ -42,7 +45,10 @@ final class RequestMetrics implements RequestLog, MultiCollector {
     private final LongAdder received = new LongAdder();
     private final LongAdder sent = new LongAdder();
 
-    /** By a number that stands for method and status. */
+    /**
+     * The durations of the requests, keyed by the method's index in {@code METHODS} times 1,000
+     * plus the status.
+     */
     private final Map<Integer, Histogram> times = new ConcurrentHashMap<>();
 
     void add(String method, int status, long begun, long bytes) {
@@ -64,7 +70,8 @@ final class RequestMetrics implements RequestLog, MultiCollector {
   public void log(Request request, Response response) {
     String path = AwsRequests.wasForS3(request) ? Routes.AWS : request.getHttpURI().getPath();
     if (response.getHeaders().contains(KvProtocol.WAITED)) {
-      // Its time is no response time.
+      // This request was a long poll, so its duration says nothing about the speed of its route.
+      // It is counted with the feed of changes instead.
       path = KvProtocol.CHANGES;
     }
     Route route = path == null ? null : routes.get(KeyRouter.firstSegments(path, 1));
@@ -80,7 +87,7 @@ final class RequestMetrics implements RequestLog, MultiCollector {
   }
 
   /**
-   * Counts a read that Jetty did not see.
+   * Counts a GET that the fast path answered, bypassing Jetty's request handling.
    *
    * @param path the path of its route
    * @param begun when it arrived, by {@link System#nanoTime}

@@ -50,13 +50,13 @@ import java.util.stream.Stream;
  * {@link #openTo} opens it to others. Used while the service starts, by one thread.
  */
 public final class Routes {
-  /** The path below which the requests that are signed as AWS does arrive. */
+  /** The internal path prefix under which the requests of S3 clients are routed. */
   public static final String AWS = "/s3";
 
   /** The path below which health checks for MinIO arrive. */
   public static final String MINIO_HEALTH = "/minio/health/";
 
-  /** The parameters with which a request gives up data. */
+  /** The query parameters with which an admin agrees to lose data. */
   private static final List<String> GIVING_UP = List.of("accept_loss", "discard");
 
   private final OtherRoutes others;
@@ -88,12 +88,18 @@ public final class Routes {
     this.access = access;
   }
 
-  /** Declares routes that are open to these callers; routes declared elsewhere stay as they are. */
+  /**
+   * Returns a view of these routes: routes added through it are open to the given callers. Other
+   * routes are not affected.
+   */
   public Routes openTo(Access callers) {
     return new Routes(others, keys, metrics, control, callers, wrapper);
   }
 
-  /** Declares routes without a key that are wrapped, after all checks of their requests. */
+  /**
+   * Returns a view of these routes that applies {@code wrapping} to each route without a key that
+   * is added through it. The wrapper runs after the checks of access and parameters.
+   */
   public Routes wrappedBy(UnaryOperator<Route> wrapping) {
     return new Routes(others, keys, metrics, control, access, wrapping);
   }
@@ -167,8 +173,8 @@ public final class Routes {
   }
 
   /**
-   * As {@link #get}, but redirects browsers to a page. They need no token for the redirect: the
-   * page has a login.
+   * Adds a route that only reads, like {@link #get}, but redirects requests that ask for HTML to a
+   * page. The redirect needs no token, because the page has its own login.
    */
   public Routes getOrPage(String path, Route route, Supplier<String> page) {
     openTo(Access.EVERYBODY)
@@ -195,7 +201,10 @@ public final class Routes {
     return command(path, route, parameters);
   }
 
-  /** As {@link #changingGet}, for a route whose POST reads a body. */
+  /**
+   * Adds a route that changes something, as both GET and POST, like {@link #changingGet}. Here the
+   * POST may also have a body.
+   */
   public Routes changingGetOrBody(String path, Route route, String... parameters) {
     addChangingGet(path, route, parameters);
     return post(path, route, parameters);
@@ -416,7 +425,10 @@ public final class Routes {
     return addKey("LOCK", path, withDocument(lock)).addKey("UNLOCK", path, withDocument(unlock));
   }
 
-  /** Wraps a route for a key that reads a document. */
+  /**
+   * Wraps a route for a key that parses its body as a whole, so that the body counts against this
+   * node's memory budget for such bodies.
+   */
   public KeyRoute withDocument(KeyRoute route) {
     return (exchange, key) -> keys.documents().run(exchange, share -> route.handle(share, key));
   }
@@ -435,8 +447,8 @@ public final class Routes {
   }
 
   /**
-   * Adds the route for all requests that are signed as AWS does, whatever their path. It checks
-   * everything itself.
+   * Adds the route for all requests of S3 clients, whatever their path. That route does its own
+   * checks of credentials and parameters.
    *
    * @param nonBlocking answers common requests that need no waiting thread
    */
@@ -491,7 +503,7 @@ public final class Routes {
     return this;
   }
 
-  /** The same route, open only to the callers of routes declared here. */
+  /** Wraps a route with the access check that applies to the routes added through this object. */
   private KeyRoute guarded(KeyRoute route) {
     return (exchange, key) -> route.handle(control.require(exchange, access, key.text()), key);
   }
@@ -528,7 +540,8 @@ public final class Routes {
   }
 
   /**
-   * Ignores unknown parameters: the route changes nothing, and health checks and caches add some.
+   * Wraps a read-only route so that it refuses a malformed query but ignores unknown parameters.
+   * Those do no harm to a route that changes nothing, and health checks and caches add some.
    */
   private Route readable(Route route) {
     return exchange -> {

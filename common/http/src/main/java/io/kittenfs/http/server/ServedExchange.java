@@ -17,11 +17,14 @@ interface ServedExchange extends AsyncExchange {
    * Calls back as soon as a small body is complete, or nothing more of it will arrive.
    *
    * @param then must not wait
-   * @return false when there are too many late bodies already
+   * @return false if too many bodies are being awaited already
    */
   boolean awaitBody(Runnable then);
 
-  /** Lets the connection answer reads with the same header fields itself, once this one is over. */
+  /**
+   * Enables the connection's fast path, which bypasses Jetty's parser, for later GETs that have the
+   * same header fields as this request.
+   */
   void enableFastPath();
 
   /**

@@ -19,13 +19,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers errors that the HTTP server itself finds with problems: no HTML, no reason, no stack
- * trace.
+ * Answers the errors that Jetty itself detects, such as a malformed request, with a problem
+ * document (RFC 9457) instead of Jetty's HTML page. The response contains neither Jetty's message
+ * nor a stack trace.
  */
 final class ServerErrors extends ErrorHandler {
   private static final Logger LOG = LoggerFactory.getLogger(ServerErrors.class);
 
-  /** In place of the query: the request target may be unreadable. */
+  /** An empty query that is used instead of the request's own, which may be malformed. */
   private static final Query UNREADABLE = new Query(null);
 
   private static final String ANSWERED = ServerErrors.class.getName();
@@ -73,10 +74,9 @@ final class ServerErrors extends ErrorHandler {
       // no body, and would take this one for the response to its next request.
       response.getHeaders().put(HttpHeader.CONNECTION, "close");
     }
-    // Not marked as the last write, though nothing follows: the server then does the last write
-    // itself.
-    // Otherwise it may end the exchange twice, the second time that of the next request on the
-    // connection, and give its buffers to two connections at once.
+    // This write is not marked as the last one, although nothing follows, so that Jetty does the
+    // last write itself. Otherwise Jetty may end the exchange twice. The second time it would end
+    // the next request on the connection, and give its buffers to two connections at once.
     response.write(false, ByteBuffer.wrap(body), callback);
   }
 

@@ -9,8 +9,9 @@ import org.eclipse.jetty.server.HttpStream;
 import org.eclipse.jetty.server.Request;
 
 /**
- * The client of a request that waits: notices when it leaves, and suspends its idle timeout, which
- * would fail an answer that is written just as it expires. Used by one thread at a time.
+ * Watches the connection of a long poll, to notice when the client leaves. It also suspends the
+ * connection's idle timeout, which would otherwise fail a response that is written just as the
+ * timeout expires. Used by one thread at a time.
  */
 final class WaitingClient {
   /**
@@ -26,7 +27,8 @@ final class WaitingClient {
   private boolean isSuspended = true;
 
   /**
-   * @param interrupt as for {@link io.kittenfs.http.AsyncExchange#beginWait}
+   * @param interrupt runs if the client leaves or sends another request, and must not block; see
+   *     {@link io.kittenfs.http.AsyncExchange#beginWait}
    */
   WaitingClient(Request request, Runnable interrupt) {
     this.connection = request.getConnectionMetaData().getConnection();
@@ -42,7 +44,10 @@ final class WaitingClient {
     }
   }
 
-  /** Jetty shows the stream of a request only to those that may wrap it. */
+  /**
+   * Returns the stream of a request. Jetty exposes the stream only to wrappers, so this registers a
+   * wrapper that just captures it.
+   */
   private static HttpStream streamOf(Request request) {
     AtomicReference<HttpStream> found = new AtomicReference<>();
     request.addHttpStreamWrapper(
@@ -64,7 +69,10 @@ final class WaitingClient {
     }
   }
 
-  /** Leaves the connection to Jetty. Call it before the request completes. */
+  /**
+   * Restores the idle timeout and stops watching the connection, so that Jetty can read from it
+   * again. Call this before the request completes.
+   */
   void end() {
     beginAnswer();
     stopWatching.run();

@@ -28,7 +28,7 @@ public final class HostNames {
   /**
    * @param allowed host names besides IP addresses and localhost, without ports; a {@code *} stands
    *     for any letters but a dot, so it never opens a name to other domains
-   * @param domains as in {@link S3Settings}
+   * @param domains the domains whose subdomains are bucket names; see {@link S3Settings}
    */
   public HostNames(Collection<String> allowed, Collection<String> domains) {
     this.own =

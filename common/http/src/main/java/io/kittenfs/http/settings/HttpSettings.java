@@ -57,7 +57,8 @@ public record HttpSettings(
         allowedHosts,
         Duration.ofSeconds(30),
         Duration.ofSeconds(10),
-        // On a busy machine a request may take longer than 0.1 s to arrive.
+        // The value of stopSilence. 100 ms would be too short: on a busy machine a request may
+        // take longer to arrive.
         Duration.ofMillis(300),
         Optional.empty(),
         TlsFiles.NONE,

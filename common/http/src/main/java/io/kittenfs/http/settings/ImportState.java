@@ -4,7 +4,10 @@ import io.kittenfs.model.cluster.FoundProblem;
 import java.io.IOException;
 import java.util.Optional;
 
-/** What the nodes of a server know of an import at its start. Methods are called on any thread. */
+/**
+ * The state of the import of existing objects that a server may run at its start, as the server's
+ * nodes see it. Methods are called on any thread.
+ */
 public interface ImportState {
   /** The state of a server without an import. */
   ImportState NONE = new ImportState() {};
@@ -22,9 +25,7 @@ public interface ImportState {
     return "";
   }
 
-  /**
-   * The problem that the imported objects may have wrong bytes; empty if there is no such doubt.
-   */
+  /** A warning that the imported objects may have wrong bytes; empty if there is no such doubt. */
   default Optional<FoundProblem> problem() {
     return Optional.empty();
   }

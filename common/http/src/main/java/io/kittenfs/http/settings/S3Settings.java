@@ -13,9 +13,10 @@ import java.util.Optional;
 /**
  * How a node presents itself to S3 clients.
  *
- * @param domains in host names below these, what comes first is a bucket
+ * @param domains the domains for virtual-hosted-style requests: in a host name that ends with one
+ *     of them, the part before it is the bucket
  * @param strictBuckets whether a bucket must exist before it is used
- * @param buckets exist without being created
+ * @param buckets the buckets that exist without having been created
  * @param root keys with all rights that this node accepts, besides those of tokens
  * @param likeMinio whether to answer as MinIO does where KittenFS is otherwise more careful
  * @param maxRetention the longest time for which a version can be locked
