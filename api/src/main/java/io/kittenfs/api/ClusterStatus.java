@@ -18,10 +18,12 @@ import java.util.UUID;
  * @param reserved the reserved indices
  * @param problems what is wrong in the cluster, the worst first
  * @param masters the role of each master, or {@code down}, by URL; null for a single master
- * @param takeover whether another master takes over when the acting one fails; likewise
+ * @param takeover whether another master takes over when the acting one fails; null for a single
+ *     master
  * @param usableBytes about how many more bytes of values fit; null while it is unknown
  * @param keepDeletedSeconds for how long deletions can be undone
- * @param fillsFirst the index of the worker whose disk limits the usable bytes; null with them
+ * @param fillsFirst the index of the worker whose disk limits the usable bytes; null while {@code
+ *     usableBytes} is null
  */
 public record ClusterStatus(
     String node,

@@ -15,7 +15,7 @@ import java.time.Instant;
  * @param digest the digest of its value: {@code sha-256:} and 64 hex digits. A part of an
  *     unfinished upload below {@code .s3/} may have {@code crc32c:} and 8
  * @param md5 the MD5 of its value in hex; null if its PUT did not ask for it
- * @param partsMd5 that of its parts; null unless it was uploaded in parts
+ * @param partsMd5 the MD5 of the parts of its value; null unless the value was uploaded in parts
  * @param modifiedAt when its value was stored
  * @param expiresAt when the key expires; null for never
  * @param deletedAt when the key was deleted; null if it exists
@@ -38,7 +38,7 @@ public record ListingEntry(
     @JsonInclude(JsonInclude.Include.NON_NULL) String version,
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean nullVersion) {
 
-  /** One without a version. */
+  /** Creates an entry without a version id. */
   public ListingEntry(
       String key,
       long size,

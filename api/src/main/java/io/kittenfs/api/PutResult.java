@@ -22,7 +22,7 @@ public record PutResult(
     @JsonInclude(JsonInclude.Include.NON_NULL) Instant expiresAt,
     @JsonInclude(JsonInclude.Include.NON_NULL) String version) {
 
-  /** One without a version. */
+  /** Creates a result without a version id. */
   public PutResult(
       String key,
       String hash,

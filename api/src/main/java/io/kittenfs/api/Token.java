@@ -15,7 +15,8 @@ import java.util.Map;
  * @param token the secret text, or null
  * @param accessKey for S3; in a list, null unless its owner chose it
  * @param secretKey for S3, or null
- * @param configurations by program, if the request names an endpoint; else null
+ * @param configurations the configuration for each client program, by the name of the program; null
+ *     unless the request names an endpoint
  * @param lastUsedOn the last day, in UTC, on which a request had it; null if none is known
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -57,7 +58,7 @@ public record Token(
         null);
   }
 
-  /** Without the secrets, so that they reach no log. */
+  /** Returns only the name and the id, so that the secrets never reach a log. */
   @Override
   public String toString() {
     return "Token " + name + " (" + id + ")";

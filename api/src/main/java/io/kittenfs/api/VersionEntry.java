@@ -54,12 +54,15 @@ public record VersionEntry(
     /** A former value that stays only as long as undo keeps it. */
     @JsonProperty("undo")
     UNDO,
-    /** In the list of an earlier time: the key had a value that is no longer kept. */
+    /**
+     * The key had a value that is no longer kept. Appears only in a listing of an earlier point in
+     * time.
+     */
     @JsonProperty("lost")
     LOST
   }
 
-  /** The same without the names of tokens. */
+  /** Returns a copy of this entry in which {@code storedBy} and {@code endedBy} are null. */
   public VersionEntry withoutTokens() {
     return new VersionEntry(
         key, version, kind, latest, nullVersion, held, storedAt, endedAt, null, null, value, lock);

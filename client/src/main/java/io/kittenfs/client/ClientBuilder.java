@@ -56,7 +56,10 @@ public final class ClientBuilder {
     return this;
   }
 
-  /** How often all nodes are asked, a second apart, while none can serve a key; 10 by default. */
+  /**
+   * Sets how many times the client tries all nodes while none of them can serve a key; 10 by
+   * default. The attempts are a second apart.
+   */
   public ClientBuilder attempts(int count) {
     if (count < 1) {
       throw new IllegalArgumentException("At least one attempt is needed.");

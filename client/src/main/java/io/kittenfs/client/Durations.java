@@ -4,15 +4,20 @@ import java.time.Duration;
 
 /** Writes times as the API reads them. */
 final class Durations {
-  /** The API reads nine digits. */
+  /** The most milliseconds that can be sent, because the API accepts at most nine digits. */
   private static final long MAX_MILLIS = 999_999_999;
 
-  /** Shorter than the silence that proxies allow by default. */
+  /**
+   * The longest time for which one request asks a node to wait. It is shorter than the default idle
+   * timeout of proxies.
+   */
   static final Duration MAX_POLL = Duration.ofSeconds(20);
 
   private Durations() {}
 
-  /** How much of a wait one request takes. */
+  /**
+   * Returns the time for which one request may wait: the given time, but at most {@code MAX_POLL}.
+   */
   static Duration ofOnePoll(Duration wait) {
     return wait.compareTo(MAX_POLL) < 0 ? wait : MAX_POLL;
   }

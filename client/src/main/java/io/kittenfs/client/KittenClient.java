@@ -50,7 +50,10 @@ public final class KittenClient implements AutoCloseable {
 
   private final Transport transport;
 
-  /** The transports of its watches, as long as these are in use. Guarded by itself. */
+  /**
+   * The transports of this client's watches, weakly referenced, so that closing the client can
+   * close them. Guarded by the set's own monitor.
+   */
   private final Set<Transport> watching = Collections.newSetFromMap(new WeakHashMap<>());
 
   /**
@@ -73,7 +76,10 @@ public final class KittenClient implements AutoCloseable {
     return unlessMissing(() -> transport.open(Call.ofKey("GET", key)));
   }
 
-  /** As {@link #get(String)}, but fails with 412 if the value has another ETag. */
+  /**
+   * Opens the value of a key like {@link #get(String)}, but fails with 412 if the value has another
+   * ETag.
+   */
   public Optional<Value> get(String key, String ifMatch) {
     return unlessMissing(
         () -> transport.open(Call.ofKey("GET", key).withHeaders(Map.of("If-Match", ifMatch))));
@@ -115,7 +121,10 @@ public final class KittenClient implements AutoCloseable {
     return put(key, body, WriteOptions.DEFAULT);
   }
 
-  /** The same with a condition, a type or a time to live. */
+  /**
+   * Stores a value with options, such as a condition, a content type or a time to live. Returns
+   * when the value is on disk.
+   */
   public PutResult put(String key, Body body, WriteOptions options) {
     return transport.put(options.applyTo(Call.ofKey("PUT", key)), body, PutResult.class);
   }
@@ -125,7 +134,10 @@ public final class KittenClient implements AutoCloseable {
     return copy(from, to, WriteOptions.DEFAULT);
   }
 
-  /** The same with a condition on the target, or a time to live. Other options fail with 400. */
+  /**
+   * Copies a value within the cluster, with a condition on the target or a time to live. Other
+   * options fail with 400.
+   */
   public PutResult copy(String from, String to, WriteOptions options) {
     return transport.copy(options.applyTo(Call.ofCopy(from, to)), PutResult.class);
   }
@@ -144,7 +156,9 @@ public final class KittenClient implements AutoCloseable {
     return delete(Call.ofKey("DELETE", key));
   }
 
-  /** As {@link #delete(String)}, but fails with 412 unless the value has this ETag. */
+  /**
+   * Deletes a key like {@link #delete(String)}, but fails with 412 unless the value has this ETag.
+   */
   public boolean delete(String key, String ifMatch) {
     return delete(Call.ofKey("DELETE", key).withHeaders(Map.of("If-Match", ifMatch)));
   }
@@ -158,7 +172,10 @@ public final class KittenClient implements AutoCloseable {
         .isPresent();
   }
 
-  /** The 404 of a proxy says nothing about a key. */
+  /**
+   * Runs the request, and returns empty if a node answers 404. A 404 from a proxy is thrown,
+   * because it does not show that the key is missing.
+   */
   private <T> Optional<T> unlessMissing(Supplier<T> request) {
     try {
       return Optional.of(request.get());
@@ -180,7 +197,8 @@ public final class KittenClient implements AutoCloseable {
   }
 
   /**
-   * As {@link #list}, for one level: keys with a further slash are summed up as folders.
+   * Lists the keys and folders directly in a folder: keys with a further slash are grouped into
+   * folders. Pages are fetched as in {@link #list}.
    *
    * @param prefix a folder with its final slash, such as {@code photos/}; empty for the top
    */
@@ -235,7 +253,10 @@ public final class KittenClient implements AutoCloseable {
     return unlessMissing(() -> transport.open(Call.ofVersion("GET", key, version)));
   }
 
-  /** As {@link #watch(String, String)} from now on, until the client is closed. */
+  /**
+   * Follows the changes of keys with a prefix from now on, until the client is closed. See {@link
+   * #watch(String, String)}.
+   */
   public Iterator<Change> watch(String prefix) {
     return watch(prefix, "now");
   }
@@ -278,8 +299,9 @@ public final class KittenClient implements AutoCloseable {
   }
 
   /**
-   * The same, but waits up to this long until the key is deleted or expires. That needs the read
-   * right, too. Clients that wait get the lock in no particular order.
+   * Takes a lock by creating a key. If the key exists, waits up to {@code wait} until it is deleted
+   * or expires, and returns empty if it still exists. Waiting also needs the read right. Clients
+   * that wait get the lock in no particular order.
    */
   public Optional<Lock> tryLock(String key, Duration ttl, Duration wait) {
     return Lock.acquire(transport, key, ttl, wait);

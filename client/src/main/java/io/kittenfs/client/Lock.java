@@ -18,7 +18,10 @@ public final class Lock implements AutoCloseable {
   private final String key;
   private final Call renewal;
 
-  /** The same request each time, so that a repetition after a lost answer succeeds. */
+  /**
+   * The request that releases the lock. It keeps one idempotency key, so that a retry after a lost
+   * answer succeeds.
+   */
   private final Call release;
 
   private boolean isReleased;
@@ -98,7 +101,7 @@ public final class Lock implements AutoCloseable {
   }
 
   /**
-   * Lets its time begin again.
+   * Renews the lock: its time to live starts again.
    *
    * @throws KittenClientException with 412 if it has expired
    */
@@ -107,8 +110,8 @@ public final class Lock implements AutoCloseable {
   }
 
   /**
-   * Releases it, also on an interrupted thread and after its client was closed. After a success,
-   * further calls do nothing.
+   * Releases the lock, even on an interrupted thread or after the client was closed. After a
+   * success, further calls do nothing.
    *
    * @throws KittenClientException with 412 if it has expired
    */
@@ -127,7 +130,7 @@ public final class Lock implements AutoCloseable {
     }
   }
 
-  /** Returns false if the request was cancelled. */
+  /** Sends the request that releases the lock. Returns false if the request was cancelled. */
   private boolean tryRelease() {
     try (Transport own = transport.isClosed() ? transport.fork() : null) {
       send(own == null ? transport : own, release);

@@ -27,7 +27,9 @@ public final class Watch implements Iterator<Change>, AutoCloseable {
   private String startOfPage;
   private String endOfPage;
 
-  /** Whether it was closed by itself, and not with its client. */
+  /**
+   * Whether {@code close} was called on this watch. It stays false if only the client was closed.
+   */
   private volatile boolean isClosed;
 
   /**
@@ -78,7 +80,7 @@ public final class Watch implements Iterator<Change>, AutoCloseable {
     return !unread.isEmpty() && !isClosed;
   }
 
-  /** Waiting does not mend a certificate. */
+  /** Whether the server's certificate was rejected. A retry does not help with such a failure. */
   private static boolean isUntrusted(Throwable cause) {
     return cause instanceof SSLPeerUnverifiedException
         || (cause instanceof SSLHandshakeException

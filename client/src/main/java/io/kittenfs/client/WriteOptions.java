@@ -35,7 +35,7 @@ public final class WriteOptions {
     return withHeaders(Map.of("If-Match", etag));
   }
 
-  /** Lets the key expire after this time. */
+  /** Makes the key expire after this time. */
   public WriteOptions ttl(Duration ttl) {
     String text = Durations.text(ttl);
     return new WriteOptions(call -> applyTo(call).with("ttl", text));

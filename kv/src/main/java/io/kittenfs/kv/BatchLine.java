@@ -48,8 +48,9 @@ import java.util.stream.Stream;
  * @param ttl as in {@code ?ttl=}
  * @param headers header fields of the request; the case of their names does not matter
  * @param body the value of a PUT; empty otherwise
- * @param removal by {@code ?forever=}, {@code ?held=} and {@code ?since=}, or of one old version
- * @param holds as in {@code ?hold=}
+ * @param removal what a DELETE removes: chosen as by {@code ?forever=}, {@code ?held=} and {@code
+ *     ?since=}, or one old version
+ * @param holds whether the deleted value is held, as with {@code ?hold=}
  * @param version as in {@code ?version=}
  */
 record BatchLine(
@@ -65,8 +66,8 @@ record BatchLine(
   static final int VALUE_BYTES = 1 << 20;
 
   /**
-   * More JSON tokens than any line needs. The limit bounds memory, which small tokens use up as
-   * well.
+   * The most JSON tokens in a line, which is more than any valid line needs. It bounds memory,
+   * because even tiny tokens each take some.
    */
   private static final int MAX_TOKENS = 64;
 

@@ -32,7 +32,10 @@ import java.util.function.IntConsumer;
  */
 final class BatchRun {
 
-  /** The memory for small values, and as much again for larger ones. */
+  /**
+   * The memory budget of a batch, in bytes. It applies once to all small values together, and once
+   * to the large values.
+   */
   private static final int MEMORY_BYTES = 2 << 20;
 
   private static final int MAX_SMALL_BYTES = 32 << 10;
@@ -146,7 +149,8 @@ final class BatchRun {
     if (outcome instanceof KeyOutcome.Found found
         && found.bytes().isEmpty()
         && found.info().size() <= BatchLine.VALUE_BYTES) {
-      // A value that has grown since the last round may grow again.
+      // The first retry reserves the value's size. If the value has outgrown that reservation, it
+      // may grow again, so the maximum is reserved.
       done.largeBytes = done.largeBytes == 0 ? (int) found.info().size() : BatchLine.VALUE_BYTES;
       return;
     }

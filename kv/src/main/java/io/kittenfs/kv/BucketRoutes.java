@@ -110,7 +110,10 @@ record BucketRoutes(
         new BucketInfo.Page(describe(dates, token), hasMore ? dates.lastKey() : null));
   }
 
-  /** A pattern such as {@code *.jpg} matches keys in any bucket, but shows none by itself. */
+  /**
+   * Whether the list of buckets includes this bucket for the token. A grant with a pattern such as
+   * {@code *.jpg} matches keys in any bucket, but does not by itself make a bucket visible.
+   */
   private static boolean shows(Credential token, String bucket) {
     Predicate<Action> reading = action -> action.verb().reads();
     return token.grants().allowAny(reading, bucket)

@@ -86,9 +86,9 @@ final class FolderRun {
   }
 
   /**
-   * A step as a dry run shows it.
+   * One line in the output of a dry run, which describes one step.
    *
-   * @param note why the key stays, or may stay
+   * @param note why the key is left unchanged, or may be
    * @param line the line that runs this step in a batch, unless the key has changed; null if the
    *     key stays
    */

@@ -23,12 +23,18 @@ import java.util.function.Function;
 
 /** Stores the large values that other nodes pass on to the owner of a key. Thread-safe. */
 public record ForwardedPuts(KeyOperations keys) {
-  /** The longest list of parts, in bytes: ten thousand of the longest keys that S3 gives them. */
+  /**
+   * The largest list of parts, in bytes. It has room for 10,000 parts with the longest keys that S3
+   * uploads use.
+   */
   private static final int MAX_LIST_BYTES = 4 << 20;
 
   private static final int BUFFER_BYTES = 64 << 10;
 
-  /** Stores the body, or joins the values of the same slot that it lists. */
+  /**
+   * Stores the request body as the value. If the request asks for a join, the body instead lists
+   * other values of the same slot, which are concatenated.
+   */
   public void put(Exchange exchange, Key key) throws IOException {
     if (exchange.query().flag(KvProtocol.JOINED)) {
       PutOptions options = PutHead.ofRaw(exchange);

@@ -26,7 +26,8 @@ final class KeyLinks {
     this.prefix = prefix;
     int levels = SLASH.countIn(path) - 1;
     this.route = "../".repeat(levels) + "kv";
-    // False when the key was in the query, or one of its slashes was percent-encoded.
+    // The page's path does not match its prefix if the key was in the query, or if one of its
+    // slashes was percent-encoded.
     this.isAtItsPath = path.endsWith("/") && levels == SLASH.countIn(prefix) + 1;
   }
 

@@ -152,7 +152,7 @@ final class KeyLocks {
     return document.path(ID).asText("");
   }
 
-  /** Returns false if there is a lock already. */
+  /** Creates the lock of a key. Returns false if the key is locked already. */
   private boolean create(Exchange exchange, Key key, byte[] document) {
     PutOptions options =
         PutOptions.ofType("application/json")
@@ -165,7 +165,7 @@ final class KeyLocks {
     }
   }
 
-  /** Returns false if the lock has changed meanwhile. */
+  /** Deletes the lock of a key. Returns false if the lock has changed since it was read. */
   private boolean remove(Exchange exchange, Key key, Held held) {
     ChangeOptions same =
         ChangeOptions.NONE.when(Precondition.matching(held.etag)).by(WriteHeaders.author(exchange));

@@ -119,7 +119,7 @@ final class KeyPages {
     return keyOf(key).flatMap(keys::head).isPresent();
   }
 
-  /** Empty for a text that is too short or too long for a key. */
+  /** Converts text to a key; empty if the text is empty or too long for a key. */
   static Optional<Key> keyOf(String text) {
     return text.isEmpty() || text.getBytes(StandardCharsets.UTF_8).length > Key.MAX_BYTES
         ? Optional.empty()

@@ -20,8 +20,8 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * The ways in which every node offers the keys of the cluster: {@code /kv}, buckets, public folders
- * and S3.
+ * Sets up the APIs through which every node serves the keys of the cluster: {@code /kv}, buckets,
+ * public folders and S3.
  *
  * @param data the node's directory, for temporary files: containers may have no other that is
  *     writable
@@ -48,7 +48,7 @@ public record KeyProtocols(
         RandomGenerator random);
   }
 
-  /** Adds all of them, with limits that they share. */
+  /** Adds the routes of all these APIs. They share one set of limits on concurrent requests. */
   public void addTo(Routes routes, S3 s3Routes) {
     Scheduler scheduler = client.scheduler();
     Bulkheads limits = Bulkheads.forHeap(Runtime.getRuntime().maxMemory(), scheduler);

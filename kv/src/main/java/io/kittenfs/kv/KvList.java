@@ -60,7 +60,7 @@ final class KvList {
           () -> control.require(exchange, Access.PER_LIST, query.scope().prefix()));
     } else {
       int limit = query.limit(DEFAULT_LIMIT);
-      // One more than asked for shows whether there are more.
+      // One entry more than the limit is requested, to find out whether a next page exists.
       writePage(exchange, listing(query, limit + 1), limit, !query.scope().delimiter().isEmpty());
     }
   }

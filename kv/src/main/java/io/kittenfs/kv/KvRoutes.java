@@ -201,7 +201,10 @@ public final class KvRoutes {
     }
   }
 
-  /** As {@link KeyPages#open}. */
+  /**
+   * Answers a browser's request for a folder with the value or the HTML listing that {@link
+   * KeyPages#open} chooses.
+   */
   private void open(Exchange exchange, String prefix, AccessControl control) throws IOException {
     Optional<Key> value = pages.open(exchange, prefix);
     if (value.isPresent()) {
@@ -293,8 +296,9 @@ public final class KvRoutes {
   }
 
   /**
-   * Adds the id of the request, except to a GET for which the client sent none. Forwarded reads
-   * without an id are identical, which lets the owner answer them faster.
+   * Returns the key operations tagged with the id of this request. A GET for which the client sent
+   * no id gets none: forwarded reads without an id are identical, so the owner can answer them
+   * faster.
    */
   private ClusterKeys keysFor(Exchange exchange) {
     return exchange.method().equals("GET") && exchange.header(RequestId.HEADER).isEmpty()

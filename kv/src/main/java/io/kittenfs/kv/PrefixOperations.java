@@ -38,9 +38,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Deletes, restores or locks all cluster keys with a prefix, or removes their old versions. Keys
- * are changed in steps, so readers may still find the former state of some meanwhile, and the
- * request can be repeated after a failure. Safe for use by many threads.
+ * Deletes, restores or locks all cluster keys with a prefix, or removes their old versions. The
+ * keys are changed in batches, not atomically, so readers may see some keys changed and others not
+ * yet. A request can be repeated after a failure. Safe for use by many threads.
  */
 final class PrefixOperations {
   static final String SINCE = "since";
@@ -135,8 +135,8 @@ final class PrefixOperations {
   }
 
   /**
-   * Answers a request that brings deleted keys back, or all of a folder as it was at a time. A
-   * repeated request reverts nothing.
+   * Answers a request that restores deleted keys, or restores a whole folder to its state at a
+   * given time. Repeating the request does not revert what the first one restored.
    */
   void undo(Exchange exchange) throws IOException {
     ListScope scope =
@@ -174,8 +174,8 @@ final class PrefixOperations {
   }
 
   /**
-   * Requires the right to read histories if the request asks for {@code ?steps=}, because steps
-   * name former values as a list of versions does.
+   * Requires the right to read histories if the request asks for {@code ?steps=}, because the
+   * listed steps reveal former values, as a list of versions does.
    */
   private void requireHistoryForSteps(Exchange exchange) {
     if (exchange.query().flag(STEPS)) {

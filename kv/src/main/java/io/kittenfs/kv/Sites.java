@@ -70,7 +70,8 @@ record Sites(ClusterKeys keys, KeyPages pages, AccessControl control, Bulkhead f
     String path = exchange.rawPath();
     String query = exchange.query().raw();
     exchange.status(302);
-    // Relative, for proxies. The dot keeps a name such as a:b from being read as a scheme.
+    // The location is relative, so that it also works behind a proxy. The leading dot keeps a name
+    // such as a:b from being read as a URL scheme.
     exchange.header(
         "Location",
         "." + path.substring(path.lastIndexOf('/')) + "/" + (query.isEmpty() ? "" : "?" + query));

@@ -12,7 +12,8 @@ import io.kittenfs.model.history.Removal;
 import java.util.Optional;
 
 /**
- * Turns the steps of a plan into calls.
+ * Converts each {@code FolderStep} of an operation on a folder into the {@code KeyCall} that
+ * performs it.
  *
  * @param options the options of each change, without a condition
  */
@@ -46,7 +47,9 @@ record StepCalls(ChangeOptions options, ClusterSettings rules) {
     };
   }
 
-  /** The options with a condition that spares a key which has changed since it was listed. */
+  /**
+   * Returns the options with a precondition that fails if the key has changed since it was listed.
+   */
   private ChangeOptions unchanged(FolderStep step) {
     return options.when(
         step.etag() == null ? new Precondition.Absent() : Precondition.matching(step.etag()));

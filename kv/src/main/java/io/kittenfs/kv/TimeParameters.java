@@ -85,7 +85,10 @@ public final class TimeParameters {
         : Removal.PRESENT;
   }
 
-  /** Refuses a parameter that only an ordinary deletion can have. */
+  /**
+   * Refuses the named parameter if the removal is anything but an ordinary deletion of the present
+   * value.
+   */
   static void requirePlain(Removal removal, String name) {
     if (!removal.equals(Removal.PRESENT)) {
       throw KittenException.invalid(
@@ -93,7 +96,10 @@ public final class TimeParameters {
     }
   }
 
-  /** A parameter with a time such as 2026-03-01T12:00:00Z, or with a time span before now. */
+  /**
+   * Reads a point in time from a parameter, which has either a time such as 2026-03-01T12:00:00Z,
+   * or a duration that is subtracted from now. Empty if the parameter is missing.
+   */
   static Optional<Instant> past(Exchange exchange, String name, InstantSource clock) {
     return exchange
         .query()
@@ -117,7 +123,7 @@ public final class TimeParameters {
         return time;
       }
     } catch (DateTimeParseException e) {
-      // Refused like a time that is out of range.
+      // A malformed time is refused below, like one that is out of range.
     }
     throw KittenException.invalid(
         "The parameter ?"

@@ -82,8 +82,9 @@ public record ValueHandler(KeyOperations keys, BiPredicate<Exchange, String> sho
   }
 
   /**
-   * As {@link #get}, without waiting; see {@link NonBlockingRoute}. Unless the exchange is an
-   * {@link io.kittenfs.http.AsyncExchange}, the result is complete at once.
+   * Answers GET and HEAD like {@link #get}, but without blocking the thread; see {@link
+   * NonBlockingRoute}. Unless the exchange is an {@link io.kittenfs.http.AsyncExchange}, the
+   * returned future is already complete.
    */
   public CompletableFuture<Boolean> tryGet(Exchange exchange, Key key, ReadSource source) {
     ValueResponse response =
@@ -108,7 +109,10 @@ public record ValueHandler(KeyOperations keys, BiPredicate<Exchange, String> sho
         exchange, key, keys.put(key, PutHead.of(exchange), new ClientBody(exchange)));
   }
 
-  /** As {@link #put}, for a small body that has arrived; see {@link NonBlockingRoute}. */
+  /**
+   * Stores a value like {@link #put}, but without blocking the thread, for a small body that has
+   * been received completely; see {@link NonBlockingRoute}.
+   */
   public CompletableFuture<Boolean> tryPut(Exchange exchange, Key key, byte[] body) {
     return keys.tryPut(key, PutHead.of(exchange), body)
         .handle(
@@ -196,7 +200,8 @@ public record ValueHandler(KeyOperations keys, BiPredicate<Exchange, String> sho
   }
 
   /**
-   * As {@link #undo}, but also reports in a header whether the key still has an older held value.
+   * Restores a former value like {@link #undo}, and also reports in a header whether the key still
+   * has an older held value.
    */
   void undoForClient(Exchange exchange, Key key) throws IOException {
     WriteResult restored = restore(exchange, key);
@@ -206,8 +211,8 @@ public record ValueHandler(KeyOperations keys, BiPredicate<Exchange, String> sho
         exchange.header(KvProtocol.OLDER_HELD, "true");
       }
     } catch (KittenException e) {
-      // The undo has succeeded. Reporting a failure could make the client repeat it, which would
-      // revert it.
+      // The undo itself has succeeded, so this failure is not reported: the client might repeat
+      // the undo, and a second undo would revert the first.
       exchange.header(KvProtocol.OLDER_HELD, "unknown");
     }
     KvResponses.written(exchange, key, restored);

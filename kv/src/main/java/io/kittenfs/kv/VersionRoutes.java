@@ -117,8 +117,8 @@ record VersionRoutes(
   }
 
   /**
-   * @param gaps is asked after the list is read, so that no removal in between is missed; may
-   *     return null
+   * @param gaps supplies the gaps in the history, or null. It is called after the list is read, so
+   *     that it includes entries that were removed during the listing
    */
   private void list(
       Exchange exchange, IntFunction<VersionListing> listing, Supplier<List<Gap>> gaps)

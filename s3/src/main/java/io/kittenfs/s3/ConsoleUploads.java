@@ -19,10 +19,10 @@ import java.io.IOException;
 import java.util.Set;
 
 /**
- * S3's uploads in parts for the console: with a token, and for any key. The console cannot use S3
- * itself, because a proxy that removes a path breaks the signature. POST begins an upload, PUT
- * stores a part or without a number completes it, and DELETE aborts it. Safe for use by many
- * threads.
+ * Offers S3's multipart uploads to the web console, authenticated with a token, and for any key.
+ * The console cannot use S3 itself, because a proxy that strips a path prefix invalidates the
+ * signature. POST begins an upload. PUT stores a part or, without a part number, completes the
+ * upload. DELETE aborts it. Safe for use by many threads.
  */
 record ConsoleUploads(
     Handlers handlers, AccessControl control, Permissions permissions, Bulkhead forwarding) {

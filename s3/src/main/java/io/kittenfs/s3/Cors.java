@@ -25,7 +25,10 @@ import java.util.Optional;
  * read a response.
  */
 record Cors(AccessControl control, HostNames names) {
-  /** Lets a page read the response, or refuses its request. */
+  /**
+   * Adds the CORS headers that allow a page of another site to read the response, or refuses the
+   * request.
+   */
   void admit(Exchange exchange) {
     List<CorsRule> rules = rules(exchange);
     if (rules.isEmpty() && !control.isOpen()) {
@@ -33,7 +36,8 @@ record Cors(AccessControl control, HostNames names) {
       return;
     }
     boolean isAllowed = !rules.isEmpty() && apply(exchange, rules);
-    // Without a secret, nothing else keeps a page from other buckets and from the settings.
+    // A cluster without a secret accepts any signature, so only this check stops a page of another
+    // site from reaching other buckets or the settings.
     if (control.isOpen() && !(isAllowed && isAboutObjects(exchange))) {
       BrowserGuard.refuseForeignOrigin(exchange);
     }
@@ -96,7 +100,7 @@ record Cors(AccessControl control, HostNames names) {
           ? all.of(Target.path(exchange).substring("/kv/".length())).get(Setting.CORS)
           : all.ofBucket(Target.of(exchange, names).bucket()).get(Setting.CORS);
     } catch (S3Error | KittenException e) {
-      // The request names no bucket, and is refused for that.
+      // The request names no valid bucket. It has no rules, and is refused later for that reason.
       return List.of();
     }
   }

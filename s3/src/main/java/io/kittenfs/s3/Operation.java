@@ -159,7 +159,10 @@ public enum Operation {
           Stream.of(values()).sorted(Comparator.comparing(it -> it.parameter.isEmpty())).toList(),
           Operation::method);
 
-  /** What the token of a request must allow for its target. A bucket stands for all its keys. */
+  /**
+   * The kind of permission that an operation requires for its target. If the target is a bucket,
+   * the permission must cover all its keys.
+   */
   enum Need {
     /** No particular right: the handler checks the token itself. */
     TOKEN,
@@ -167,12 +170,12 @@ public enum Operation {
     ANY_READ,
     /** Some right to some key of the bucket. */
     ANY_KEY,
-    /** The {@link Operation#action}. */
+    /** Permission for the policy action that {@link Operation#action} returns. */
     ACTION,
     ADMIN
   }
 
-  /** Answers a request that is admitted. */
+  /** Answers a request that has passed the check of permissions. */
   interface Handler {
     void answer(S3Request request, Target target) throws IOException;
   }
@@ -275,7 +278,10 @@ public enum Operation {
     return UNSUPPORTED;
   }
 
-  /** A parameter that asks for something else than this operation. */
+  /**
+   * Returns a query parameter of the request that asks for a different operation or an unsupported
+   * feature, if there is one.
+   */
   private Optional<String> foreignParameter(S3Request request, Target target) {
     for (String name : request.parameters().values().keySet()) {
       if (!name.equals(parameter)

@@ -80,7 +80,10 @@ final class Permissions {
     }
   }
 
-  /** The rest of {@link #require}, which may wait for the owner of the key. */
+  /**
+   * Runs the check that {@link #require} leaves out because it may block: whether the signer may
+   * read the requested version. It may ask the owner of the key which version is the present one.
+   */
   void requireOfOwner(S3Request request, Operation operation, Target target, ClusterKeys keys) {
     if (operation.takesVersion() && operation.isOnObject() && operation.action().verb().reads()) {
       objects.requireForRead(
@@ -157,7 +160,8 @@ final class Permissions {
           control.require(
               token,
               actionInPolicies(operation),
-              // A grant for only the top of the bucket is not enough.
+              // The asterisk stands for any key, so a grant for only the top level of the bucket
+              // is not enough.
               start + "*");
         } else if (!token.isForAnyOf(
             control.history().pastOf(start).map(past -> past.source(start)).orElse(start))) {
@@ -175,8 +179,8 @@ final class Permissions {
   }
 
   /**
-   * Refuses the changes that a token with the right safe_write must not make, because they hold no
-   * former state and cannot be undone.
+   * Refuses the changes that a token with the right safe_write must not make, because their former
+   * state is not kept and they cannot be undone.
    */
   private static void requireSafe(Credential token, Operation operation, Parameters parameters) {
     if (Set.of("tagging", "cors").contains(operation.parameter())) {

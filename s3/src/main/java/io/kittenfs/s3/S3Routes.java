@@ -122,7 +122,8 @@ public final class S3Routes {
   }
 
   /**
-   * Answers most requests that read an object or store a small one; see {@link NonBlockingRoute}.
+   * Answers, without blocking the thread, most requests that read an object or store a small one;
+   * see {@link NonBlockingRoute}.
    */
   private CompletableFuture<Boolean> tryAnswer(AsyncExchange exchange, Key unused, byte[] body)
       throws IOException {
@@ -168,7 +169,10 @@ public final class S3Routes {
     }
   }
 
-  /** Answers with a refusal, unless another attempt on a thread may succeed. */
+  /**
+   * Handles a failure of the non-blocking attempt. A definite refusal is sent as an S3 error. Any
+   * other failure is passed on, because another attempt on a thread may succeed.
+   */
   private static CompletableFuture<Boolean> afterFailure(
       AsyncExchange exchange, Target target, Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
@@ -282,7 +286,8 @@ public final class S3Routes {
   private void answer(S3Request request, Admitted admitted) throws IOException {
     Target target = admitted.target();
     Operation operation = admitted.operation();
-    // Some operations admit any token, which must not learn whether other buckets exist.
+    // Some operations accept any token. Such a token must not learn whether a bucket exists for
+    // which it has no rights.
     boolean mayKnow =
         operation.need() != Operation.Need.TOKEN
             || request

@@ -6,8 +6,8 @@ import java.util.regex.Pattern;
 /** Keeps the passwords in URLs out of messages, which end up in logs and bug reports. */
 public final class Passwords {
   /**
-   * Everything between the start of a URL and its last at sign. The URL may be invalid because of
-   * its password, so that may have any character.
+   * Matches the credentials in a URL: everything between its start and its last at sign. The
+   * password may contain any character, even one that makes the URL invalid.
    */
   private static final Pattern CREDENTIALS =
       Pattern.compile("(?s)(?:://|(?:^|=)(?!kv:)(?=[^/=@]*:(?!//)))(.+)@");

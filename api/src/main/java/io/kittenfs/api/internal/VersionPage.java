@@ -10,7 +10,8 @@ import java.util.Optional;
  *
  * @param prefixes the folders in a list of one level
  * @param next the key after which the next page begins; null on the last one
- * @param nextVersion the same for the version of that key; null if no further one follows
+ * @param nextVersion the version of the key {@code next} after which the next page begins; null if
+ *     that key has no further version
  */
 public record VersionPage(
     List<VersionEntry> versions, List<String> prefixes, String next, String nextVersion) {

@@ -14,10 +14,13 @@ import okhttp3.HttpUrl;
  * The nodes that a user has named, and the credentials for them.
  *
  * @param nodes each ends in a slash, and has no password
- * @param authorization the value of that header
+ * @param authorization the value of the {@code Authorization} header; empty without credentials
  */
 public record Addresses(List<HttpUrl> nodes, Optional<String> authorization) {
-  /** Paths of a node itself that users paste with its URL. Any other is that of a proxy. */
+  /**
+   * Matches the paths of a node that users often paste with its URL, and that are removed. Any
+   * other path is kept as the path prefix of a proxy.
+   */
   private static final Pattern OWN_PATHS = Pattern.compile("(/kv|/ui)?/*$");
 
   /**

@@ -30,12 +30,12 @@ public record Call(
     return new Call(method, path, Map.of(), Map.of(), Optional.empty(), Duration.ZERO);
   }
 
-  /** The same about one key. */
+  /** A request to {@code /kv} for one key. */
   public static Call ofKey(String method, String key) {
     return ofKey(method, "/kv", key);
   }
 
-  /** The same at any route. */
+  /** A request for one key, to the given path. */
   public static Call ofKey(String method, String path, String key) {
     if (key.isEmpty()) {
       throw RequestFailure.ofStatus(RequestFailure.Kind.REFUSED, "The key is empty.", 400, false);
@@ -43,7 +43,7 @@ public record Call(
     return of(method, path).with("key", key);
   }
 
-  /** The same about one version of a key. */
+  /** A request for one version of a key. */
   public static Call ofVersion(String method, String key, String version) {
     return ofKey(method, "/kv:versions", key).with("version", version);
   }
@@ -55,7 +55,10 @@ public record Call(
     return ofKey("PUT", to).withHeaders(Map.of("Kitten-Copy-From", source));
   }
 
-  /** Half of a surrogate pair would be sent as a question mark, and name another key. */
+  /**
+   * Rejects text with an unpaired surrogate, which would be sent as a question mark and so name
+   * another key.
+   */
   private static void requireUnicode(String text) {
     if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
       throw new IllegalArgumentException("Not valid Unicode: " + text);
@@ -83,12 +86,15 @@ public record Call(
     return new Call(method, path, parameters, headers, Optional.of(bytes), extraWait);
   }
 
-  /** This request, for an answer that takes this much longer than others. */
+  /** Returns this request with its read timeout extended by the given time. */
   public Call waiting(Duration longer) {
     return new Call(method, path, parameters, headers, body, extraWait.plus(longer));
   }
 
-  /** This change of one key with an idempotency key, by which nodes apply it only once. */
+  /**
+   * Returns this request with an idempotency key, so that nodes apply it only once even if it is
+   * repeated. Only for changes of one key.
+   */
   public Call idempotent() {
     return isIdempotent()
         ? this

@@ -2,15 +2,19 @@ package io.kittenfs.client.internal;
 
 import java.time.Duration;
 
-/** Counts the time for which one call has waited in vain. Used by one thread. */
+/**
+ * Measures how long one call has waited without progress, over all its attempts. Used by one
+ * thread.
+ */
 final class CallTimer {
   private static final Duration DEFAULT_SILENCE = Duration.ofMinutes(1);
 
-  /** OkHttp takes a limit of zero for none. */
+  /** The shortest timeout. It is not zero, because OkHttp treats zero as no timeout. */
   private static final Duration MIN_SILENCE = Duration.ofMillis(1);
 
   /**
-   * Nodes remember an idempotency key for ten minutes, and a repetition may take as long as the
+   * The time after its start during which a call may be retried. It is less than half of the ten
+   * minutes for which nodes remember an idempotency key, because a retry may take as long as the
    * first attempt.
    */
   private static final Duration MAX_AGE_OF_REPEATED = Duration.ofMinutes(4);
@@ -34,7 +38,10 @@ final class CallTimer {
     return limit.nanoTime().getAsLong();
   }
 
-  /** How long the next node may be silent. Each gets its share, so that one cannot use up all. */
+  /**
+   * Returns how long to wait for the next node. Each node gets an equal share of the timeout, so
+   * that one silent node cannot use all of it.
+   */
   Duration silence() {
     return limit
         .timeout()
@@ -43,7 +50,7 @@ final class CallTimer {
         .orElse(DEFAULT_SILENCE);
   }
 
-  /** Called when bytes of the body have left. */
+  /** Records that more bytes of the request body were sent. */
   void progressed() {
     progressedAt = now();
   }
@@ -74,7 +81,10 @@ final class CallTimer {
         && limit.timeout().map(all -> waited.plus(pause).compareTo(all) < 0).orElse(true);
   }
 
-  /** Whether a repetition would reach the nodes before they forget the first attempt. */
+  /**
+   * Whether a retry would reach the nodes while they still remember the idempotency key of the
+   * first attempt. Always true if the body was never sent completely.
+   */
   boolean isRepetitionSafe() {
     return !wasSentWhole || now() - began < MAX_AGE_OF_REPEATED.toNanos();
   }

@@ -21,7 +21,7 @@ public final class CheckedStream extends InputStream {
   private final MessageDigest digest = Sha256.begin();
   private long position;
 
-  /** Null before the end. */
+  /** The digest of the bytes that were read; null until the end of the stream. */
   private String found;
 
   /**

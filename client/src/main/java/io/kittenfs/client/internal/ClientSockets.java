@@ -11,11 +11,11 @@ import java.util.WeakHashMap;
 import javax.net.SocketFactory;
 
 /**
- * The sockets of one client. They are those of channels, because an interrupt ends a wait only for
- * these. Thread-safe.
+ * Creates and tracks the sockets of one client. Each is backed by a {@code SocketChannel}, because
+ * an interrupt unblocks a thread only on such sockets. Thread-safe.
  */
 final class ClientSockets extends SocketFactory {
-  /** Whether each has carried a request. Guarded by this. */
+  /** The channels of this client, each with whether it has carried a request. Guarded by this. */
   private final Map<SocketChannel, Boolean> channels = new WeakHashMap<>();
 
   private boolean isClosed;
@@ -65,8 +65,8 @@ final class ClientSockets extends SocketFactory {
    */
   void requireOpen(Socket socket) throws IOException {
     SocketChannel channel = socket.getChannel();
-    // A new connection may have session tickets of TLS to read. That of a SOCKS proxy has no
-    // channel.
+    // A new connection is not checked, because it may have unread TLS session tickets. A
+    // connection through a SOCKS proxy cannot be checked, because it has no channel.
     if (channel != null && markUsed(channel) && !isQuiet(channel)) {
       channel.close();
       throw new StaleConnectionException();
@@ -78,7 +78,10 @@ final class ClientSockets extends SocketFactory {
     return Boolean.TRUE.equals(channels.put(channel, true));
   }
 
-  /** Between two requests, a server sends nothing but the end of the connection. */
+  /**
+   * Whether the connection is open and has nothing to read. Between two requests, anything readable
+   * means that the server is closing the connection.
+   */
   private static boolean isQuiet(SocketChannel channel) {
     try {
       channel.configureBlocking(false);

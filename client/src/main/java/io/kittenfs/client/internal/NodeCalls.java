@@ -24,12 +24,13 @@ import okhttp3.Request;
 import okhttp3.Response;
 
 /**
- * Sends a request to one node, a write at most once, and says what a failure means. Thread-safe.
+ * Sends a request to one node, and translates failures into a {@code RequestFailure}. A write is
+ * sent at most once. Thread-safe.
  */
 final class NodeCalls {
   private static final int MAX_PROBLEM_BYTES = 64 << 10;
 
-  /** Of a page that a proxy sends. */
+  /** How many characters of a proxy's error page are quoted in a message. */
   private static final int MAX_QUOTED_CHARACTERS = 200;
 
   /** Each running call has a connection of its own. */
@@ -51,7 +52,8 @@ final class NodeCalls {
     this.json = json;
     this.http =
         base.newBuilder()
-            // A write would be followed with a GET, and seem to have succeeded.
+            // OkHttp would follow the redirect of a write with a GET, so the write would seem to
+            // have succeeded.
             .followRedirects(false)
             // An interrupt closes the connection, so no other call may share it.
             .protocols(List.of(Protocol.HTTP_1_1))
@@ -94,7 +96,7 @@ final class NodeCalls {
     try (answer) {
       body = answer.peekBody(MAX_PROBLEM_BYTES).string().strip();
     } catch (IOException e) {
-      // The status tells the outcome.
+      // The body is not essential: the status code already shows the outcome.
       body = "";
     }
     Optional<String> detail = detail(body);
@@ -149,7 +151,7 @@ final class NodeCalls {
       try {
         return executeOnce(request);
       } catch (ClientSockets.StaleConnectionException e) {
-        // That connection has left the pool, so the next turn takes another.
+        // The stale connection was closed, so the next iteration uses another one.
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         throw RequestFailure.cancelled(false).causedBy(e);
@@ -220,7 +222,10 @@ final class NodeCalls {
                 : answer.request().url() + ": status " + answer.code() + ".");
   }
 
-  /** The same for the answer of another program, such as a proxy. */
+  /**
+   * Returns the error message, with a remedy, for an answer from a program other than KittenFS,
+   * such as a proxy.
+   */
   private String foreignAnswer(HttpUrl node, Response answer, String body) {
     if (answer.isRedirect()) {
       return "%s redirects to %s. Set %s to the new address of the cluster."

@@ -9,12 +9,21 @@ import okhttp3.MediaType;
 import okhttp3.RequestBody;
 import okio.BufferedSink;
 
-/** Keeps OkHttp from repeating a request after a lost answer; it still tries all addresses. */
+/**
+ * A request body that OkHttp sends only once, so that it does not repeat a request whose answer was
+ * lost. OkHttp still tries all addresses of a host when it connects.
+ */
 final class OneShotBody extends RequestBody {
-  /** The bytes of a slow source must not stay in the buffer: the node would see only silence. */
+  /**
+   * How often buffered bytes are flushed. Otherwise the bytes of a slow source would stay in the
+   * buffer, and the node would time out.
+   */
   private static final Duration FLUSH_INTERVAL = Duration.ofMillis(100);
 
-  /** Okio copies all that it is given before it sends any. */
+  /**
+   * The most bytes that are written at once, because Okio copies a whole write into its buffer
+   * before it sends any of it.
+   */
   private static final int STEP_BYTES = 64 << 10;
 
   private final Body body;
@@ -30,7 +39,10 @@ final class OneShotBody extends RequestBody {
     return true;
   }
 
-  /** The type is among the headers, or the cluster guesses it. */
+  /**
+   * Returns null: the content type is either set as a header of the request, or guessed by the
+   * cluster.
+   */
   @Override
   public MediaType contentType() {
     return null;
@@ -57,7 +69,8 @@ final class OneShotBody extends RequestBody {
   }
 
   /**
-   * Tells failures of the connection from those of the source. Closing it does not end the body.
+   * The stream to the connection. It records whether a write failed, to distinguish a failure of
+   * the connection from one of the body's source. Closing it does not end the body.
    */
   private final class Network extends OutputStream {
     private final BufferedSink sink;

@@ -5,13 +5,19 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The failure of one request, with what decides whether it may be sent again. */
+/**
+ * The failure of one request. It records how far the request got, which decides whether it may be
+ * sent again.
+ */
 public final class RequestFailure extends KittenClientException {
   private static final long serialVersionUID = 1L;
 
   private static final String MAY_BE_MADE = " The change may or may not have been made.";
 
-  /** How a node tells that a request about many keys has failed after some. */
+  /**
+   * Matches the message with which a node reports that a request for many keys failed after it had
+   * changed some of them.
+   */
   private static final Pattern SOME_KEYS_CHANGED =
       Pattern.compile("Before that, [1-9][0-9]* keys were");
 
@@ -41,7 +47,10 @@ public final class RequestFailure extends KittenClientException {
     return new RequestFailure(kind, message, NO_ANSWER, isWrite && kind != Kind.UNREACHABLE);
   }
 
-  /** The end of a call by an interrupt of this thread, or else by the end of its client. */
+  /**
+   * The failure of a call that was cancelled, because this thread was interrupted or the client was
+   * closed.
+   */
   public static RequestFailure cancelled(boolean mayHaveWritten) {
     return of(
         Kind.CANCELLED,
@@ -65,7 +74,10 @@ public final class RequestFailure extends KittenClientException {
     return new RequestFailure(kind, message, status, isWrite && isUnknown);
   }
 
-  /** The failure of a request that each node refused or did not answer. A refusal says the most. */
+  /**
+   * Combines the failures of all nodes. Returns the first failure of a node that was reached,
+   * because it is the most informative; otherwise one that lists all messages.
+   */
   static RequestFailure ofAll(List<RequestFailure> failures) {
     return failures.stream()
         .filter(failure -> failure.kind != Kind.UNREACHABLE)
@@ -81,7 +93,10 @@ public final class RequestFailure extends KittenClientException {
                     .causedBy(failures.get(0).getCause()));
   }
 
-  /** This failure, for a change that an earlier attempt may have made. */
+  /**
+   * Returns this failure with {@code mayHaveWritten} set, for use when an earlier attempt may have
+   * made the change.
+   */
   public RequestFailure afterUnknownAttempt() {
     return mayHaveWritten()
         ? this

@@ -17,7 +17,7 @@ final class ResponseValue implements Value {
   ResponseValue(Response response, BooleanSupplier isCancelled) {
     this.response = response;
     this.isCancelled = isCancelled;
-    // The digest is that of the whole value.
+    // The digest covers the whole value, so a range cannot be checked against it.
     boolean isRange = response.code() == 206 && response.request().header("Range") != null;
     this.content =
         isRange

@@ -4,7 +4,8 @@ import java.util.function.Function;
 import javax.net.ssl.SSLHandshakeException;
 
 /**
- * What messages call the settings of a client, so that their remedies fit its user.
+ * The names that error messages use for the settings of a client, so that they name what the user
+ * can change: a method of the library, or a flag of a command.
  *
  * @param untrusted says what is wrong with the certificate of a node, and what to do
  */

@@ -6,7 +6,7 @@ import java.util.Base64;
 
 /** The digest of values. */
 public final class Sha256 {
-  /** The header that carries it (RFC 9530). */
+  /** The HTTP header that carries the digest of a value (RFC 9530). */
   static final String HEADER = "Repr-Digest";
 
   private Sha256() {}

@@ -32,7 +32,10 @@ public final class Transport implements AutoCloseable {
 
   private static final RetryPolicy NO_RETRIES = (failed, closed) -> false;
 
-  /** A node sends nothing until all of a copy is stored. */
+  /**
+   * The extra time to wait for the answer to a copy request, because a node sends nothing until the
+   * whole value is copied.
+   */
   private static final Duration MAX_COPYING = Duration.ofHours(6);
 
   private final Addresses addresses;
@@ -114,17 +117,26 @@ public final class Transport implements AutoCloseable {
     return send(call, NO_RETRIES, answer -> parse(call, answer, type));
   }
 
-  /** As {@link #ask}, but waits for an election or a takeover. */
+  /**
+   * Sends a request and reads the answer like {@link #ask}, but retries while no node can serve it,
+   * as during an election or a takeover.
+   */
   public <T> T askWithRetries(Call call, Class<T> type) {
     return send(call, retries, answer -> parse(call, answer, type));
   }
 
-  /** As {@link #ask}, for an answer that is read as it arrives. The caller closes it. */
+  /**
+   * Asks each node at most once, and returns the body of the answer as a stream. The caller closes
+   * it.
+   */
   public InputStream stream(Call call) {
     return send(call, NO_RETRIES, answer -> answer.body().byteStream());
   }
 
-  /** As {@link #stream}, but waits for an election or a takeover. */
+  /**
+   * Returns the body of the answer like {@link #stream}, but retries while no node can serve the
+   * request, as during an election or a takeover.
+   */
   public InputStream streamWithRetries(Call call) {
     return send(call, retries, answer -> answer.body().byteStream());
   }
@@ -139,20 +151,27 @@ public final class Transport implements AutoCloseable {
     Map<String, String> headers = new HashMap<>();
     body.sha256().ifPresent(digest -> headers.put(Sha256.HEADER, Sha256.headerValue(digest)));
     if (body.length() < 0) {
-      // Until a node asks for a stream, the request can go to another.
+      // A stream can be read only once. With this header it stays unread until a node accepts the
+      // request, so the request can still go to another node.
       headers.put("Expect", "100-continue");
     }
-    // A digest that the caller knows covers more of the way.
+    // A digest header from the caller wins: it was computed earlier, so it detects more damage.
     headers.putAll(head.headers());
     return changeOnce(head.withBody(body).withHeaders(headers), type);
   }
 
-  /** The same for any change of one key. */
+  /**
+   * Sends a change of one key with an idempotency key, so that it is applied only once even if it
+   * is retried after a lost answer.
+   */
   public <T> T changeOnce(Call change, Class<T> type) {
     return askWithRetries(change.idempotent(), type);
   }
 
-  /** The same for a copy within the cluster. Only a timeout that the user has set applies. */
+  /**
+   * Copies a value within the cluster, with an idempotency key. Unless the user has set a timeout,
+   * it waits for hours, because the node is silent while it copies.
+   */
   public <T> T copy(Call copy, Class<T> type) {
     return changeOnce(limit.timeout().isPresent() ? copy : copy.waiting(MAX_COPYING), type);
   }
@@ -218,7 +237,8 @@ public final class Transport implements AutoCloseable {
         try {
           return inRounds();
         } catch (RequestFailure | UncheckedIOException e) {
-          // Whatever the repetition met, the first attempt may still take effect.
+          // The first failure is reported, because the first attempt may still take effect,
+          // however the retry failed.
           unknown.addSuppressed(e);
           throw calls.isCancelled() ? RequestFailure.cancelled(true).causedBy(unknown) : unknown;
         }

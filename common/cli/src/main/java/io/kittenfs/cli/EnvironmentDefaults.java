@@ -20,8 +20,9 @@ public final class EnvironmentDefaults implements IDefaultValueProvider {
   private static final String PREFIX = "KITTEN_";
 
   /**
-   * Variables that are read by others in the same environment: the other kind of node, scripts,
-   * containers and commands.
+   * Variables that cause no warning even if this command has no flag for them, because other
+   * programs in the same environment read them: the other kind of node, scripts, containers and
+   * commands.
    */
   private static final Set<String> OTHER_VARIABLES =
       Set.of(

@@ -18,7 +18,10 @@ final class HeapTrim {
 
   private static final long SLACK_BYTES = 96 << 20;
 
-  /** A process that allocates less in an interval is at rest. */
+  /**
+   * The process counts as idle in an interval in which the used heap grows by at most this many
+   * bytes.
+   */
   private static final long QUIET_BYTES = 2 << 20;
 
   private static final int QUIET_POLLS = 40;

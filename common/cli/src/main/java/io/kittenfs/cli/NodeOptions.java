@@ -109,7 +109,8 @@ public final class NodeOptions {
           "LevelDB engine: auto (native on Linux where it loads, else java), native, java. [KITTEN_ENGINE]")
   private EngineChoice engine;
 
-  // Picocli would flip a flag that its default already sets; taking a value avoids that.
+  // This flag takes an optional value, because picocli would otherwise toggle it to false when its
+  // default, from the environment, is already true.
   @Option(
       names = "--insecure",
       arity = "0..1",

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 
-/** The beginning and the end of a process of KittenFS. */
+/** Starts a KittenFS process, and shuts it down cleanly. */
 public final class NodeProcess {
   private NodeProcess() {}
 
@@ -18,7 +18,8 @@ public final class NodeProcess {
   public static void run(Supplier<CommandLine> command, String[] arguments) {
     // Programs read the log, so its dates must not depend on the locale.
     Locale.setDefault(Locale.ROOT);
-    // A container that restarts keeps its name, but not its address.
+    // DNS answers are cached only briefly, because a container that restarts keeps its host name
+    // but gets a new address.
     Security.setProperty("networkaddress.cache.ttl", "2");
     Security.setProperty("networkaddress.cache.negative.ttl", "1");
     int exitCode = command.get().execute(arguments);

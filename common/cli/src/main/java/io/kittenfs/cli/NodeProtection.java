@@ -51,7 +51,10 @@ public record NodeProtection(
     NETWORK,
     /** {@code --join} names several machines. */
     MACHINE_LIST,
-    /** A master or a worker alone, which creates neither secrets nor certificates. */
+    /**
+     * The process runs only one master or one worker. Such a process creates neither secrets nor
+     * certificates.
+     */
     SINGLE_NODE
   }
 
@@ -108,7 +111,8 @@ public record NodeProtection(
     boolean isImage = facts.contains(Fact.INSECURE_WITHOUT_SECRET);
     boolean trustsNetwork = facts.contains(Fact.INSECURE) || (isImage && !asksForSecret);
     boolean isExposed = facts.contains(Fact.NETWORK) && !trustsNetwork;
-    // The clients of these set-ups use plain HTTP unless a certificate is given.
+    // A node that was configured by hand, with a secret file or as an image with a root user,
+    // issues no certificate: its clients use plain HTTP unless a certificate is given.
     boolean isSetUpByHand =
         !facts.contains(Fact.MACHINE_LIST)
             && (facts.contains(Fact.SECRET_FILE) || (isImage && facts.contains(Fact.ROOT_USER)));

@@ -31,7 +31,8 @@ final class SecretFile {
       requirePrivate(file);
       String text = TextFile.read(file).strip();
       if (text.matches("(['\"]).*\\1|KITTEN_[A-Z_]+=.*")) {
-        // Only warn: a cluster whose nodes all have this file uses the whole text as its secret.
+        // This is only a warning, because a cluster whose nodes all have this file works, with the
+        // whole text as its secret.
         LoggerFactory.getLogger(SecretFile.class)
             .warn(
                 "All of {} is the secret, with its quotes or the name of the variable. Nodes and clients that lack those are refused",

@@ -15,7 +15,10 @@ final class Switch implements ITypeConverter<Boolean> {
     };
   }
 
-  /** Reads {@code --insecure}, which {@link NodeProtection#WITHOUT_SECRET} alone leaves off. */
+  /**
+   * Reads the value of {@code --insecure}. It also accepts {@link NodeProtection#WITHOUT_SECRET},
+   * which it reads as false.
+   */
   static final class Insecure implements ITypeConverter<Boolean> {
     @Override
     public Boolean convert(String text) {

@@ -35,7 +35,10 @@ public interface Machine {
         (random().nextLong() & ~0xf000L) | 0x4000L, (random().nextLong() >>> 2) | Long.MIN_VALUE);
   }
 
-  /** Takes a port; throws as {@link ListeningPort#open} does. */
+  /**
+   * Opens the port on which a node listens. Fails with the same exceptions as {@link
+   * ListeningPort#open}.
+   */
   Port listen(HttpSettings settings);
 
   /**

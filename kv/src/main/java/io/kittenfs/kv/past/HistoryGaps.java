@@ -19,7 +19,10 @@ public record HistoryGaps(ClusterKeys keys, Supplier<ClusterSettings> rules) {
     return below(prefix).stream().filter(gap -> gap.contains(time)).toList();
   }
 
-  /** The end of the last gap; empty while the cluster records none. */
+  /**
+   * Returns the time from which the history of a folder is complete, which is the end of its last
+   * gap. Empty if no gap is recorded, or the last one has no end yet.
+   */
   public Optional<Instant> completeFrom(String prefix) {
     return below(prefix).stream()
         .map(Gap::to)

@@ -27,7 +27,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** The keys of the cluster, and those of each {@link PastBucket}. Thread-safe. */
+/**
+ * Adds past buckets to the keys of the cluster: a read in a {@link PastBucket}, the read-only view
+ * of a bucket at an earlier time, is answered from that bucket's history. Other requests go to the
+ * real keys. Thread-safe.
+ */
 public record KeysWithPast(
     ClusterKeys real, PastNames names, Supplier<ClusterSettings> rules, InstantSource clock)
     implements ClusterKeys {

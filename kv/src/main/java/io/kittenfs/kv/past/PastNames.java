@@ -25,8 +25,8 @@ import java.util.function.Consumer;
  */
 public final class PastNames {
   /**
-   * How long a name is cached as free. Caching is safe because only an operator can create a real
-   * bucket with such a name.
+   * How long this node remembers that no real bucket has a given name. Caching is safe because only
+   * an operator can create a real bucket with such a name.
    */
   private static final Duration REMEMBERED = Duration.ofMinutes(1);
 
@@ -36,8 +36,9 @@ public final class PastNames {
   private final Cache<PastBucket, Boolean> free;
 
   /**
-   * The names that real buckets have. On this node they never turn into past buckets, because a
-   * request may have been authorised for the real bucket.
+   * The names that look like those of past buckets but belong to real buckets. This node never
+   * treats them as past buckets afterwards, because a request may have been authorised for the real
+   * bucket.
    */
   private final Set<PastBucket> taken = ConcurrentHashMap.newKeySet();
 
@@ -83,7 +84,10 @@ public final class PastNames {
         || real.keys().hasAny(ListScope.of(named.name() + "/").as(ListScope.Kind.HISTORY));
   }
 
-  /** Refuses a change of a key or of settings that would create a bucket of such a name. */
+  /**
+   * Refuses a change of a key or of settings that would create a real bucket with the name of a
+   * past bucket.
+   */
   void requireWritable(String start) {
     createdBy(start)
         .filter(named -> isFree(named) || !exists(named))

@@ -56,7 +56,8 @@ record PastObjects(ClusterKeys keys, PastBucket past, Supplier<ClusterSettings> 
                 options.withSource(
                     new ReadSource.Version(
                         Optional.of(VersionId.of(then.get().version())), withUndo)))
-            // In format 6, the marker above a saved version can have the id of a kept value.
+            // A delete marker is not the wanted value: in storage format 6, the marker that
+            // follows a saved version can have the same id as a kept value.
             .filter(found -> !found.info().isMarker())
             .orElseThrow(
                 () ->
@@ -81,8 +82,9 @@ record PastObjects(ClusterKeys keys, PastBucket past, Supplier<ClusterSettings> 
   }
 
   /**
-   * Lists the objects of that time. The history is checked for gaps after each batch of entries is
-   * read, so that a removal in between is not missed.
+   * Lists the objects that the bucket had at the past time. The history is checked for gaps after
+   * each batch of entries is read, so that entries removed during the listing are not silently
+   * missed.
    */
   KeyListing list(ListScope scope, Optional<Key> after, int atMost) {
     if (scope.kind() != ListScope.Kind.PRESENT) {

@@ -22,7 +22,8 @@ public final class ReadConsistency {
   private ReadConsistency() {}
 
   /**
-   * Reads the parameters of a request. A stale read names its copy in the response.
+   * Reads the consistency parameters of a request. For a stale read, the response headers report
+   * which worker answered and how old its copy may be.
    *
    * @throws KittenException INVALID_REQUEST when they are invalid
    */

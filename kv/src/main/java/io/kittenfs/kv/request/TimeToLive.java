@@ -37,8 +37,8 @@ public final class TimeToLive {
   }
 
   /**
-   * The new time to live of an existing key; empty if it does not expire, which requests write as
-   * 0.
+   * Reads the new time to live of an existing key. Empty for {@code ?ttl=0}, which means that the
+   * key no longer expires.
    *
    * @throws KittenException INVALID_REQUEST when it is missing or invalid
    */

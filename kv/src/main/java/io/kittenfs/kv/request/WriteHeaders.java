@@ -54,7 +54,8 @@ public final class WriteHeaders {
   }
 
   /**
-   * Names the sender of a request for the history of a key. A node names the client that it serves.
+   * Returns the author that the history of a key records for this request: its sender or, if
+   * another node forwarded it, the original client. Empty text if it is unknown.
    */
   public static String author(Exchange exchange) {
     return (isFromNode(exchange)

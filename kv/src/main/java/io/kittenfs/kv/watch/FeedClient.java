@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.eclipse.jetty.io.Content;
 
-/** A request for {@code /kv:changes}. */
+/** The subscriber that sends changes to the client of one {@code /kv:changes} request. */
 record FeedClient(
     AsyncExchange exchange,
     AccessControl control,

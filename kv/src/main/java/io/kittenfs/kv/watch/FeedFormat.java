@@ -39,7 +39,7 @@ enum FeedFormat {
   void begin(Exchange exchange) {
     if (!exchange.committed()) {
       exchange.begin(200, type);
-      // nginx would keep events until its buffer is full.
+      // Without this header, an nginx proxy would delay events until its buffer is full.
       exchange.header("X-Accel-Buffering", "no");
     }
   }

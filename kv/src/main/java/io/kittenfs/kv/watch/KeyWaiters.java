@@ -22,8 +22,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
 /**
- * Holds reads back until their key exists or has changed. All requests that wait for the same key
- * share each read of its state. Thread-safe.
+ * Delays reads (long polling) until their key exists or has changed. All requests that wait for the
+ * same key share each read of its state. Thread-safe.
  */
 final class KeyWaiters implements HintPolls.Listener {
   private static final int THREADS_PER_GROUP = 4;
@@ -61,8 +61,8 @@ final class KeyWaiters implements HintPolls.Listener {
     }
 
     /**
-     * Whether the key's state ends the wait. A client that sent a validator has a value, so for
-     * that client a missing key is a change.
+     * Whether the key's state ends the wait. A client that sent If-None-Match or If-Modified-Since
+     * has seen a value, so for that client a missing key is a change.
      */
     boolean isNews(Optional<ValueInfo> now) {
       return now.map(value -> options.check(value) != ReadOptions.Verdict.NOT_MODIFIED)

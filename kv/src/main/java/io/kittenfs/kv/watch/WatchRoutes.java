@@ -110,7 +110,10 @@ public final class WatchRoutes {
             waitOf(exchange).orElse(Duration.ZERO)));
   }
 
-  /** A read that first waits, if the request asks for that. */
+  /**
+   * Wraps a read route so that a request with {@code ?wait=} first waits until its key exists or
+   * has changed.
+   */
   public NonBlockingRoute waiting(NonBlockingRoute read) {
     return (exchange, key, body) -> {
       Optional<Duration> wait = waitOf(exchange);
@@ -127,8 +130,8 @@ public final class WatchRoutes {
     try {
       place = subscriptions.enter(1, control.isAnonymous(exchange));
     } catch (KittenException e) {
-      // Closes the connection, because refused clients would otherwise hold the connections that
-      // the limit keeps free.
+      // The connection is closed, because the limit on waiting requests exists to keep connections
+      // free, and refused clients would otherwise keep theirs open.
       Problem.of(e).withHeader("Connection", "close").write(exchange);
       return NonBlockingRoute.ANSWERED;
     }

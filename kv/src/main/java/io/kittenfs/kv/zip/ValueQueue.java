@@ -42,7 +42,7 @@ final class ValueQueue {
     this.receiver = receiver;
   }
 
-  /** Adds a key whose value had this size a moment ago. */
+  /** Adds a key to read. The size is the one last seen for its value, and may be out of date. */
   void add(Key key, long size) throws IOException {
     if (size > SMALL_BYTES) {
       flush();

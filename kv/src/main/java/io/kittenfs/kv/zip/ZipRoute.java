@@ -124,7 +124,7 @@ public record ZipRoute(
   private static String disposition(String folder) {
     String name =
         Iterables.getLast(Splitter.on('/').omitEmptyStrings().split(folder), "files") + ".zip";
-    // curl -J reads only the first name.
+    // The plain filename parameter is needed too, because curl -J ignores filename*.
     return "attachment; filename=\"%s\"; filename*=UTF-8''%s"
         .formatted(name.replaceAll("[^\\w. -]", "_"), PercentEncoding.encode(name));
   }

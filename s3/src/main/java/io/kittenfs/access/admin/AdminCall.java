@@ -90,7 +90,10 @@ final class AdminCall {
     return tokens().filter(it -> it.accessKey().equals(accessKey)).findAny();
   }
 
-  /** A user by name, or a person by id. */
+  /**
+   * Finds a user by name, or a person who logs in through single sign-on by id. Throws a 404 if
+   * there is none.
+   */
   Credential user(String name) {
     return token(name)
         .filter(Credential::ownsKeys)
@@ -164,7 +167,7 @@ final class AdminCall {
     return body;
   }
 
-  /** A member of the sealed body; empty if it is missing, null or empty text. */
+  /** A member of the encrypted JSON body; empty if it is missing, null or empty text. */
   Optional<String> field(String name) throws IOException {
     return Optional.of(sealedBody().path(name))
         .filter(it -> !it.isNull())

@@ -16,7 +16,10 @@ import java.util.Objects;
 final class AdminGroups {
   private AdminGroups() {}
 
-  /** Adds or removes members. Adding creates the group, and removing nobody deletes it. */
+  /**
+   * Adds or removes members of a group. Adding creates the group if it is missing. A removal with
+   * an empty list of members deletes the group, which must be empty.
+   */
   static void changeMembers(AdminCall call) throws IOException {
     JsonNode body = call.plainBody();
     String name = AdminPolicies.checkedName("group", body.path("group").asText());

@@ -147,7 +147,7 @@ final class AdminPolicies {
     call.done(200);
   }
 
-  /** A user or a group, with the way to replace its policies. */
+  /** The policies of a user or a group, and a function that replaces them. */
   private record Holder(List<String> policies, Consumer<List<String>> replace) {}
 
   private static Holder group(AdminCall call, String name) {

@@ -24,8 +24,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The table of the calls of {@code mc admin}. They look like requests for objects of a bucket
- * minio. Thread-safe.
+ * Routes the requests of {@code mc admin} to their handlers. By their paths, they look like S3
+ * requests for objects in a bucket named {@code minio}. Thread-safe.
  */
 public final class MinioAdmin {
   private static final Pattern PATH = Pattern.compile("admin/v[0-9]+/(.*)");

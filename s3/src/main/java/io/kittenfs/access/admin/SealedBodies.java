@@ -22,8 +22,9 @@ import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.params.Argon2Parameters;
 
 /**
- * The bodies that {@code mc admin} encrypts with its secret key: salt(32) suite(1) nonce(8), and
- * then fragments with a tag each. Thread-safe.
+ * Encrypts and decrypts the bodies that {@code mc admin} protects with its secret key. A body has a
+ * salt (32 bytes), the cipher suite (1 byte), a nonce (8 bytes), and then fragments that each end
+ * in an authentication tag. Thread-safe.
  */
 final class SealedBodies {
   private static final int SALT_BYTES = 32;

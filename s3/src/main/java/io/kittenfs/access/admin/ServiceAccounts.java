@@ -196,7 +196,8 @@ record ServiceAccounts(AdminUsers users) {
     List<String> names = call.parameters("users");
     if (call.parameter("all").equals("true")) {
       if (!call.sender().has(Credential.Right.ADMIN)) {
-        // After exactly this message, mc asks for the sender's own keys.
+        // The text must be exactly this: mc recognises it, and then asks for the sender's own
+        // keys.
         throw S3Error.denied("Access Denied.");
       }
       names =

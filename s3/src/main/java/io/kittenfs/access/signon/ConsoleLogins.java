@@ -35,7 +35,10 @@ record ConsoleLogins(
   private static final int MAX_BODY_BYTES = 16 << 10;
   private static final String ONLY_CONSOLE = "Only the console uses this route.";
 
-  /** How long the proof of a password is valid: enough for the requests of one form. */
+  /**
+   * How long the short session is valid that a correct password yields: enough for the requests of
+   * one login form.
+   */
   private static final Duration PROOF_LENGTH = Duration.ofMinutes(1);
 
   /** The name and password that a user has typed. */
@@ -108,8 +111,8 @@ record ConsoleLogins(
   }
 
   /**
-   * Returns the check of a password. It takes a place for hashing only when it runs, which happens
-   * only if the client's address may still try passwords.
+   * Returns a function that checks a password. It takes one of the limited places for hashing only
+   * when it is called, which happens only if the client's address may still try passwords.
    */
   private static Supplier<Optional<Credential>> matching(
       Credential user, String password, Bulkhead.Place place) {

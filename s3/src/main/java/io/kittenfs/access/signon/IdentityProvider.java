@@ -65,9 +65,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The client of the OpenID provider, which is not contacted before the first login. A node keeps
- * nothing of a login: the browser keeps the verifier of PKCE, and state and nonce are hashes of the
- * verifier. Thread-safe.
+ * The client of the OpenID provider, which is not contacted before the first login. A node keeps no
+ * state for a login in progress: the browser keeps the PKCE verifier, and the state and nonce
+ * parameters are hashes of that verifier. Thread-safe.
  *
  * <p>Methods refuse with FORBIDDEN, or with UNAVAILABLE while the provider fails.
  */
@@ -137,7 +137,10 @@ final class IdentityProvider {
     return discovered.orElseThrow();
   }
 
-  /** Checks the signature, the type, the issuer, exp and nbf. */
+  /**
+   * Creates the JWT processor, which checks a token's signature, type, issuer, and its exp and nbf
+   * times.
+   */
   private static DefaultJWTProcessor<SecurityContext> processor(
       OIDCProviderMetadata metadata, DefaultResourceRetriever documents) throws IOException {
     DefaultJWTProcessor<SecurityContext> tokens = new DefaultJWTProcessor<>();
@@ -291,7 +294,8 @@ final class IdentityProvider {
   }
 
   /**
-   * The claims of an ID token or an access token that a program has got by itself.
+   * Validates an ID token or an access token that a program obtained directly from the provider,
+   * and returns its claims.
    *
    * @param accessToken for UserInfo; empty text for none
    */

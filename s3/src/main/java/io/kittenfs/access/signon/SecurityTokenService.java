@@ -77,7 +77,10 @@ public final class SecurityTokenService {
     this.provider = settings.openId().map(given -> new IdentityProvider(given, clock));
   }
 
-  /** Adds the routes of the console, which has the same provider. */
+  /**
+   * Adds the login routes of the web console, which uses the same identity provider as this
+   * service.
+   */
   public void addLoginsTo(Routes routes) {
     new ConsoleLogins(
             control, provider, signOns, unknownSenders, Bulkhead.forLogins(scheduler), random)
@@ -88,7 +91,11 @@ public final class SecurityTokenService {
         .ifPresent(SecurityTokenService::warnOfGroups);
   }
 
-  /** Up to 1.2.0, the default was to take the name of each group as that of a policy. */
+  /**
+   * Logs a warning for a configuration without {@code --oidc-groups}, if the provider's groups give
+   * no rights or are read as names of policies. Operators may expect the latter, which was the
+   * default up to version 1.2.0.
+   */
   private static void warnOfGroups(OpenIdSettings settings) {
     if (settings.chosenClaim().isEmpty() || settings.claim().equals("groups")) {
       LoggerFactory.getLogger(SecurityTokenService.class)

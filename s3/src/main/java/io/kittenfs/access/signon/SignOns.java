@@ -35,7 +35,7 @@ record SignOns(
     Scheduler scheduler,
     RandomGenerator random) {
   /**
-   * How often storing a person is tried. Jobs that start together sign on as the same person, so
+   * The most attempts to store a person. Jobs that start together sign on as the same person, so
    * their changes can conflict.
    */
   private static final int ATTEMPTS = 20;

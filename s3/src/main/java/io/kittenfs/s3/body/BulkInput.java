@@ -3,7 +3,10 @@ package io.kittenfs.s3.body;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** A stream that implements only the read of many bytes. */
+/**
+ * An input stream whose subclasses implement only the read into an array. The read of a single byte
+ * is derived from that method.
+ */
 public abstract class BulkInput extends InputStream {
   @Override
   public final int read() throws IOException {

@@ -15,8 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The value in the body of a request. The owner of the key gets its end only after all signatures
- * and checksums were checked, so that a damaged value is never complete there. Used by one thread.
+ * The value in the body of a request. Its last bytes are sent to the owner of the key only after
+ * all signatures and checksums were checked, so that the owner never stores a damaged value. Used
+ * by one thread.
  */
 public final class CheckedBody extends ReplayableBody {
   private static final String DECODED_LENGTH = "X-Amz-Decoded-Content-Length";
@@ -118,17 +119,26 @@ public final class CheckedBody extends ReplayableBody {
     return length;
   }
 
-  /** As {@link Checks#verified}. */
+  /**
+   * The verified checksums of the {@code x-amz-checksum-…} fields, by algorithm. Call this after
+   * the body was read; see {@link Checks#verified}.
+   */
   public Map<String, HashCode> checksums() {
     return checks.verified();
   }
 
-  /** As {@link Checks#algorithms}. */
+  /**
+   * The algorithms of the {@code x-amz-checksum-…} fields that the request has or announces; see
+   * {@link Checks#algorithms}.
+   */
   public List<String> algorithms() {
     return checks.algorithms();
   }
 
-  /** As {@link Checks#expected}. */
+  /**
+   * The checksum that the body must have for this algorithm, if the request has sent it so far; see
+   * {@link Checks#expected}.
+   */
   public Optional<HashCode> expected(String algorithm) {
     return checks.expected(algorithm);
   }

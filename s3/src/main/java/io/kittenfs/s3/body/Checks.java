@@ -30,7 +30,9 @@ public final class Checks {
   static final String STREAMING = "STREAMING-";
   private static final String PREFIX = "x-amz-checksum-";
 
-  /** Fields with that prefix that hold no checksum. */
+  /**
+   * The endings of {@code x-amz-checksum-…} headers that contain a setting instead of a checksum.
+   */
   private static final Set<String> SETTINGS = Set.of("type", "algorithm", "mode");
 
   /** The running checksums of the body, by algorithm. */

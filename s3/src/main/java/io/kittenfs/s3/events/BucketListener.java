@@ -38,7 +38,10 @@ public final class BucketListener implements Subscriber {
 
   private static final int DEFAULT_PING_SECONDS = 10;
 
-  /** Connections that are silent for much longer are closed. */
+  /**
+   * The longest interval between keep-alive lines, because connections that are idle for much
+   * longer are closed.
+   */
   private static final int MAX_PING_SECONDS = 15;
 
   private final AsyncExchange exchange;
@@ -138,7 +141,10 @@ public final class BucketListener implements Subscriber {
     return exchange.sendPiece((lines.isEmpty() ? PING : lines).getBytes(StandardCharsets.UTF_8));
   }
 
-  /** The protocol has no line for a failure, so a stream breaks off. */
+  /**
+   * Answers with an S3 error if the response has not begun. Otherwise the stream is aborted,
+   * because the protocol has no way to report a failure in it.
+   */
   @Override
   public CompletableFuture<?> fail(Throwable failure) {
     return !exchange.committed() && failure instanceof KittenException refusal

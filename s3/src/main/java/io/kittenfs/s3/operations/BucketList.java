@@ -39,7 +39,7 @@ public record BucketList(BucketDirectory buckets) {
         && !parameters.has("prefix")
         && !parameters.has("continuation-token")
         && token.filter(it -> !it.mayForAll(Action.LIST_ALL_MY_BUCKETS, "")).isPresent()) {
-      // As in MinIO.
+      // Like MinIO, answers a token that may see no bucket with an error instead of an empty list.
       throw S3Error.denied("This needs s3:ListAllMyBuckets, or a bucket that the token may list.");
     }
     Xml answer = Xml.of("ListAllMyBucketsResult");
@@ -55,7 +55,10 @@ public record BucketList(BucketDirectory buckets) {
     answer.write(request, 200);
   }
 
-  /** The prefixes whose buckets a token sees. As in MinIO, a policy for a folder shows none. */
+  /**
+   * The prefixes whose buckets a token sees in the list of buckets. As in MinIO, a policy that
+   * covers only a folder does not make its bucket visible.
+   */
   public static List<String> shownTo(Credential token) {
     return token.mayForAll(Action.LIST_ALL_MY_BUCKETS, "")
         ? List.of("")

@@ -51,9 +51,9 @@ public final class Buckets {
   }
 
   /**
-   * Whether the bucket of a request must exist. This holds with strict buckets, and when an unknown
-   * host name may contain the bucket: the first folder in the path would then be mistaken for the
-   * bucket.
+   * Whether a request is refused if its bucket does not exist. That is so with {@code
+   * --strict-buckets}. It is also so if an unknown host name may contain the bucket's name, because
+   * the first folder in the path would then be mistaken for the bucket.
    */
   public boolean mustExist(S3Request request) {
     return settings.strictBuckets() || mayBeInHost(request);
@@ -113,8 +113,9 @@ public final class Buckets {
         && !(request.signer().token().orElseThrow().isForAnyOf(bucket.text())
             && !request.signer().token().orElseThrow().followsPolicies()
             && directory.exists(bucket.bucket()))) {
-      // Refused only in this case, because programs try to create their bucket even with a token
-      // for only a part of it.
+      // A token without the right to create the bucket is refused only if the bucket must exist.
+      // Otherwise the request succeeds without effect, because many programs try to create their
+      // bucket even with a token for only a part of it.
       throw S3Error.denied("Creating a bucket needs the write right for all of it.");
     }
     request.header("Location", "/" + bucket.bucket());
@@ -199,7 +200,8 @@ public final class Buckets {
       throw new S3Error(400, "MalformedXML", "The Status of versioning is Enabled or Suspended.");
     }
     if (wanted != Versioning.ENABLED && directory.settings(bucket.bucket()).lock().enabled()) {
-      // Terraform knows this case by AWS's exact words.
+      // The message is the same as that of AWS, because Terraform recognises this case by its
+      // text.
       throw new S3Error(
           409,
           "InvalidBucketState",

@@ -13,7 +13,7 @@ import java.util.Optional;
 /**
  * The object that a request copies.
  *
- * @param version empty for the present one
+ * @param version the version to copy; empty for the present value
  */
 public record CopySource(Target object, Optional<VersionId> version) {
   /**

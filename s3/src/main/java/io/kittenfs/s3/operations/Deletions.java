@@ -142,7 +142,10 @@ public final class Deletions {
         Conditions.ofChange(conditions), once, request.signer().holds(), request.signer().author());
   }
 
-  /** The call for a deletion. A condition never holds for a key without a value. */
+  /**
+   * Returns the call that performs a deletion. If the deletion has a condition on the size or the
+   * time, the object is read first, and a missing one fails with NoSuchKey.
+   */
   private static KeyCall call(Wanted wanted, Supplier<Optional<ValueInfo>> present) {
     return wanted.needsRead()
         ? callFor(wanted, present.get().orElseThrow(S3Error::noSuchKey))

@@ -63,7 +63,10 @@ public final class Descriptions {
         .end("AccessControlList");
   }
 
-  /** Accepts the ACL that everything has, by its name or as the document that a GET returns. */
+  /**
+   * Refuses a request that sets any ACL but {@code private}, which all buckets and objects have.
+   * The request may give that name, or the document that a GET returns.
+   */
   private void requirePrivate(S3Request request) throws IOException {
     RequestFields fields = request.fields();
     Optional<String> name = fields.nonEmpty("x-amz-acl");

@@ -46,8 +46,8 @@ public final class Downloads {
   }
 
   /**
-   * Answers without a waiting thread, however slowly the client reads; see {@link
-   * NonBlockingRoute}.
+   * Answers GET or HEAD of an object without blocking a thread, however slowly the client reads;
+   * see {@link NonBlockingRoute}.
    */
   public CompletableFuture<Boolean> tryGet(
       AsyncExchange exchange, S3Request request, Target target) {
@@ -99,7 +99,8 @@ public final class Downloads {
 
     @Override
     public CompletableFuture<?> missing() {
-      // The bucket may be missing, too, or the key may have a delete marker.
+      // The right error may need another lookup, which blocks: the bucket itself may be missing,
+      // or the key may have a delete marker.
       needsThread = buckets.mustExist(request) || showsMarkers(request, target);
       return needsThread
           ? NonBlockingRoute.NEEDS_THREAD
@@ -107,7 +108,7 @@ public final class Downloads {
     }
   }
 
-  /** Answers on a thread that may wait. */
+  /** Answers GET or HEAD of an object. May block the calling thread. */
   public void get(S3Request request, Target target) throws IOException {
     if (request.parameters().number("partNumber", 1, 1, Integer.MAX_VALUE) > 1) {
       throw new S3Error(400, "InvalidPart", "A stored object has one part, which is all of it.");
@@ -153,7 +154,10 @@ public final class Downloads {
     return request.method().equals("HEAD") && request.header("Range").isPresent();
   }
 
-  /** Unlike {@code /kv}, S3 answers a HEAD with the range that a GET would get. */
+  /**
+   * Sets the status and the headers of the response for a value. Unlike {@code /kv}, S3 answers a
+   * HEAD with the range that a GET would get.
+   */
   private void describe(
       S3Request request, Target target, ValueInfo value, Optional<ByteRange.Part> range) {
     ObjectFields.answer(

@@ -13,8 +13,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Server-side encryption, which is that of the file system. KittenFS only passes on the operator's
- * statement that all disks have it. Safe for use by many threads.
+ * Answers S3's requests about server-side encryption. KittenFS encrypts nothing itself: it only
+ * reports the operator's statement ({@code --encrypted-disk}) that all disks have an encrypted file
+ * system. Safe for use by many threads.
  */
 public record Encryption(ClusterKeys keys) {
   /** The header field with which a request asks for encryption, and a response confirms it. */

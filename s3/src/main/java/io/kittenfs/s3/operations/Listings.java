@@ -31,7 +31,7 @@ import java.util.regex.Pattern;
 
 /** Lists objects. Safe for use by many threads. */
 public final class Listings {
-  /** The name of the owner, who is the same for everything. */
+  /** The name that S3 responses give as the owner of every bucket and object. */
   public static final String OWNER = "kittenfs";
 
   static final int MAX_KEYS = 1_000;
@@ -154,7 +154,10 @@ public final class Listings {
     return keys.headAll(page.stream().filter(it -> !it.isPrefix()).map(ListedKey::key).toList());
   }
 
-  /** Whether a list asks for an extension of MinIO, which reads each object's headers. */
+  /**
+   * Whether a listing request has {@code metadata=true}, an extension of MinIO that includes the
+   * headers of each object.
+   */
   public static boolean wantsMetadata(Parameters parameters) {
     return parameters.text("metadata").equals("true");
   }

@@ -33,8 +33,8 @@ final class LockFields {
       new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
 
   /**
-   * Later dates are reduced to this one, which is beyond every limit, so that they cannot overflow
-   * a number.
+   * The latest end of a lock. Later dates are reduced to it, so that they cannot overflow a number.
+   * It is beyond any allowed retention, so such dates are still refused.
    */
   private static final Instant LAST = Instant.parse("9999-01-01T00:00:00Z");
 
@@ -76,7 +76,7 @@ final class LockFields {
     return DATE.format(date);
   }
 
-  /** Describes a lock to a reader. */
+  /** Writes the response headers that describe the lock of an object. */
   static void write(ObjectLock lock, BiConsumer<String, String> header) {
     lock.period()
         .ifPresent(

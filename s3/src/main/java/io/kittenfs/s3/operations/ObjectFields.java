@@ -45,9 +45,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Translates header fields between S3 and the cluster. Clients take an ETag without a hyphen for
- * the MD5 of the value. If the MD5 is not known, the ETag is that of the cluster with {@code -1} at
- * its end.
+ * Translates header fields between S3 and the cluster. Clients assume that an ETag without a hyphen
+ * is the MD5 of the value. So if the MD5 is not known, the S3 ETag is the cluster's ETag with
+ * {@code -1} appended.
  */
 public final class ObjectFields {
   private static final String META = "x-amz-meta-";
@@ -72,7 +72,10 @@ public final class ObjectFields {
           "Cache-Control",
           EXPIRES);
 
-  /** Fields of a value that S3 has in another form. */
+  /**
+   * The cluster's header fields that are not passed to S3 clients as they are, because S3 has
+   * another form for them.
+   */
   private static final Set<String> TRANSLATED =
       Set.of(
           "ETag",
@@ -159,7 +162,10 @@ public final class ObjectFields {
     };
   }
 
-  /** The conditions and the range of a read. An empty If-Range allows no part. */
+  /**
+   * The conditions and the range of a read. An empty If-Range is not ignored: it matches no value,
+   * so no range is sent.
+   */
   static ReadOptions ofRead(S3Request request) {
     return ReadOptions.of(conditions(request, name -> !name.equals("If-Range")));
   }
@@ -181,8 +187,8 @@ public final class ObjectFields {
   /** The condition and the idempotency key of a request that copies an object. */
   static ChangeOptions ofCopy(S3Request request, CopySource source) {
     Map<String, String> stored = storedFields(request);
-    // The MD5 marker and Kitten-Body stay in the fingerprint, so that all releases compute the same
-    // one.
+    // The fingerprint identifies a repeated request. It includes the MD5 marker and Kitten-Body
+    // only so that nodes of all releases compute the same one.
     stored.put(RepresentationFields.MD5, "wanted");
     List<Object> fields = new ArrayList<>(stored.entrySet());
     fields.add("Kitten-Body=raw");
@@ -366,7 +372,7 @@ public final class ObjectFields {
     }
   }
 
-  /** Whether a URL chooses header fields of its answer. */
+  /** Whether a URL has {@code response-…} parameters, which override headers of the response. */
   public static boolean areReplacedBy(Parameters parameters) {
     return REPLACEABLE.stream().anyMatch(name -> replacement(parameters, name).isPresent());
   }

@@ -25,7 +25,10 @@ import java.util.function.Function;
  * them.
  */
 public record ObjectNames(ClusterKeys keys, S3Settings settings) {
-  /** Stands for an unknown id of MinIO. No version has this id, which would date from 1970. */
+  /**
+   * The result for a MinIO version id that no imported version has. It matches no version, because
+   * this id would date from 1970.
+   */
   private static final VersionId NO_VERSION = new VersionId(1);
 
   /** Whether {@link #resolve} has to ask the cluster. */
@@ -86,7 +89,10 @@ public record ObjectNames(ClusterKeys keys, S3Settings settings) {
     return !id.isEmpty() && id.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
   }
 
-  /** As {@link #resolve} for each of these, after asking the cluster once. */
+  /**
+   * Returns a function that does what {@link #resolve} does for any of the given targets. The
+   * cluster is asked once for all of them.
+   */
   Function<Target, Target> resolveAll(List<Target> targets) {
     Map<Key, KeyOutcome> found =
         keys.headAll(

@@ -43,8 +43,9 @@ public record ObjectRights(AccessControl control, S3Settings settings) {
   }
 
   /**
-   * Checks an action. Deleting what may be an old version also needs the action for versions. A
-   * read of a version must pass {@link #requireForRead}, too.
+   * Requires permission for an action on an object or one of its versions. Deleting what may be an
+   * old version also needs {@code s3:DeleteObjectVersion}. A read of a version must pass {@link
+   * #requireForRead}, too.
    */
   public void require(Signer signer, Action action, Target object, String versionId) {
     require(signer, action, object);
@@ -57,9 +58,10 @@ public record ObjectRights(AccessControl control, S3Settings settings) {
   }
 
   /**
-   * Completes the check of a read. Only old versions need the action for versions, because many
-   * clients send the id that they have just been told. The owner of the key says which version is
-   * the present one.
+   * Checks the permission to read a version by its id. Only old versions need {@code
+   * s3:GetObjectVersion}, because many clients send the id of the present version, which they have
+   * just received. If the signer lacks that permission, the owner of the key is asked which version
+   * is the present one.
    */
   public void requireForRead(
       Signer signer, Target object, Optional<VersionId> id, KeyOperations keys) {
@@ -85,8 +87,9 @@ public record ObjectRights(AccessControl control, S3Settings settings) {
   }
 
   /**
-   * The version that a permitted deletion removes. Without the right for versions, {@code null} is
-   * an ordinary deletion, which keeps the version if this node's setting is outdated.
+   * Returns the version that a deletion removes; empty for an ordinary deletion. If the signer
+   * lacks {@code s3:DeleteObjectVersion}, the id {@code null} becomes an ordinary deletion. That
+   * keeps the version if the bucket has versioning and this node does not know it yet.
    */
   static Optional<VersionId> toRemove(Signer signer, Target object, Optional<VersionId> id) {
     return id.filter(

@@ -71,7 +71,10 @@ public final class ObjectRoutes {
     return options.withFields(StoredChecksum.addTo(options.fields(), body));
   }
 
-  /** PUT with a small body that has arrived, without waiting; see {@link NonBlockingRoute}. */
+  /**
+   * Answers PutObject without blocking the thread, if the body is small and has been received
+   * completely; see {@link NonBlockingRoute}.
+   */
   public CompletableFuture<Boolean> tryPut(S3Request request, Key key) throws IOException {
     CheckedBody body = CheckedBody.of(request);
     if (body.isOneShot()) {
@@ -96,7 +99,7 @@ public final class ObjectRoutes {
     request.status(200);
   }
 
-  /** PUT with a body. */
+  /** Answers PutObject: stores the body of the request. */
   public void put(S3Request request, Target target) throws IOException {
     put(request, target, EventType.PUT);
   }
@@ -173,7 +176,10 @@ public final class ObjectRoutes {
     }
   }
 
-  /** Returns the copy, which an earlier attempt may have made. */
+  /**
+   * Copies the object, and returns the result. If an earlier attempt of the same request has
+   * already made the copy, returns the result of that attempt.
+   */
   private WriteResult copyOnce(
       S3Request request, CopySource source, Target target, KeepAliveResponse answer)
       throws IOException {
@@ -251,7 +257,8 @@ public final class ObjectRoutes {
     if (tags.length() > RepresentationFields.MAX_TOTAL_BYTES) {
       throw Tags.tooLarge();
     }
-    // The owner would tag a version that has expired, but without versions such a value is gone.
+    // The existence is checked first, because the owner of the key would also tag an expired
+    // value. In a bucket without versioning, such a value must count as missing.
     if (id.isPresent()
         && !hasVersions
         && cluster.head(target.key(), ReadOptions.NONE.withSource(Versions.source(id))).isEmpty()) {

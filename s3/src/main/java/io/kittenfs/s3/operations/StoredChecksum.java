@@ -18,7 +18,8 @@ import java.util.regex.Pattern;
  * The checksum that the upload of an object was acknowledged with. Readers get the same one.
  *
  * @param algorithm as in the header fields {@code x-amz-checksum-…}
- * @param text in Base64; that of the checksums of parts ends in a hyphen and their number
+ * @param text the checksum in Base64. A composite checksum, computed from the checksums of the
+ *     parts, ends in a hyphen and the number of parts
  */
 public record StoredChecksum(String algorithm, String text) {
   private static final String FIELD = RepresentationFields.S3_CHECKSUM;
@@ -68,7 +69,7 @@ public record StoredChecksum(String algorithm, String text) {
         .orElse(fields);
   }
 
-  /** These fields with this checksum. */
+  /** Returns the given fields with this checksum added, or unchanged if it does not fit. */
   public RepresentationFields addTo(RepresentationFields fields) {
     return ifThereIsRoom(fields, algorithm + "=" + text);
   }

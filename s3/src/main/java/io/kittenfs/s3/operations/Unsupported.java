@@ -79,7 +79,9 @@ public final class Unsupported {
         || (ofOperations.contains(parameter) && !IGNORED_BY_READS.contains(parameter));
   }
 
-  /** Refuses a request whose header fields ask for such a feature. */
+  /**
+   * Refuses a request whose header fields ask for an unsupported feature that must not be ignored.
+   */
   public static void refuseFields(S3Request request) {
     RequestFields fields = request.fields();
     refuseDemands(fields.names(), fields::nonEmpty);

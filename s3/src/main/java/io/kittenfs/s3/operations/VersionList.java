@@ -83,8 +83,9 @@ public record VersionList(ClusterKeys keys, AccessControl control) {
         .add("VersionIdMarker", parameters.text("version-id-marker"));
     if (items.size() > limit) {
       Item last = page.get(limit - 1);
-      // Clients delete the version null between two pages, so the marker must hold its position and
-      // not the id null.
+      // If more versions of this key follow, the marker has the internal id even for the version
+      // null. Clients may delete that version between two pages, and its position could then no
+      // longer be found by the id null.
       boolean goesOn = last.name().equals(items.get(limit).name());
       answer
           .add("NextKeyMarker", name.apply(last.name()))

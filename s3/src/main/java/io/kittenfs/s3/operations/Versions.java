@@ -39,14 +39,17 @@ public final class Versions {
                 .orElseThrow(() -> S3Error.invalid("This is not the id of a version.")));
   }
 
-  /** Where the version with an id is read; without one, the present value. */
+  /**
+   * Returns the source for reading the version with this id, or the present value if the id is
+   * empty.
+   */
   public static ReadSource source(Optional<VersionId> id) {
     return id.<ReadSource>map(ReadSource.Version::of).orElse(ReadSource.CURRENT);
   }
 
   /**
-   * Names the version that a request has stored or removed, unless the headers of the response have
-   * been sent.
+   * Sets the response headers with the version that a request has stored or removed, unless the
+   * headers have been sent already.
    */
   public static void setVersionHeaders(S3Request request, Optional<VersionTag> version) {
     if (!request.committed()) {
@@ -55,8 +58,8 @@ public final class Versions {
   }
 
   /**
-   * Names the version that a request has read. The version null is named only if the bucket may
-   * have other versions.
+   * Sets the response headers with the version that a request has read. The id {@code null} is sent
+   * only if the bucket may have other versions.
    */
   static void setVersionHeaders(S3Request request, ValueInfo value, boolean hasVersions) {
     setVersionHeaders(

@@ -12,8 +12,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * An answer to a request that may take minutes. Sends a space now and then, as AWS does, so that
- * the client does not give up; a refusal then comes with the status 200. Used by one thread.
+ * The response to a request that may take minutes. Like AWS, it sends a space every ten seconds, so
+ * that the client does not time out. After the first space the status is fixed at 200, so an error
+ * is then reported only in the body. Used by one thread.
  */
 public final class KeepAliveResponse {
   private static final Duration PAUSE = Duration.ofSeconds(10);
@@ -49,7 +50,10 @@ public final class KeepAliveResponse {
     exchange.output().write(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Does work on another thread, and keeps the client waiting meanwhile. */
+  /**
+   * Runs the work on another thread and returns its result. Meanwhile it sends spaces, so that the
+   * client does not time out.
+   */
   public <T> T await(Callable<T> work) throws IOException {
     CompletableFuture<T> result = new CompletableFuture<>();
     scheduler.threads("s3-copy").execute(() -> run(work, result));

@@ -21,7 +21,10 @@ public record Parameters(Map<String, String> values) {
   private static final String AWS_PREFIX = "x-amz-";
   private static final Parameters NONE = new Parameters(Map.of());
 
-  /** AWS ignores such parameters, with which clients mark requests for its log. */
+  /**
+   * The prefix of custom parameters, with which clients mark requests for the access log. AWS
+   * ignores such parameters.
+   */
   private static final String CUSTOM_PREFIX = "x-";
 
   /** The parameters of a signature of version 2, which do not affect the operation. */
@@ -33,7 +36,8 @@ public record Parameters(Map<String, String> values) {
     }
     Map<String, String> values = new TreeMap<>();
     exchange.query().forEach(values::put);
-    // Base64 has no space, and some signers leave its plus unescaped.
+    // A space in the signature must have been a plus: Base64 has no spaces, and some clients do
+    // not escape its plus signs.
     values.computeIfPresent(V2_SIGNATURE, (name, signature) -> signature.replace(' ', '+'));
     return new Parameters(values);
   }
@@ -44,7 +48,8 @@ public record Parameters(Map<String, String> values) {
   }
 
   /**
-   * Whether a parameter leaves the operation as it is: it stands for a header field, for example.
+   * Whether a parameter has no influence on which operation is requested, for example because it
+   * stands for a header field or belongs to the signature.
    */
   public static boolean isPlain(String name) {
     return RequestFields.mayBeInUrl(name)

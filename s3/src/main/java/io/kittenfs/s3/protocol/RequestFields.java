@@ -48,7 +48,8 @@ public final class RequestFields implements RequestHeaders {
             });
     if ((inUrl.containsKey("content-type") || inUrl.containsKey("expires"))
         && parameters.isSignedWithV2(exchange)) {
-      // Version 2 signs the header, and not the parameter.
+      // A signature of version 2 covers the Content-Type header but not the parameter, so the
+      // parameter is ignored.
       inUrl.remove("content-type");
       // In version 2, the parameter Expires is the expiry of the signature, not a field of the
       // object.
@@ -60,7 +61,10 @@ public final class RequestFields implements RequestHeaders {
     return Parameters.isOfAws(name) || IN_URLS.contains(Ascii.toLowerCase(name));
   }
 
-  /** A value in the URL takes precedence, since the URL is signed and a header may not be. */
+  /**
+   * Returns the values of a field. A value in the URL takes precedence, since the URL is signed and
+   * a header may not be.
+   */
   @Override
   public List<String> headers(String name) {
     return inUrl(name).map(List::of).orElseGet(() -> exchange.headers(name));

@@ -19,7 +19,9 @@ public final class S3Error extends RuntimeException {
   /** The header field of every response with the id of its request. */
   public static final String REQUEST_ID = "x-amz-request-id";
 
-  /** Programs compare this sentence. */
+  /**
+   * The message for a missing key. It must not change, because client programs compare its text.
+   */
   private static final String NO_SUCH_KEY = "The specified key does not exist.";
 
   private static final Logger LOG = LoggerFactory.getLogger(S3Error.class);
@@ -80,7 +82,7 @@ public final class S3Error extends RuntimeException {
       case DISK_FULL -> new S3Error(507, "InsufficientStorage", refusal);
       case QUOTA_EXCEEDED -> new S3Error(403, "QuotaExceeded", refusal);
       case UNAVAILABLE, SLOT_FROZEN -> new S3Error(503, "SlowDown", refusal);
-      // Some clients take a 410 for a missing object.
+      // The status is 409, because some clients would treat a 410 as a missing object.
       case GONE -> new S3Error(409, "InvalidObjectState", refusal);
       case LOCKED, CONFLICT -> new S3Error(409, "OperationAborted", refusal);
       default -> new S3Error(500, "InternalError", refusal);
@@ -107,7 +109,10 @@ public final class S3Error extends RuntimeException {
     return new S3Error(404, "NoSuchKey", NO_SUCH_KEY);
   }
 
-  /** For a bucket that does not exist. Programs compare the sentence, which has no full stop. */
+  /**
+   * The error for a bucket that does not exist. Its message has no full stop and must not change,
+   * because client programs compare its text.
+   */
   public static S3Error noSuchBucket(String hint) {
     return new S3Error(404, "NoSuchBucket", "The specified bucket does not exist" + hint);
   }
@@ -127,7 +132,8 @@ public final class S3Error extends RuntimeException {
     headers.forEach(exchange::header);
     exchange.header(REQUEST_ID, exchange.requestId());
     if (exchange.method().equals("HEAD")) {
-      // The answer has no body, so MinIO's clients look here.
+      // The response to a HEAD has no body, so MinIO's clients read the error code from this
+      // header.
       exchange.header("x-minio-error-code", code);
     }
     Xml.ofError(this, exchange.requestId())
@@ -136,7 +142,10 @@ public final class S3Error extends RuntimeException {
         .write(exchange, status);
   }
 
-  /** As {@link #answer}, but returns the result that a {@link NonBlockingRoute} needs. */
+  /**
+   * Sends this error like {@link #answer}, and returns the completed future that a {@link
+   * NonBlockingRoute} must return.
+   */
   public CompletableFuture<Boolean> answerNow(Exchange exchange) {
     try {
       answer(exchange);

@@ -16,7 +16,7 @@ import java.util.Optional;
  * The signer of a request, and the data for checking the signatures in its body. Immutable.
  *
  * @param token empty in a cluster without a secret, where every signature is accepted
- * @param key signs with the key of the day
+ * @param key the HMAC with the signing key, which is derived from the secret key and the date
  * @param scope date and scope of the signature, two lines
  * @param signature the signature of the request, in hex
  */
@@ -41,7 +41,7 @@ public record Signer(Optional<Credential> token, HashFunction key, String scope,
           "",
           "");
 
-  /** A client that has sent its token itself, and signs nothing. */
+  /** The signer for a client that has sent its token directly instead of a signature. */
   public static Signer ofBearer(Credential token) {
     return new Signer(Optional.of(token), ANYBODY.key, "", "");
   }

@@ -92,8 +92,8 @@ public record Target(String bucket, String object, boolean isInHost) {
   }
 
   /**
-   * Refuses to create a bucket with a name that other S3 servers refuse. Objects can be stored in
-   * it all the same.
+   * Refuses the creation of a bucket with a name that other S3 servers refuse. Objects can still be
+   * stored under such a bucket name.
    */
   public void requireNewBucket() {
     if (!BucketName.canBeCreated(bucket)) {

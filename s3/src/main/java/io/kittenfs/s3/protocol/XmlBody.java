@@ -98,7 +98,7 @@ public final class XmlBody {
     /**
      * Refuses children with other names, unless they are switched off.
      *
-     * @param what this element stands for, in the message
+     * @param what a description of this element for the error message, such as "a lock"
      */
     public void refuseOthers(String what, String... known) {
       for (Element child : children) {

@@ -210,8 +210,8 @@ public final class BucketPolicy {
               + (action.isOfObject() ? "/*" : ""));
     }
     if (action == Action.LIST_BUCKET) {
-      // A listing of a prefix shows all that a longer prefix would, so StringEquals and
-      // StringLike mean the same.
+      // A listing of a prefix includes everything that a longer prefix would list, so the
+      // conditions StringEquals and StringLike are treated alike.
       list.addAll(
           statement.isConditional() ? statement.listedPrefixes(bucket) : List.of(bucket + "/"));
     } else if (statement.isConditional()) {

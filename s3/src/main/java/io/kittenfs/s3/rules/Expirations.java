@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** Tells clients when a lifecycle rule deletes an object. */
+/** Reports to clients, in a response header, when a lifecycle rule will delete an object. */
 public record Expirations(AccessControl control) {
   /**
    * Sets {@code x-amz-expiration} by the rule that comes first, if any applies.

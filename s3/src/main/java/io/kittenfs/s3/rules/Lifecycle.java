@@ -29,7 +29,10 @@ public record Lifecycle(List<LifecycleRule> rules) {
   private static final String DATE = "Date";
   private static final int MAX_ID_LENGTH = 255;
 
-  /** Further actions, which clients also send when they are switched off. */
+  /**
+   * Unsupported actions. They are accepted if they are switched off, because some clients always
+   * send them.
+   */
   private static final Set<String> EXTENSIONS =
       Set.of(
           "ExpiredObjectAllVersions",
@@ -44,7 +47,10 @@ public record Lifecycle(List<LifecycleRule> rules) {
    */
   private static final int MAX_UPLOAD_DAYS = 36_500;
 
-  /** What a rule can do, with the elements for it and for its days. */
+  /**
+   * An action of a lifecycle rule, with the names of its XML element and of the child element that
+   * has its number of days.
+   */
   private enum Action {
     EXPIRE("Expiration", "Days"),
     EXPIRE_NONCURRENT("NoncurrentVersionExpiration", "NoncurrentDays"),

@@ -12,8 +12,8 @@ import java.util.Optional;
 /**
  * The element Filter of a lifecycle rule. Immutable.
  *
- * @param largerThan null for any size
- * @param smallerThan likewise
+ * @param largerThan the size in bytes that an object must exceed; null for no lower limit
+ * @param smallerThan the size in bytes that an object must be below; null for no upper limit
  */
 record LifecycleFilter(String prefix, Map<String, String> tags, Long largerThan, Long smallerThan) {
   static final LifecycleFilter NONE = new LifecycleFilter("", Map.of(), null, null);
@@ -71,7 +71,7 @@ record LifecycleFilter(String prefix, Map<String, String> tags, Long largerThan,
         : new LifecycleFilter(prefix, parts.tags(), parts.largerThan(), parts.smallerThan());
   }
 
-  /** How many conditions it has beside the prefix. */
+  /** The number of this filter's conditions on tags and size. The prefix is not counted. */
   int conditions() {
     return tags.size() + (largerThan == null ? 0 : 1) + (smallerThan == null ? 0 : 1);
   }

@@ -26,7 +26,8 @@ import java.util.stream.Stream;
 /**
  * A signature of version 2, with which boto3 and awscli sign URLs and forms by default.
  *
- * @param texts what may have been signed
+ * @param texts the candidates for the string that the client signed, since clients differ in how
+ *     they build it; one of them must match
  * @param signature in Base64
  */
 public record SignatureV2(String accessKey, List<String> texts, String signature)

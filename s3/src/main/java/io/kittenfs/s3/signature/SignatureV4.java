@@ -39,9 +39,10 @@ import java.util.stream.Stream;
  *
  * @param scope day, region and service
  * @param time when it was made, as the client wrote it
- * @param texts what may have been signed
+ * @param texts the candidates for the string that the client signed; one of them must match
  * @param signature in hex
- * @param keys the keys of valid signatures, by secret and scope
+ * @param keys the cache of derived signing keys, by secret key and scope. Only keys that have
+ *     verified a signature are added
  */
 public record SignatureV4(
     String accessKey,
@@ -164,7 +165,10 @@ public record SignatureV4(
     return credential.substring(0, Math.max(0, slashBeforeScope(credential)));
   }
 
-  /** Counts from the end, because the root user's access key may have slashes, too. */
+  /**
+   * The position of the slash between the access key and the scope. It is searched from the end,
+   * because the root user's access key may contain slashes, too.
+   */
   private static int slashBeforeScope(String credential) {
     int slash = credential.length();
     for (int part = 0; part < PARTS_OF_SCOPE && slash >= 0; part++) {
@@ -253,7 +257,10 @@ public record SignatureV4(
         .removeFrom(Signature.httpDate(request.header("Date").orElse("")).toString());
   }
 
-  /** Reads a time such as 20260101T120000Z. A formatter takes longer than the signature itself. */
+  /**
+   * Parses a time such as 20260101T120000Z. It does so by hand, because a {@code DateTimeFormatter}
+   * would take longer than the check of the signature.
+   */
   private static Instant instant(String time) {
     if (time.length() != 16 || time.charAt(8) != 'T' || time.charAt(15) != 'Z') {
       throw Signature.withoutTime();

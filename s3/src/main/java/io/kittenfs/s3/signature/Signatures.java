@@ -24,7 +24,10 @@ public final class Signatures {
 
   private static final String SESSION = "x-amz-security-token";
 
-  /** The keys of valid signatures, by secret and scope: deriving one takes four HMACs. */
+  /**
+   * The cache of signing keys that have verified a signature, by secret key and scope. They are
+   * cached because deriving one takes four HMACs.
+   */
   private final Cache<List<String>, HashFunction> keys =
       CacheBuilder.newBuilder().maximumSize(KEPT_KEYS).build();
 

@@ -19,7 +19,10 @@ import java.nio.channels.ReadableByteChannel;
 import java.util.regex.Pattern;
 import org.eclipse.jetty.http.HttpFields;
 
-/** A form as the PUT that it stands for: its fields are header fields, its file is the body. */
+/**
+ * Presents a form upload as the equivalent PUT: the fields of the form become headers, and its file
+ * becomes the body.
+ */
 final class FormExchange extends InternalExchange {
   private static final Pattern OBJECT_FIELDS =
       Pattern.compile(

@@ -68,10 +68,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Uploads in parts. The key {@code .s3/ID} holds the target of an upload and the fields of its
- * value, {@code .s3/ID/00001-N} its first part, and {@code .s3/done/ID} the ETag of its value once
- * it is complete. N puts the part into the slot of the target, whose owner joins the parts. All
- * expire after a week, or as a lifecycle rule says. Safe for use by many threads.
+ * Answers the operations of multipart uploads. The state of an upload is stored in keys of the
+ * cluster: {@code .s3/ID} has the target key and the headers of the future object, {@code
+ * .s3/ID/00001-N} has the first part, and {@code .s3/done/ID} has the ETag of the completed object.
+ * The number N is chosen so that a part is in the same slot as the target, whose owner can then
+ * join the parts. These keys expire after a week, or as a lifecycle rule says. Safe for use by many
+ * threads.
  */
 public final class MultipartUploads {
   private static final Logger LOG = LoggerFactory.getLogger(MultipartUploads.class);
@@ -79,7 +81,10 @@ public final class MultipartUploads {
   private static final String PLACE = PartKey.PREFIX;
   private static final String COMPLETED = PLACE + "done/";
 
-  /** Follows the id in the mark of an upload that an earlier release completed. */
+  /**
+   * The suffix of the key {@code .s3/ID/done}, with which earlier releases recorded that an upload
+   * was completed.
+   */
   private static final String DONE = "/done";
 
   private static final Optional<Duration> A_WEEK = Optional.of(Duration.ofDays(7));
@@ -148,7 +153,10 @@ public final class MultipartUploads {
     return new PartKey(PLACE + id + "/", number).in(target.key().slot());
   }
 
-  /** Refuses an upload of this size before its parts fill the quota in vain. */
+  /**
+   * Refuses an upload of this size if it would exceed the bucket's quota, before any of its parts
+   * is sent.
+   */
   public void requireQuotaFor(S3Request request, Target target, long bytes) {
     String bucket = target.bucket();
     Quota quota = buckets.settings(bucket).quota();
@@ -365,7 +373,10 @@ public final class MultipartUploads {
     }
   }
 
-  /** Adds the ETag that clients compute from those of the parts. */
+  /**
+   * Adds the ETag that clients expect for a multipart object: the MD5 of the parts' MD5s, a hyphen,
+   * and the number of parts. Adds nothing if a part has no MD5.
+   */
   private static RepresentationFields withMd5Of(List<Part> parts, RepresentationFields fields) {
     if (parts.stream().anyMatch(part -> part.entry().md5() == null)) {
       return fields;
@@ -384,7 +395,10 @@ public final class MultipartUploads {
         .add("ETag", etag);
   }
 
-  /** The ETag of an upload that an earlier request has completed: clients repeat such requests. */
+  /**
+   * Returns the ETag of the object if an earlier request has completed this upload, so that a
+   * client's retry of that request gets the same answer.
+   */
   private Optional<String> etagOfComplete(String id, Target target) {
     if (!UploadIds.isValid(id)) {
       return Optional.empty();
@@ -395,7 +409,10 @@ public final class MultipartUploads {
         .map(text -> text.substring(0, text.length() - target.text().length()));
   }
 
-  /** The parts that a client lists, which must be there with these ETags. */
+  /**
+   * Returns the stored parts that the client lists. Refuses the list if it is out of order, or if a
+   * part is missing or has another ETag.
+   */
   private static List<Part> chosen(List<Part> there, List<Map<String, String>> wanted) {
     Map<Integer, Part> byNumber = new HashMap<>();
     there.forEach(part -> byNumber.put(part.number(), part));
@@ -440,7 +457,7 @@ public final class MultipartUploads {
     return Integer.parseInt(text);
   }
 
-  /** Ends an upload without a value. */
+  /** Aborts an upload: deletes it and its parts, and stores no object. */
   public void abort(S3Request request, Target target) throws IOException {
     String id = UploadIds.in(request);
     var unused = upload(id, target);

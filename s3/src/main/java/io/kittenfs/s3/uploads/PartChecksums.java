@@ -22,8 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The checksums of the parts of uploads. Those that a client sent become tags of the part, since
- * they may follow its body; others are computed by reading it. Safe for use by many threads.
+ * Stores and provides the checksums of the parts of multipart uploads. Checksums that a client sent
+ * are saved afterwards as tags of the part, because they may arrive only after its body. Other
+ * checksums are computed by reading the part. Safe for use by many threads.
  */
 final class PartChecksums {
   private static final Logger LOG = LoggerFactory.getLogger(PartChecksums.class);

@@ -22,8 +22,8 @@ final class UploadPages {
   record Upload(Key key, String id, Instant initiated) {}
 
   /**
-   * The page that a request asks for. Uploads of one key are ordered by id, so a marker outlives
-   * its upload.
+   * Builds the page that a request asks for. Uploads of one key are ordered by id, so a paging
+   * marker stays usable even after its upload has ended.
    *
    * @param all {@linkplain #asListed as listed}, in any order: at least those of the page and one
    *     more
@@ -81,7 +81,10 @@ final class UploadPages {
     return new ListScope(parameters.text("prefix"), parameters.text("delimiter"));
   }
 
-  /** An upload, or the folder that stands for it; empty if the request does not ask for it. */
+  /**
+   * Returns an upload as the listing shows it: the upload itself, or the folder into which the
+   * delimiter groups it. Empty if it lacks the requested prefix or is not after the marker.
+   */
   static Optional<Upload> asListed(Upload upload, Parameters parameters) {
     ListScope scope = scope(parameters);
     return Optional.of(upload)

@@ -19,11 +19,14 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The present states of the keys of one page, each once. Not thread-safe. */
+/**
+ * Collects the changed keys for one page of the feed, each once and with its present state. Not
+ * thread-safe.
+ */
 final class ChangedKeys {
   /**
-   * A key takes one more place of the page for each this many bytes, so long keys make a page
-   * shorter.
+   * A key counts as one more entry against the limit of the page for each this many bytes of its
+   * name, so long keys make a page shorter.
    */
   private static final int BYTES_PER_KEY = 128;
 
@@ -47,8 +50,10 @@ final class ChangedKeys {
    * Adds a key if it has changed since a version. An expired value is reported as present until it
    * is removed.
    *
-   * @param above the version; 0 for any key with a value
-   * @param isKnown whether the key is known to have changed, with or without a mark
+   * @param above only changes with a higher version are added; 0 adds any key that has a value
+   * @param isKnown whether the key is known to have changed, even if no change mark records that. A
+   *     change mark is the row that records a deletion, an expiry, or a change of tags or time to
+   *     live
    */
   void add(StoreView view, int generation, Key key, long above, boolean isKnown) {
     Optional<StoredRecord> value = view.record(key.slot(), generation, key.hash());
@@ -92,8 +97,9 @@ final class ChangedKeys {
   }
 
   /**
-   * Describes the deletion of a key. A deletion takes the version just before that of its mark,
-   * which identifies its delete marker or its kept value.
+   * Describes the deletion of a key. The version of a deletion is one below that of the change mark
+   * that records it. By that version, this method finds the delete marker or the value kept for
+   * undo, which name the author.
    */
   private static ListedKey removal(
       StoreView view, int generation, Key key, Optional<StoredRecord> mark) {

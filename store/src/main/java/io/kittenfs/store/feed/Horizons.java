@@ -8,9 +8,16 @@ import io.kittenfs.store.runtime.StoreClock;
 import io.kittenfs.store.runtime.StoreOptions;
 import java.util.stream.IntStream;
 
-/** Sets the horizons of the slots of a store that leads. Thread-safe. */
+/**
+ * Sets the feed horizons of a store's slots, on the leader. The horizon of a slot is the version
+ * above which the slot has a record (a change mark) of every deletion, so that the feed can report
+ * all later changes. Thread-safe.
+ */
 public record Horizons(CommandLog log, StoreView view, StoreOptions options, StoreClock clock) {
-  /** Sets a horizon in each owned slot that has none, so that it keeps marks from now on. */
+  /**
+   * Gives each owned slot that has no horizon one, so that the slot records its deletions for the
+   * feed from now on.
+   */
   void begin() {
     submit(false, 0);
   }

@@ -14,11 +14,17 @@ import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 
-/** Visits the keys with a prefix that have a value or a mark, merged into one sorted sequence. */
+/**
+ * Visits, in sorted order, the keys with a prefix that have a value or a change mark (the feed's
+ * record of a deletion or a similar change). It merges the name indexes of both.
+ */
 record NameWalk(Cursor cursor, String prefix) {
   private static final int NAMES_IN_MEMORY = 250;
 
-  /** The most names of a step, which must end well within the time that other nodes wait for it. */
+  /**
+   * The most names that one step visits. A step must end well before the request of the node that
+   * waits for it times out.
+   */
   private static final int NAMES_PER_STEP = 5_000;
 
   /**

@@ -25,9 +25,16 @@ import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
-/** Reads one page of changes: the recent ones, and then a step of one backlog. For a single use. */
+/**
+ * Reads one page of the feed. The page has the recent changes, which are in memory, and then one
+ * step of a scan over all key names for slots with a backlog, that is, with unread changes that are
+ * no longer in memory. For a single use.
+ */
 final class PageReader {
-  /** Limits the backlog walks in progress, because each puts a key into the consumer's cursor. */
+  /**
+   * Limits the number of scans for older changes that one consumer has in progress, because each
+   * scan stores a key in the consumer's cursor.
+   */
   private static final int MAX_WALKS = 4;
 
   private final Database database;
@@ -47,8 +54,9 @@ final class PageReader {
     this.recent = recent;
     this.request = request;
     this.positions = request.cursor().slots().toArray(FeedPosition[]::new);
-    // Read the version and the slots as of one moment: the next owner of a slot continues only
-    // above the version at its release.
+    // The newest version and the states of the slots must be from the same moment. If a slot
+    // moves, its next owner only guarantees versions above the one at which the slot was released,
+    // so a cursor with a later version could skip changes.
     StoreView now = new StoreView(database.residentRows()::get);
     this.newest = now.lastVersion().version();
     for (int slot = 0; slot < states.length; slot++) {
@@ -107,8 +115,9 @@ final class PageReader {
   }
 
   /**
-   * Whether changes that the consumer needs are lost: the store is behind the consumer, or the slot
-   * has no horizon or one above the consumer's position.
+   * Whether changes that the consumer needs are lost. That is so if the consumer's position is
+   * newer than the store. For a durable feed it is also so if the slot has no horizon (the version
+   * above which all its deletions are recorded), or the consumer's position is below the horizon.
    */
   private boolean isGone(int slot, SlotState state) {
     return positions[slot].version() > newest

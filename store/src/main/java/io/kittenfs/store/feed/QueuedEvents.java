@@ -34,7 +34,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /**
- * Reads and removes the events that wait in a store. Only its leader answers. Thread-safe.
+ * Reads and removes the events that wait in a store for delivery to webhooks. Only the leader of
+ * the store's group answers. Thread-safe.
  *
  * @param isOnlyCopy whether no other store has these slots
  */
@@ -49,7 +50,8 @@ public record QueuedEvents(
     remove(request.done());
     EventPage page = log.read(() -> read(request));
     if (isOnlyCopy && request.withChanges() && !page.events().isEmpty()) {
-      // Without --fsync=always, a loss of power could take back what a receiver has seen.
+      // The log is synced before events are returned. Without --fsync=always, a power loss could
+      // otherwise undo a change that a receiver has already seen.
       log.makeDurable();
     }
     return page;

@@ -17,16 +17,18 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.ToLongFunction;
 
 /**
- * The keys of the last changes of a copy, in memory. A change is here before the database shows it,
- * so readers ignore changes that are newer than the database. A change that was never written only
- * makes them read a key in vain. Thread-safe.
+ * Remembers in memory which keys changed most recently in one copy of a group. A change is added
+ * here before it is visible in the database, so readers ignore entries that are newer than the
+ * database. An entry for a change that was never written is harmless: it only causes an unnecessary
+ * read of its key. Thread-safe.
  */
 public final class RecentChanges implements ChangeListener {
   private static final int MAX_BYTES = 1 << 20;
   private static final int ENTRY_BYTES = 64;
 
   /**
-   * @param key in UTF-8; empty for the arrival of the slot
+   * @param key the changed key in UTF-8; empty if the entry records that the slot has arrived in
+   *     this store
    */
   record Entry(long index, long version, int slot, byte[] key) {
     boolean isArrival() {
@@ -37,7 +39,7 @@ public final class RecentChanges implements ChangeListener {
   /**
    * Some of the last entries, oldest first.
    *
-   * @param lost stands for the newest change that is no longer here
+   * @param lost has the index and the version of the newest change that is no longer in memory
    */
   record Tail(List<Entry> entries, Entry lost) {}
 
@@ -104,7 +106,10 @@ public final class RecentChanges implements ChangeListener {
     next.complete(null);
   }
 
-  /** The entries whose index or version is above one number, and at most another. */
+  /**
+   * Returns the entries whose position is greater than {@code above} and at most {@code upTo}. The
+   * function {@code place} selects what counts as the position: the log index or the version.
+   */
   synchronized Tail between(ToLongFunction<Entry> place, long above, long upTo) {
     return new Tail(
         Lists.reverse(

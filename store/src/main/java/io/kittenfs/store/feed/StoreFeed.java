@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
-/** The changes of a store of cluster keys. Only its leader answers. Thread-safe. */
+/**
+ * Serves the feed of changes for one store of cluster keys. Only the leader of the store's group
+ * answers. Thread-safe.
+ */
 public final class StoreFeed {
   private final Database database;
   private final CommandLog log;
@@ -32,9 +35,9 @@ public final class StoreFeed {
   }
 
   /**
-   * The next changes of the slots that are here.
+   * Returns the next page of changes in the slots that this store owns.
    *
-   * @throws KittenException UNAVAILABLE also if one of them left meanwhile
+   * @throws KittenException UNAVAILABLE, among other cases if a slot moves away while it is read
    */
   public FeedPage page(FeedRequest request) {
     log.awaitReadable();
@@ -48,14 +51,16 @@ public final class StoreFeed {
     horizons.accountForRecovery();
     FeedPage page = log.read(() -> new PageReader(database, slotStates, recent, request).read());
     if (isOnlyCopy && request.durable() && !page.cursor().equals(request.cursor())) {
-      // Without --fsync=always, a loss of power could take back what a consumer has seen.
+      // The log is synced before the cursor advances. Without --fsync=always, a power loss could
+      // otherwise undo a change that a consumer has already seen.
       log.makeDurable();
     }
     return page;
   }
 
   /**
-   * Completes as soon as there is a command after this index, or after a second. Does not block.
+   * Returns which keys have changed, and which slots have arrived, after this log index. The future
+   * completes as soon as there is a later command, or after a second. Does not block.
    */
   public CompletableFuture<ChangeHints> hints(long after) {
     log.requireLeader();
