@@ -93,7 +93,10 @@ public final class Main {
     return commandLine(CommandContext.ofProcess(environment));
   }
 
-  /** All commands but those of single nodes. */
+  /**
+   * Builds the command line with all commands except {@code master} and {@code worker}, which have
+   * their own main classes.
+   */
   public static CommandLine commandLine(CommandContext context) {
     return commandLine(context, commands(context));
   }

@@ -61,7 +61,8 @@ record TrainingObjects(
   }
 
   /**
-   * @param query sorted, and with nothing to encode
+   * @param query the query string in canonical form: its parameters are sorted and need no URL
+   *     encoding
    * @param body null for none
    */
   private Answer send(String method, String path, String query, byte[] body) throws IOException {

@@ -52,7 +52,7 @@ final class TrainingRun {
   private static final int MACHINES = 3;
   private static final int CLIENTS = 24;
 
-  /** How many of the clients use S3. */
+  /** The number of clients that use the S3 API. The others use {@code /kv}. */
   private static final int S3_CLIENTS = 6;
 
   private static final String S3_USER = "training";
@@ -156,7 +156,10 @@ final class TrainingRun {
     return ports;
   }
 
-  /** Completes when the machine is ready. */
+  /**
+   * Runs {@code serve} for one machine on another thread. The future completes when that machine is
+   * ready.
+   */
   private CompletableFuture<Void> serve(int port, String all) {
     CompletableFuture<Void> ready = new CompletableFuture<>();
     Writer out =

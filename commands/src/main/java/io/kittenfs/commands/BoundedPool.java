@@ -7,7 +7,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 
 /**
- * A thread pool for one producer, which waits while the unfinished tasks weigh too much together.
+ * A thread pool for one producer. Each task has a weight, and submitting a task blocks while the
+ * total weight of the unfinished tasks would exceed a limit.
  */
 public final class BoundedPool implements AutoCloseable {
   private final ExecutorService threads;

@@ -105,7 +105,10 @@ public abstract class ClientCommand implements Callable<Integer> {
     return context;
   }
 
-  /** The local file in an argument. Refuses what {@link LocalPath} refuses. */
+  /**
+   * Converts an argument to the path of a local file. Throws a usage error if {@link LocalPath}
+   * rejects the argument.
+   */
   public final Path localPath(String argument) {
     try {
       return new LocalPath(context.files()).convert(argument);
@@ -119,7 +122,7 @@ public abstract class ClientCommand implements Callable<Integer> {
     return out.get();
   }
 
-  /** Clears the terminal, which nothing that is written to {@link #out} can do. */
+  /** Clears the terminal. This bypasses {@link #out}, which filters out control characters. */
   protected final void clearScreen() {
     command.commandLine().getOut().print("\033[H\033[2J");
   }
@@ -141,7 +144,10 @@ public abstract class ClientCommand implements Callable<Integer> {
     return isRemote(place) ? place.substring(CLUSTER.length()) : place;
   }
 
-  /** As {@link #key}, but refuses an empty argument, a URL, and {@code kv:} in other letters. */
+  /**
+   * Returns the key or prefix in an argument, like {@link #key}. Throws a usage error for an empty
+   * argument, a URL, or a misspelled {@code kv:} such as {@code KV:}.
+   */
   public final String prefix(String place) {
     if (place.isEmpty()) {
       throw wrong("An argument is empty. Name a key, such as kv:photos/cat.jpg.");
@@ -153,7 +159,11 @@ public abstract class ClientCommand implements Callable<Integer> {
     return key(place);
   }
 
-  /** As {@link #prefix}, but also refuses what is left of kv:$UNSET and kv:$UNSET/. */
+  /**
+   * Returns the key or folder in an argument, with the checks of {@link #prefix}. Also refuses
+   * {@code kv:} and {@code kv:/}, which an unset shell variable leaves of {@code kv:$NAME} and
+   * {@code kv:$NAME/}.
+   */
   public final String keyOrFolder(String place) {
     String key = prefix(place);
     if (key.isEmpty() || key.equals("/")) {
@@ -163,8 +173,8 @@ public abstract class ClientCommand implements Callable<Integer> {
   }
 
   /**
-   * Refuses a target in which a folder has no name, as an empty variable leaves it, unless the
-   * cluster has such keys already.
+   * Refuses a target with an empty folder name, such as {@code a//b}, unless the store already has
+   * keys in that folder. Such a name usually comes from an unset shell variable.
    */
   public final void requireNoEmptyName(RemoteKeys keys, String target) throws IOException {
     int end = ("/" + target).indexOf("//") + 1;
@@ -175,7 +185,7 @@ public abstract class ClientCommand implements Callable<Integer> {
                 + " has a folder without a name; is a variable empty? If you mean it, add --yes.");
       }
     } catch (CommandFailure e) {
-      // A token that may only write cannot find out.
+      // A write-only token cannot list the folder, so the check is skipped for it.
       if (!e.is(ErrorCode.FORBIDDEN)) {
         throw e;
       }
@@ -224,7 +234,7 @@ public abstract class ClientCommand implements Callable<Integer> {
     return "'" + text.replace("'", File.separatorChar == '\\' ? "''" : "'\\''") + "'";
   }
 
-  /** Asks a question; no answer is a no. */
+  /** Asks the user a yes-or-no question. Returns false if there is no answer. */
   public final boolean isConfirmed(String question) throws IOException {
     return isConfirmed(question, messages(), answers);
   }

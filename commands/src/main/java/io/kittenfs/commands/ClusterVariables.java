@@ -60,7 +60,7 @@ record ClusterVariables(Addresses addresses, Optional<Path> authorities) {
     OkHttpClient.Builder http = new OkHttpClient.Builder().addInterceptor(context.network());
     if (addresses.nodes().stream().noneMatch(HttpUrl::isHttps)
         && authorities
-            .isEmpty()) { // Otherwise OkHttp would read all certificates of the system first.
+            .isEmpty()) { // Disable TLS, or OkHttp would first load all system certificates.
       http.connectionSpecs(List.of(ConnectionSpec.CLEARTEXT));
     } else if (authorities.isPresent()) {
       // Nothing needs to watch the file: commands end before it changes.

@@ -33,7 +33,7 @@ public record CommandContext(
     Consumer<Duration> pause,
     BooleanSupplier isAtTerminal)
     implements CommandContextBuilder.With {
-  /** The context of a script. */
+  /** Creates a context without a terminal, as in a script, where nobody can answer questions. */
   public CommandContext(
       Map<String, String> environment,
       FileSystem files,
@@ -57,7 +57,8 @@ public record CommandContext(
   }
 
   private static boolean hasTerminal() {
-    // With their default provider, Java 22 to 24 also have a console in a pipe.
+    // Select the basic console provider. With the default one, Java 22 to 24 return a console even
+    // if input or output is a pipe.
     System.setProperty("jdk.console", "java.base");
     return Optional.ofNullable(System.console()).isPresent();
   }

@@ -16,10 +16,10 @@ public final class CommandFailure extends IOException {
   public static final int NOT_FOUND = 3;
   static final int CONDITION_FAILED = 4;
 
-  /** Nothing was stored. */
+  /** The exit code for a store that is unavailable. Nothing was stored. */
   public static final int UNAVAILABLE = 5;
 
-  /** The value may have been stored. */
+  /** The exit code for a write whose outcome is unknown. The value may have been stored. */
   public static final int UNKNOWN = 6;
 
   private static final long serialVersionUID = 1L;
@@ -80,7 +80,7 @@ public final class CommandFailure extends IOException {
     return new CommandFailure(message, UNAVAILABLE);
   }
 
-  /** Any failure, in words for users. */
+  /** Converts any exception to a command failure with an exit code and a message for users. */
   public static CommandFailure of(Throwable failure) {
     if (failure instanceof CommandFailure refusal) {
       return refusal;
@@ -106,8 +106,8 @@ public final class CommandFailure extends IOException {
   }
 
   /**
-   * Whether the cause is a node, a disk or the network, and may end by itself. A proxy answers 502
-   * in that case.
+   * Whether the cause is a node, a disk or the network, so that a later attempt may succeed. This
+   * includes status 502, with which a proxy reports such failures.
    */
   public boolean isTransient() {
     return exitCode == UNAVAILABLE

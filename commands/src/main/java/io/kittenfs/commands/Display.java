@@ -8,7 +8,7 @@ import java.util.Locale;
 public final class Display {
   private Display() {}
 
-  /** Such as 1.2 GB. */
+  /** Formats a number of bytes with a decimal unit, such as {@code 1.2 GB}. */
   public static String size(long bytes) {
     String[] units = {"B", "kB", "MB", "GB", "TB", "PB"};
     double number = bytes;

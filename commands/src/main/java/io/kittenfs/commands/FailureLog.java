@@ -3,7 +3,10 @@ package io.kittenfs.commands;
 import java.io.PrintWriter;
 import picocli.CommandLine.ExitCode;
 
-/** Names the files and keys that fail while a command goes on with the others. Thread-safe. */
+/**
+ * Prints and counts the files and keys that fail while a command continues with the others.
+ * Thread-safe.
+ */
 public final class FailureLog {
   private final PrintWriter messages;
   private long count;
@@ -52,7 +55,10 @@ public final class FailureLog {
     return count;
   }
 
-  /** The exit code of the first failure, unless the outcome of another is unknown. */
+  /**
+   * The exit code for the command: that of the first failure, or the code for an unknown outcome if
+   * any failure has it. 0 if nothing has failed.
+   */
   public synchronized int exitCode() {
     return exitCode;
   }

@@ -2,7 +2,10 @@ package io.kittenfs.commands;
 
 import picocli.CommandLine.Option;
 
-/** Gives {@code -h} the meaning that it has in a shell, in place of help. A picocli mixin. */
+/**
+ * A picocli mixin that makes {@code -h} mean human-readable sizes, as in {@code ls -h}, instead of
+ * help.
+ */
 public final class HumanSizes {
   @Option(
       names = {"-h", "--human-readable"},

@@ -13,7 +13,10 @@ public final class NodeDirectories {
   /** The name of a directory in {@code data}: the role and the port of its node. */
   public static final Pattern NODE = Pattern.compile("(master|worker)-([0-9]{1,5})");
 
-  /** What a directory of {@code serve} or {@code up} has beside the directories of its nodes. */
+  /**
+   * The names of the files and folders that {@code serve} or {@code up} keeps in its directory,
+   * apart from the data directories of the master and the worker.
+   */
   private static final Set<String> OF_HOME =
       Set.of("cluster-secret", "tokens-required", "disks.json", "tls", "data", "run", "logs");
 
@@ -28,7 +31,10 @@ public final class NodeDirectories {
     }
   }
 
-  /** Whether {@link #requireOutside} would fail. */
+  /**
+   * Whether this path is, or lies within, a file or directory of a node. {@link #requireOutside}
+   * fails for such a path.
+   */
   public static boolean contain(Path path) throws IOException {
     return find(path).isPresent();
   }

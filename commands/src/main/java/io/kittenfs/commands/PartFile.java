@@ -69,7 +69,10 @@ public final class PartFile implements Closeable {
     return NAME.matcher(file.getFileName().toString()).matches();
   }
 
-  /** Deletes the leftovers in a directory. Call it before this process writes there. */
+  /**
+   * Deletes the part files that killed commands have left in a directory. Call it before this
+   * process writes there.
+   */
   public static void removeAbandoned(Path directory) {
     try (DirectoryStream<Path> parts = Files.newDirectoryStream(directory, PartFile::isOne)) {
       parts.forEach(PartFile::removeIfAbandoned);
@@ -122,7 +125,7 @@ public final class PartFile implements Closeable {
     try {
       Files.deleteIfExists(path);
     } catch (IOException e) {
-      // The next command removes the leftover.
+      // Ignore it: the next command that writes to this directory removes the abandoned file.
     }
   }
 

@@ -31,7 +31,7 @@ public final class ProgressLines {
         return totals;
       }
     } catch (IOException e) {
-      // The last line that has arrived may say why.
+      // Fall through: the last line that has arrived may describe the error.
     }
     throw failure(last);
   }

@@ -59,9 +59,10 @@ public final class RemoteKeys {
   /**
    * A key in a list, with the properties of its value.
    *
-   * @param digest SHA-256 of the value as hex digits; for a part of an upload, maybe another digest
-   *     after its name
-   * @param version its id, if the value may not be the present one; otherwise null
+   * @param digest the SHA-256 of the value as hex digits. A part of an upload may have another kind
+   *     of digest instead, prefixed with the algorithm's name and a colon
+   * @param version the version id, if the entry may stand for an old version; null for the current
+   *     value
    */
   public record Entry(
       String key, long size, String etag, String digest, GivenTimes times, String version) {
@@ -76,7 +77,7 @@ public final class RemoteKeys {
       return version == null ? Call.ofKey(method, key) : Call.ofVersion(method, key, version);
     }
 
-    /** This entry for a {@link SortedSpool}. */
+    /** Converts this entry to the form that a {@link SortedSpool} can write as JSON. */
     public Spooled spooled() {
       return new Spooled(
           key,
@@ -115,7 +116,7 @@ public final class RemoteKeys {
     void read(Entry entry) throws IOException;
   }
 
-  /** Finds values as {@link #walk} does. */
+  /** Passes a key and all keys below it to a reader, as {@link #walk} does. */
   public interface Walker {
     void walk(String key, Reader reader) throws IOException;
   }
@@ -162,8 +163,8 @@ public final class RemoteKeys {
   }
 
   /**
-   * As {@link #list}, but also lists the keys beside a damaged record, of which only the name is
-   * known.
+   * Lists all keys with this prefix like {@link #list}, but does not fail at a damaged record in
+   * the store. The entries of the keys next to such a record have only their name.
    */
   public void salvage(String prefix, Sequence.Visitor<ListingEntry> reader) throws IOException {
     list(prefix, Map.of("salvage", "true"), reader);
@@ -224,8 +225,9 @@ public final class RemoteKeys {
   }
 
   /**
-   * Whether the token may store this key with a time of modification, which safe_write may not.
-   * Finds out by a write whose condition never holds.
+   * Whether the token may choose the modification time when it stores this key. A {@code
+   * safe_write} token may not. The check sends a write whose condition never holds, so it changes
+   * nothing.
    */
   public boolean maySetModified(String key) throws IOException {
     GivenTimes any = new GivenTimes(Optional.of(Instant.EPOCH), Optional.empty());
@@ -247,8 +249,8 @@ public final class RemoteKeys {
   }
 
   /**
-   * Brings back the version with an id, or else the newest former value. Returns whether the key
-   * holds an older one.
+   * Restores the version with the given id or, without an id, the newest former value. Returns
+   * whether the key also has an older held value.
    */
   public boolean undo(String key, Optional<String> version) throws IOException {
     try (Value answer =
@@ -287,7 +289,10 @@ public final class RemoteKeys {
         .findAny();
   }
 
-  /** As {@link #find}, but faster for a key that exists. */
+  /**
+   * Whether a key exists. Tries a HEAD request first, which is faster, and falls back to {@link
+   * #find} if that fails.
+   */
   public boolean exists(String key) throws IOException {
     try {
       send("HEAD", key).close();
@@ -391,7 +396,10 @@ public final class RemoteKeys {
     ask(call, Void.class);
   }
 
-  /** As {@link #ask(Call, Class)}, but waits for an election or a takeover. */
+  /**
+   * Sends a request and returns the document in the answer. Unlike {@link #ask(Call, Class)}, it
+   * retries while a group elects a leader or a standby master takes over.
+   */
   public <T> T read(Call call, Class<T> type) throws IOException {
     return checked(() -> node.askWithRetries(call, type));
   }

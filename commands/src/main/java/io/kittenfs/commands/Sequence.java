@@ -15,7 +15,7 @@ public interface Sequence<T> {
     void visit(T element) throws IOException;
   }
 
-  /** Passes on all elements in order. */
+  /** Calls the visitor for each element, in order. */
   void forEach(Visitor<? super T> visitor) throws IOException;
 
   /** One element, or none. */

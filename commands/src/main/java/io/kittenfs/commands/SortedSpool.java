@@ -23,9 +23,9 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 
 /**
- * Sorts any number of records in constant memory. Few stay in memory. More go to a temporary file
- * as lines of JSON, in sorted runs that are merged when they are read. Equal ones keep the order in
- * which they were added. Not thread-safe.
+ * Sorts any number of records in constant memory. A limited number are kept in memory. Beyond that,
+ * they go to a temporary file as lines of JSON, in sorted runs that are merged when they are read.
+ * Equal records keep the order in which they were added. Not thread-safe.
  */
 public final class SortedSpool<T extends Record> implements Sequence<T>, Closeable {
 
@@ -72,7 +72,8 @@ public final class SortedSpool<T extends Record> implements Sequence<T>, Closeab
       if (file == null) {
         file = Spool.create();
       }
-      // What arrives in order makes a single run.
+      // Start a new run only if these records sort before the last one written, so that sorted
+      // input stays a single run.
       if (lastWritten == null || order.compare(lastWritten, newest.get(0)) > 0) {
         starts.add(Files.size(file));
       }

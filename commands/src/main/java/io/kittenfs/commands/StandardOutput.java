@@ -3,7 +3,10 @@ package io.kittenfs.commands;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/** Standard output for bytes, which reports failures: {@code System.out} only remembers them. */
+/**
+ * Standard output as a byte stream that throws when a write fails. {@code System.out} itself only
+ * sets an error flag.
+ */
 public final class StandardOutput extends OutputStream {
   /** The argument that stands for standard output, or for standard input. */
   public static final String NAME = "-";

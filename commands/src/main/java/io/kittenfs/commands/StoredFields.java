@@ -33,7 +33,9 @@ public final class StoredFields {
   }
 
   /**
-   * Refuses a value whose copy would lack its tags. The source returns null for a missing field.
+   * Fails if the store has withheld the tags of a value from this token, because a copy would then
+   * lack them. {@code source} looks up a response header by name, and returns null for a missing
+   * one.
    */
   public static void requireTags(UnaryOperator<String> source) throws CommandFailure {
     if (source.apply(KvProtocol.TAGS_WITHHELD) != null) {
@@ -64,13 +66,14 @@ public final class StoredFields {
   /** The headers of a PUT that stores a value of this size with these fields. */
   public static Map<String, String> ofPut(Map<String, String> fields, long size) {
     Map<String, String> headers = new HashMap<>(fields);
-    // Nodes return this default for values without the field.
+    // Nodes send "Cache-Control: no-cache" for values that have no such field, so do not store it
+    // unless the response marked it as stored.
     if (headers.remove(ValueHeaders.STORED) == null) {
       headers.remove("Cache-Control", "no-cache");
     }
     headers.put("Kitten-Body", "raw");
     if (size > 64 << 10) {
-      // Large values are sent only if the cluster wants them.
+      // Let the store refuse the request before a large body is sent.
       headers.put("Expect", "100-continue");
     }
     return headers;

@@ -18,7 +18,10 @@ import picocli.CommandLine.TypeConversionException;
  */
 public record TimeOption(String text, Optional<String> understood)
     implements ArgumentEcho.Explaining {
-  /** A value that no user has typed, and so needs no message. */
+  /**
+   * Creates a time that comes from the program instead of the user, so no message needs to explain
+   * how it was read.
+   */
   public TimeOption(String text) {
     this(text, Optional.empty());
   }

@@ -33,7 +33,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Starts and stops the nodes of one home, each as a process that outlives this one. */
+/**
+ * Starts and stops the nodes of one home directory (by default {@code ~/.kittenfs}). Each node is a
+ * separate process that outlives this one.
+ */
 public final class Background {
   static final Duration POLL_INTERVAL = Duration.ofMillis(50);
   static final String HOST = "127.0.0.1";
@@ -113,7 +116,10 @@ public final class Background {
     return ThisProgram.name() + " " + words + place;
   }
 
-  /** Stores the secret of the environment, unless the home has one. */
+  /**
+   * Saves the cluster secret from the environment variables in the home directory, unless that
+   * directory already has a secret.
+   */
   public void keepGivenSecret() throws IOException {
     if (home.hasOwnSecretFile() && !Files.exists(home.secret())) {
       Optional<String> given = NodeProtection.givenSecret(environment);
@@ -124,7 +130,10 @@ public final class Background {
     }
   }
 
-  /** The protection of the nodes. Fails if they need a secret, and have none or run without it. */
+  /**
+   * Decides which security settings the nodes use. Fails if they need a secret and there is no
+   * secret file, or if a node is already running without the secret.
+   */
   @CanIgnoreReturnValue
   public NodeProtection requireProtection() throws IOException {
     Set<Fact> facts = NodeProtection.factsOf(environment);
@@ -144,7 +153,10 @@ public final class Background {
     return protection;
   }
 
-  /** Fails if nodes run: they could not communicate with new nodes that have this protection. */
+  /**
+   * Fails if any node is running. Call this before adding a protection (a secret or certificates),
+   * because nodes that run without it could not communicate with new nodes.
+   */
   void refuseRunningNodes(String protection) throws IOException {
     if (!running().isEmpty()) {
       throw new CommandFailure(
@@ -251,7 +263,7 @@ public final class Background {
   private static boolean isReady(RemoteKeys client, boolean joins) throws IOException {
     try {
       client.ask(Call.of("GET", "/health"));
-      // Without an index the answer is null, which fails.
+      // A worker that has no index yet answers null, for which ask throws a CommandFailure.
       return !joins || client.ask("/getindex", Integer.class) >= 0;
     } catch (CommandFailure e) {
       return false;
@@ -337,7 +349,7 @@ public final class Background {
     process.destroy();
   }
 
-  /** Kills a node that takes too long. */
+  /** Waits for a node to stop, and kills it if the timeout passes first. */
   private void awaitStop(BackgroundNode node, ProcessHandle process) throws IOException {
     if (!hasEnded(node)) {
       out.printf("The %s did not stop in %d seconds: killing it%n", node, timeout.toSeconds());

@@ -55,7 +55,7 @@ public record BackgroundNode(Home home, String role, int port) {
     if (!Files.exists(pidFile())) {
       return Optional.empty();
     }
-    // The scripts for Windows of earlier versions added the time of the start.
+    // The Windows scripts of earlier versions wrote the start time after the process ID.
     Matcher pid =
         Pattern.compile("([0-9]{1,18})( [0-9]+)?").matcher(TextFile.read(pidFile()).strip());
     if (!pid.matches()) {
@@ -77,7 +77,7 @@ public record BackgroundNode(Home home, String role, int port) {
   /** Process IDs are reused, so the command line must also be that of this node. */
   private boolean isThisNode(ProcessHandle process) {
     String line = process.info().commandLine().orElse("") + " ";
-    // Scripts of earlier versions gave the directory alone.
+    // The start scripts of earlier versions passed only --data, without the marking JVM option.
     return line.contains(" " + mark() + " ") || line.contains(" --data " + data() + " ");
   }
 

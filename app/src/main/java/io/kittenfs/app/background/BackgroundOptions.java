@@ -38,7 +38,7 @@ public final class BackgroundOptions {
       description = "How long a node may take to start or stop: 60 by default. [KITTEN_PATIENCE]")
   private int timeout;
 
-  /** Refuses a number of copies that no cluster keeps; null leaves it to the master. */
+  /** Fails unless the number of copies is 1 or 3. Null is accepted, and lets the master choose. */
   public void checkReplicas(Integer replicas) {
     if (replicas != null && replicas != 1 && replicas != 3) {
       throw new ParameterException(
@@ -47,7 +47,10 @@ public final class BackgroundOptions {
     }
   }
 
-  /** The nodes of the home. */
+  /**
+   * Returns the object that starts and stops the nodes of the home directory. Creates that
+   * directory if it is missing.
+   */
   public Background background(Map<String, String> environment) throws IOException {
     // Running nodes are found by this path, so it must always have the same form.
     Path path =

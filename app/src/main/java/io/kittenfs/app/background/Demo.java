@@ -179,7 +179,7 @@ public final class Demo implements Callable<Integer> {
             () -> restart(background, master, worker), AWAY.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** Waits for the end of the process. */
+  /** Kills the process and waits until it has ended. */
   private static void kill(ProcessHandle process) {
     process.destroyForcibly();
     process.onExit().join();

@@ -59,7 +59,8 @@ public final class Up implements Callable<Integer> {
               + " [KITTEN_REPLICAS]")
   private Integer replicas;
 
-  // Without a fallback value, picocli would flip a flag that its variable has set.
+  // Without a fallback value, picocli would invert a flag that its environment variable has
+  // already set to true.
   @Option(
       names = "--secure",
       fallbackValue = "true",

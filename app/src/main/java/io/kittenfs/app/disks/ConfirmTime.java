@@ -16,7 +16,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Sets the {@link CautiousClock} of the workers in a directory, which no request can do. */
+/**
+ * The command that sets the {@link CautiousClock} of the workers in a data directory. It writes a
+ * file there, because no HTTP request is allowed to set that clock.
+ */
 @Command(
     name = "confirm-time",
     description = {

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
  * Which directories a server uses, decided from their contents. This class reads and writes
  * nothing.
  *
- * @param used by rising number
+ * @param used the disks to use, sorted by their numbers
  * @param missing the disks that had data, and are not there
  * @param replaced the disks whose place a new disk takes from now on
  * @param home the disk with the master's data, the secret and the certificates
@@ -122,7 +122,8 @@ record DiskChoice(
       List<DiskList.Entry> used,
       List<DiskList.Entry> missing,
       Supplier<UUID> newId) {
-    // A directory that has served alone comes first, so that it keeps its ports.
+    // A directory that was the only disk of a server gets its number first, so that it keeps its
+    // ports.
     unknown.sort(
         Comparator.comparing((FoundDisk disk) -> !disk.hasMaster())
             .thenComparing(FoundDisk::isEmpty)

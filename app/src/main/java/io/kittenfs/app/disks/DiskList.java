@@ -24,10 +24,12 @@ record DiskList(UUID server, UUID self, long generation, UUID master, List<Entry
   /**
    * A disk.
    *
-   * @param number decides its ports
+   * @param number the number of the disk in its server, from which the ports of its worker are
+   *     derived
    * @param path where it was last seen
    * @param worker the index of its worker; null while it has none
-   * @param overlayOn the id of the disk with that worker's overlay; null while there is none
+   * @param overlayOn the id of the disk that holds the worker's overlay (the directory that takes
+   *     its writes while its own disk is read-only); null while there is none
    */
   record Entry(UUID id, int number, String path, Integer worker, UUID overlayOn) {
     Entry withWorker(Integer index) {

@@ -35,10 +35,10 @@ public final class DiskSet implements FailoverDatabase.Places {
   private final Supplier<UUID> newId;
   private final SharedFiles shared;
 
-  /** The disks that the command names, whether or not they are mounted. */
+  /** The disks on the command line of {@code kittenfs serve}, whether or not they are mounted. */
   private final List<Disk> disks;
 
-  /** The disks that have data, but that the command does not name. */
+  /** The disks that have data, but are missing from the command line of {@code kittenfs serve}. */
   private final List<DiskList.Entry> unnamed;
 
   private final List<DiskList.Entry> replaced;
@@ -46,7 +46,8 @@ public final class DiskSet implements FailoverDatabase.Places {
   private volatile Disk home;
 
   /**
-   * The generation of the list. It rises together with each change, under the lock of this object.
+   * The version number of the list of disks. It is incremented with each change of the list, under
+   * the lock of this object.
    */
   private final AtomicLong generation;
 
@@ -67,7 +68,10 @@ public final class DiskSet implements FailoverDatabase.Places {
     return disks.stream().filter(disk -> disk.path().equals(path)).findFirst().orElseThrow();
   }
 
-  /** The faults of the disks that get no worker. */
+  /**
+   * Returns a fault for each disk that once had a worker and gets none now, because the disk is not
+   * on the command line or was replaced.
+   */
   public List<DiskFault> absent() {
     return Stream.concat(
             unnamed.stream().map(DiskSet::ofUnnamed),
@@ -115,7 +119,10 @@ public final class DiskSet implements FailoverDatabase.Places {
           .filter(cause -> cause != Cause.OPENING);
     }
 
-    /** Whether it is mounted, in the cluster, and has no known fault. */
+    /**
+     * Whether this disk is mounted and has no known fault, and its worker was not removed from the
+     * cluster.
+     */
     public boolean isUsable() {
       return wasMounted
           && fault().isEmpty()

@@ -12,14 +12,15 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * What a directory of {@code kittenfs serve} has at the start.
+ * The contents of one data directory of {@code kittenfs serve}, as found when the server starts.
  *
  * @param path absolute
  * @param hasMaster whether it has the data of a master
  * @param isRemoved whether its worker knows that it was removed from the cluster
- * @param isReplacement whether {@code kittenfs replace-disk} has named it
+ * @param isReplacement whether {@code kittenfs replace-disk} has marked it as the replacement of a
+ *     lost disk
  * @param isWritable whether a master could run there
- * @param fileSystem as {@link FileSystems#name}
+ * @param fileSystem the name of its file system, as {@link FileSystems#name} returns it
  */
 @RecordBuilder
 record FoundDisk(
@@ -71,7 +72,9 @@ record FoundDisk(
     return Files.exists(path) || path.getParent() == null ? path : existingPart(path.getParent());
   }
 
-  /** Whether it has no worker, as when its disk is new or not mounted. */
+  /**
+   * Whether the directory has no worker data, for example because its disk is new or not mounted.
+   */
   boolean isEmpty() {
     return worker.isEmpty();
   }

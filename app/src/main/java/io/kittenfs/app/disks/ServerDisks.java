@@ -32,10 +32,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The directories of {@code kittenfs serve}, each of which is a disk with its own worker. Any of
- * them may be missing, so each has the secret, the certificates and a {@link DiskList}. One has the
- * master's data; without it, the master learns the cluster from the workers. No method waits long
- * for one disk.
+ * The directories of {@code kittenfs serve}, each of which is a disk with its own worker. Any disk
+ * may be missing, so each has a copy of the secret and the certificates, and a {@link DiskList}.
+ * One disk, the home, has the master's data; if that disk is lost, the master learns the cluster
+ * from the workers again. A disk that hangs delays a method only until a timeout.
  */
 public final class ServerDisks {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -48,12 +48,18 @@ public final class ServerDisks {
   /** The directories that could be examined in time. */
   private final List<FoundDisk> found;
 
-  /** The disks in the command that had data, and have not answered or are not mounted. */
+  /**
+   * The disks on the command line that once had data, but did not respond or are not mounted. Their
+   * workers start when they return.
+   */
   private final List<DiskList.Entry> awaited = new ArrayList<>();
 
   private Optional<DiskSet> set = Optional.empty();
 
-  /** Empty for a single directory that was never served together with others. */
+  /**
+   * The decision which directories to use. Empty for a single directory that was never served
+   * together with others.
+   */
   private final Optional<DiskChoice> choice;
 
   /** The directories that are used, by the number of their disk. */
@@ -188,7 +194,8 @@ public final class ServerDisks {
   }
 
   /**
-   * The directories that get a worker as soon as they can have one, by the number of their disk.
+   * The directories that should run a worker, by the number of their disk: those in use, and those
+   * whose disk is expected to return.
    */
   public SortedMap<Integer, Path> directoriesForWorkers() {
     SortedMap<Integer, Path> all = used();
@@ -219,8 +226,8 @@ public final class ServerDisks {
   }
 
   /**
-   * Gives the home the secret of the other disks if it lacks it, and their certificates if it is
-   * new.
+   * Restores the secret in the home directory from the other disks if it is missing or truncated.
+   * An empty home directory also gets their certificates.
    */
   public void restoreProtection() throws IOException {
     boolean isHomeEmpty =
@@ -247,8 +254,8 @@ public final class ServerDisks {
   }
 
   /**
-   * Gives each new disk the secret and the certificates. One that cannot take them is not used,
-   * since it could later start without protection.
+   * Copies the secret and the certificates to each new disk. A disk to which they cannot be written
+   * is not used, because a server could later start from it without authentication or TLS.
    */
   public void prepare() throws IOException {
     if (choice.isEmpty()) {

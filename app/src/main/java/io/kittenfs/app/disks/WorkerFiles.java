@@ -11,11 +11,17 @@ import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 
-/** Reaches the workers of this machine through their data directories, which no request can do. */
+/**
+ * Passes orders to the workers of this machine as files in their data directories. Such orders need
+ * access to the disk, so no HTTP request can give them.
+ */
 final class WorkerFiles {
   private WorkerFiles() {}
 
-  /** The data directories of the workers that belong to a directory. Refuses one without any. */
+  /**
+   * Finds the data directories of the workers that belong to a directory. Throws a usage error if
+   * there are none.
+   */
   static List<Path> find(Path directory, CommandLine command) throws IOException {
     List<Path> workers =
         Streams.concat(

@@ -51,7 +51,7 @@ import org.bouncycastle.crypto.ec.CustomNamedCurves;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** Signs the certificates of a cluster's nodes. Immutable. */
+/** The certificate authority that signs the TLS certificates of a cluster's nodes. Immutable. */
 final class Authority {
   /** Name of the file that stores the authority, unless it is derived from a secret. */
   static final String FILE = "authority.p12";

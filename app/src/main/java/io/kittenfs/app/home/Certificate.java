@@ -79,7 +79,7 @@ public final class Certificate implements Callable<Integer> {
         names.add(name);
       }
     } catch (UnknownHostException e) {
-      // Clients can still use the addresses.
+      // The host name is unknown. Clients can still connect with localhost or a loopback address.
     }
     return names;
   }

@@ -32,7 +32,10 @@ public final class CertificateRenewal {
   private final Home home;
   private final InstantSource clock;
 
-  /** The authority as of the start, because the secret may be replaced for the next start. */
+  /**
+   * The certificate authority, loaded once at the start. It may be derived from the secret, whose
+   * file may already have been replaced for the next start.
+   */
   private final Authority authority;
 
   private X509Certificate present;

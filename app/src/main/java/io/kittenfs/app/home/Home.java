@@ -49,12 +49,18 @@ public record Home(Path directory, Path secret) {
     return equals(new Home(directory));
   }
 
-  /** An empty file, which records that a start had its secret in a file elsewhere. */
+  /**
+   * The path of an empty marker file. It records that the store once ran with a secret kept outside
+   * this directory, so later starts must require tokens too.
+   */
   public Path tokensRequired() {
     return directory.resolve("tokens-required");
   }
 
-  /** What this home contributes to the decision about tokens and TLS. */
+  /**
+   * Returns which secret and certificate files this home has, as input for the decision whether the
+   * nodes require tokens and use TLS.
+   */
   public Set<Fact> facts() {
     Set<Fact> facts = EnumSet.noneOf(Fact.class);
     if (!hasOwnSecretFile()) {

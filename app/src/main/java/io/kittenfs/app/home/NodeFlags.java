@@ -14,10 +14,13 @@ import java.util.Set;
  *
  * @param host address to listen on
  * @param address at which other machines reach this one; null if they do not
- * @param hasOwnCertificate whether variables name a certificate outside the home
+ * @param hasOwnCertificate whether environment variables name a certificate outside the home
  */
 public record NodeFlags(Home home, String host, String address, boolean hasOwnCertificate) {
-  /** Flags of nodes that only this machine reaches, or that other flags protect. */
+  /**
+   * Returns flags without an advertised address, and creates no certificate. For nodes that only
+   * this machine reaches, or whose security is set by other flags.
+   */
   public static NodeFlags plain(Home home, String host) {
     return new NodeFlags(home, host, null, false);
   }

@@ -32,7 +32,10 @@ public final class Protection {
     PrivateFile.write(home.secret(), (secret + "\n").getBytes(StandardCharsets.US_ASCII));
   }
 
-  /** Keeps a later start that lacks the secret from opening the store. */
+  /**
+   * Writes a marker file that says that this store requires tokens, so that a later start without
+   * the secret cannot serve it without authentication.
+   */
   public static void requireTokens(Home home) throws IOException {
     if (!Files.exists(home.tokensRequired())) {
       PrivateFile.write(home.tokensRequired(), new byte[0]);

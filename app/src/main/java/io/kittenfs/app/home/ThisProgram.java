@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public final class ThisProgram {
   public static final boolean IS_ON_WINDOWS = File.separatorChar == '\\';
 
-  /** A path that no shell needs quoted. */
+  /** A regular expression for paths that need no quotes in any shell. */
   private static final String PLAIN_WORD = "[-\\w:.+" + (IS_ON_WINDOWS ? "\\\\" : "/") + "]+";
 
   private static final String ARCHIVE_OF_CLASSES =
@@ -60,7 +60,7 @@ public final class ThisProgram {
     return IS_ON_WINDOWS ? "curl.exe" : "curl";
   }
 
-  /** A path as one word of a shell. */
+  /** Quotes a path, so that a shell reads it as one argument. */
   public static String quoted(Path path) {
     return ClientCommand.quoted(path.toString());
   }

@@ -73,7 +73,9 @@ public final class IamFiles {
     return found;
   }
 
-  /** Whether the document at a path, or any above or below it, cannot be read. */
+  /**
+   * Whether the document at this path is unreadable, or lies in or contains something unreadable.
+   */
   boolean isUnknown(String path) {
     for (int end = path.indexOf('/'); end > 0; end = path.indexOf('/', end + 1)) {
       if (documents.containsKey(path.substring(0, end))) {

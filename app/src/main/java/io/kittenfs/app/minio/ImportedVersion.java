@@ -31,7 +31,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A version of MinIO with its place in KittenFS. Storing it twice changes nothing. */
+/**
+ * One version of a MinIO object, together with the version id and the end time that it gets in
+ * KittenFS. Storing it twice changes nothing.
+ */
 public record ImportedVersion(
     String key, MinioVersion source, RepresentationFields fields, GivenVersion place) {
   private static final int SMALL_BYTES = 64 << 10;
@@ -80,8 +83,9 @@ public record ImportedVersion(
   }
 
   /**
-   * This version as the newest, because no newer one is imported. With an end time, it would get a
-   * delete marker that nobody made, and a lifecycle rule could then erase it.
+   * Returns this version without an end time, for use when no newer version is imported. With an
+   * end time, it would get a delete marker that no user made, and a lifecycle rule could then erase
+   * it.
    */
   ImportedVersion asNewest() {
     return new ImportedVersion(
@@ -93,8 +97,8 @@ public record ImportedVersion(
   }
 
   /**
-   * Adds a note if this was an old version in MinIO. Call it once this is known to be the newest
-   * imported version.
+   * Reports a note if this version was an old one in MinIO, but becomes the current object here.
+   * Call it once this version is known to be the newest that is imported.
    */
   void noteIfRaised(Findings findings) {
     if (place.ended().isPresent() && !source.isMarker()) {

@@ -6,12 +6,15 @@ import java.util.List;
 
 /** Works on several keys of MinIO at once, within a small heap. Closing waits for all of them. */
 public final class KeyTasks implements AutoCloseable {
-  /** Many at once, so that small objects share their syncs. */
+  /**
+   * The most tasks that run at once. It is high, so that the writes of small objects share disk
+   * syncs.
+   */
   private static final int PARALLELISM = 32;
 
   /**
-   * A task holds a block and its parity in memory, so its weight rises by one for each so many
-   * bytes of its largest version.
+   * A task holds a block and its parity in memory. So it takes one more place in the pool for each
+   * multiple of this number of bytes in its largest version.
    */
   private static final int BYTES_PER_WEIGHT = 256 << 10;
 

@@ -63,7 +63,10 @@ final class Losses implements Findings {
     return accepted.contains(kind) || (kind == Loss.HEADERS && accepted.contains(Loss.UNSUPPORTED));
   }
 
-  /** Such as "3 encrypted, 1 policies"; empty text for none. */
+  /**
+   * Returns the number of losses of each kind, such as "3 encrypted, 1 policies", or an empty
+   * string if there are none.
+   */
   String summary() {
     return found.elementSet().stream()
         .sorted()

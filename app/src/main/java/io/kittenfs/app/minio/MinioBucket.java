@@ -34,8 +34,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Translates the settings of a bucket. MinIO keeps them as the documents of S3. Each rule or
- * statement that KittenFS cannot enforce is reported, and the others are imported.
+ * Translates the settings of a MinIO bucket, which MinIO stores as S3 configuration documents. Each
+ * rule or statement that KittenFS cannot enforce is reported, and the others are imported.
  */
 public record MinioBucket(String name, JsonNode stored, Findings findings) {
   private static final Pattern RULE_ID = Pattern.compile("<I[Dd]>([^<]+)</I[Dd]>");
@@ -133,8 +133,9 @@ public record MinioBucket(String name, JsonNode stored, Findings findings) {
   }
 
   /**
-   * Translates a bucket policy. An Allow is kept only if it can be combined with each Deny, so
-   * nothing more becomes public.
+   * Translates a bucket policy into public prefixes. An Allow statement is kept only if KittenFS
+   * can enforce it together with all Deny statements, so that no object becomes public that was
+   * private in MinIO.
    */
   private PublicPrefixes publicPrefixes(byte[] document) {
     try {
@@ -145,8 +146,8 @@ public record MinioBucket(String name, JsonNode stored, Findings findings) {
       PublicPrefixes open = PublicPrefixes.NONE;
       Map<JsonNode, S3Error> refused = new LinkedHashMap<>();
       List<JsonNode> allowing = policy.allowances();
-      // Two passes, because a statement that opens nothing by itself is refused when it comes
-      // first.
+      // Try each statement twice. One that makes nothing public by itself is refused when it comes
+      // first, but may be accepted after another has been kept.
       for (JsonNode statement : Iterables.concat(allowing, allowing)) {
         if (!kept.contains(statement)) {
           kept.add(statement);

@@ -24,7 +24,10 @@ record MinioConfig(MinioDrives drives, Findings findings) {
   /** The name of a subsystem's only, or default, target. */
   private static final String DEFAULT_TARGET = "_";
 
-  /** An upload is a directory within one for its key. */
+  /**
+   * How deep unfinished uploads lie below the folder {@code multipart}: it has a directory for each
+   * key, which has one for each upload.
+   */
   private static final int DEPTH_OF_UPLOADS = 2;
 
   void report() throws IOException {
@@ -53,8 +56,9 @@ record MinioConfig(MinioDrives drives, Findings findings) {
   }
 
   /**
-   * The lines of all calls of {@code mc admin config set}. The configuration itself also has every
-   * default, and those differ between releases.
+   * Reads the lines of all past calls of {@code mc admin config set}, which show what the operator
+   * has changed. The stored configuration cannot show that: it also contains every default, and the
+   * defaults differ between releases.
    */
   private List<String> history() throws IOException {
     List<String> lines = new ArrayList<>();

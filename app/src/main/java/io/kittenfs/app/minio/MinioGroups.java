@@ -36,7 +36,8 @@ public final class MinioGroups {
   }
 
   /**
-   * A disabled group of a user. MinIO refuses all requests of such a user, whatever its policies.
+   * Returns a disabled group to which this user belongs, if there is one. MinIO refuses all
+   * requests of such a user, whatever the user's policies allow.
    */
   public Optional<String> disabledOf(String member) {
     return of(member).stream().filter(this::isDisabled).findFirst();

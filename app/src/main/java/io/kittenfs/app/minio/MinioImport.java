@@ -44,8 +44,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * One import, from its checks to its last setting. Its methods throw unless everything was
- * imported, or accepted as lost.
+ * Imports the objects, settings and users on MinIO's drives into a store. Its methods throw unless
+ * everything was imported, or the operator has accepted its loss.
  */
 public final class MinioImport {
   private static final Duration REPORT_INTERVAL = Duration.ofSeconds(10);
@@ -98,7 +98,10 @@ public final class MinioImport {
         "MinIO has %,d users and service accounts, %s%n", users.tokens().size(), survey.describe());
   }
 
-  /** Proves every object as the import would, and writes nothing. */
+  /**
+   * Reads every version and verifies it against its digest or parity, as the import would. Writes
+   * nothing.
+   */
   public void check() throws IOException {
     forEach(MinioImport::prove);
     requireComplete("Nothing was written.");
@@ -240,7 +243,10 @@ public final class MinioImport {
     losses.requireAccepted(outcome);
   }
 
-  /** Sends a part of each bucket's settings, and users unless they are null. */
+  /**
+   * Sends settings to the store: for each bucket those that {@code part} selects, and the users in
+   * {@code added} unless that is null.
+   */
   private void send(
       RemoteKeys keys,
       UnaryOperator<BucketSettings> part,

@@ -55,7 +55,7 @@ final class MinioPolicies {
   }
 
   private void add(String name, JsonNode stored) {
-    // Older releases store all policies that are built in.
+    // Older MinIO releases also store their built-in policies. This one has no use in KittenFS.
     if (name.equals(DIAGNOSTICS)) {
       return;
     }
@@ -81,7 +81,8 @@ final class MinioPolicies {
   }
 
   /**
-   * The policies of a user or a group; empty if a file that says so cannot be read.
+   * Returns the names of the policies that are attached to a user or a group; empty if the file
+   * with these names, or one of the policies, cannot be read.
    *
    * @param owner such as {@code users/ann}
    */
@@ -116,7 +117,9 @@ final class MinioPolicies {
     describe("the policy of " + owner, parse(document));
   }
 
-  /** Names the rights of a policy that MinIO gave, and KittenFS does not. */
+  /**
+   * Reports, once for each policy, the rights that it gave in MinIO but does not give in KittenFS.
+   */
   private void describe(String name, PolicyDocument policy) {
     if (!described.add(name) || UserPolicy.compile(policy.text(), PolicyVariables.NONE).isAdmin()) {
       return;

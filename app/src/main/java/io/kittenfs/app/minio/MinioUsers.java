@@ -35,7 +35,10 @@ import java.util.stream.Stream;
  * limits are unknown gets no rights.
  */
 final class MinioUsers {
-  /** The claims of a service account that belongs to no other identity provider. */
+  /**
+   * The JWT claims of a service account that MinIO manages itself. Any other claim shows that the
+   * account comes from an external identity provider.
+   */
   private static final Set<String> OWN_CLAIMS =
       Set.of("accessKey", "parent", "sa-policy", "sessionPolicy", "exp");
 
@@ -115,7 +118,10 @@ final class MinioUsers {
                 credentials.path("status").asText().matches("off|disabled")));
   }
 
-  /** A group whose policies are unknown is disabled, since they may deny anything. */
+  /**
+   * Translates a group. A group whose policies cannot be read is imported as disabled, since those
+   * policies may deny anything.
+   */
   private UserGroup group(String name) {
     Optional<List<String>> attached = policies.attachedTo("groups/" + name);
     if (attached.isEmpty()) {

@@ -11,7 +11,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/** The bytes of a version as the body of a request. Wrong bytes break the request off. */
+/**
+ * A request body with the bytes of a MinIO version, which are verified while they are sent. If they
+ * are damaged, the request is aborted.
+ */
 public final class ProvedBody implements Body {
   private final MinioVersion source;
   private volatile Proof proof = Proof.NONE;
@@ -20,7 +23,10 @@ public final class ProvedBody implements Body {
     this.source = source;
   }
 
-  /** What proved the bytes, once they have been read. */
+  /**
+   * How the bytes were verified: by a digest, by parity, or not at all. Valid once they have been
+   * read.
+   */
   Proof proof() {
     return proof;
   }

@@ -83,8 +83,9 @@ final class Survey {
   }
 
   /**
-   * Whether a version keeps its lock, for which its bucket may get object lock. In MinIO, a copy
-   * has the lock of its source even in a bucket without object lock.
+   * Returns whether a locked version keeps its lock in KittenFS, which needs a bucket with
+   * versioning. Enables object lock for that bucket if it is off: in MinIO, a copied object has the
+   * lock of its source even in a bucket without object lock.
    */
   private boolean keepsLock(String bucket, ImportedVersion version, Findings findings) {
     BucketSettings settings = buckets.get(bucket);

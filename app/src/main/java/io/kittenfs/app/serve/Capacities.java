@@ -13,7 +13,8 @@ import picocli.CommandLine;
 /** The sizes in {@code --capacity} of {@code kittenfs serve}, as text that each worker checks. */
 record Capacities(Map<Path, String> byDirectory) {
   /**
-   * Reads entries such as {@code 1TB} and {@code /mnt/a=500GB}, of which the latter wins.
+   * Parses entries such as {@code 1TB} (for all directories) and {@code /mnt/a=500GB} (for one). An
+   * entry for one directory overrides the general one.
    *
    * @throws KittenException if an entry names another directory
    */
@@ -49,7 +50,10 @@ record Capacities(Map<Path, String> byDirectory) {
     return directory.toAbsolutePath().normalize();
   }
 
-  /** Explains the size in an entry of the flag. */
+  /**
+   * The converter for one entry of {@code --capacity}. It leaves the text unchanged, and supplies a
+   * remark that explains its size.
+   */
   static final class Entry implements CommandLine.ITypeConverter<String>, ArgumentEcho.Explaining {
     @Override
     public String convert(String text) {

@@ -42,9 +42,10 @@ public final class EmbeddedServer implements Supplier<URI>, Closeable {
   /**
    * Starts a cluster of one machine, by default on a free port.
    *
-   * @param variables instead of the environment; they name a root user
+   * @param variables the variables to use instead of the process's environment; they must define a
+   *     root user
    * @param flags of {@code serve}, which win over the variables
-   * @param buckets are created
+   * @param buckets the names of the buckets to create
    */
   public EmbeddedServer(
       Path directory, Map<String, String> variables, List<String> flags, List<String> buckets)

@@ -75,7 +75,8 @@ final class FirstSteps {
   }
 
   /**
-   * Prints what the failure of a machine means.
+   * Prints how many copies the store keeps and, if it keeps only one, what happens when a machine
+   * fails.
    *
    * @param console the URL of any master
    */

@@ -42,8 +42,9 @@ final class ForeignData {
   }
 
   /**
-   * The buckets that a set-up for MinIO has made with mkdir. Those that MinIO itself has recorded
-   * are left to the import, so that they do not return after a deletion.
+   * The names of the empty directories that a set-up script for MinIO has created with mkdir to
+   * serve as buckets. Buckets for which MinIO has metadata are omitted: the import creates those
+   * once, so they do not reappear at each start after a user has deleted them.
    */
   static Stream<String> emptyBuckets(Path directory) {
     return below(directory)

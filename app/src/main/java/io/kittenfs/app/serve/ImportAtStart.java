@@ -26,8 +26,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The import of {@code serve --minio}. Its {@link ImportRecord} keeps the store closed from before
- * the first write until the last. Thread-safe.
+ * The import from MinIO that {@code serve --minio} runs at the start. An {@link ImportRecord} on
+ * the disks keeps the store closed to clients from before the import's first write until after its
+ * last. Thread-safe.
  */
 final class ImportAtStart implements ImportState {
   private final List<Path> disks;
@@ -128,7 +129,8 @@ final class ImportAtStart implements ImportState {
             work.leftBehind(),
             work.unproved(),
             null);
-    // From the first attempt on, a disk may have the record.
+    // The store no longer counts as untouched: even if the writes below fail, a disk may have the
+    // record.
     hasFoundNoKeys = false;
     for (Path disk : disks) {
       next.writeTo(disk);

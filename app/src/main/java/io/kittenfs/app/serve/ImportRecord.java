@@ -34,7 +34,10 @@ record ImportRecord(
     implements ImportRecordBuilder.With {
   private static final String FILE = "minio-import.json";
 
-  /** The most advanced record on some disks; empty if none has one. */
+  /**
+   * Reads the record from each disk, and returns the one in which the import has progressed
+   * furthest; empty if no disk has one.
+   */
   static Optional<ImportRecord> read(Collection<Path> disks) throws IOException {
     Optional<ImportRecord> best = Optional.empty();
     Optional<IOException> unreadable = Optional.empty();
@@ -70,12 +73,17 @@ record ImportRecord(
     SyncedFile.replace(disk.resolve(FILE), WireJson.write(this));
   }
 
-  /** Whether 1.2.0 made the import. */
+  /**
+   * Whether KittenFS 1.2.0 made the import. That release did not verify the bytes that it imported.
+   */
   boolean lacksProofs() {
     return unproved == null;
   }
 
-  /** Whether objects may have wrong bytes. With one drive, shards have no order to mistake. */
+  /**
+   * Whether objects may have wrong bytes, because KittenFS 1.2.0 may have read their shards in the
+   * wrong order and no repair has run since. That cannot happen with a single drive.
+   */
   boolean needsRepair() {
     return lacksProofs() && compared == null && drives.size() > 1;
   }

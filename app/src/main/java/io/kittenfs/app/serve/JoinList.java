@@ -21,7 +21,7 @@ record JoinList(List<String> masters) {
   /**
    * Reads addresses such as {@code a,b:3000,https://c}.
    *
-   * @param port of those that name none
+   * @param port the port for the addresses that have none
    * @throws KittenException if one is no address
    */
   static JoinList parse(String text, int port) {
@@ -84,7 +84,10 @@ record JoinList(List<String> masters) {
         .toList();
   }
 
-  /** Whether all entries are loopback addresses. A name may stand for another address elsewhere. */
+  /**
+   * Whether all entries are {@code localhost} or literal loopback addresses. Other host names are
+   * not resolved, because they may resolve differently on other machines.
+   */
   boolean isLoopback() {
     return urls(false).stream()
         .map(NodeUrl::host)

@@ -35,7 +35,10 @@ public final class KittenServer implements Closeable {
   /** The interval of polls that wait for other machines. */
   private static final Duration SLOW_POLL_INTERVAL = Duration.ofMillis(200);
 
-  /** How long an obstacle must last before the listener is notified. */
+  /**
+   * How long the start must wait for the same reason before that reason is reported to the
+   * listener.
+   */
   private static final Duration QUIET = Duration.ofSeconds(5);
 
   private final ServerSettings settings;
@@ -49,7 +52,10 @@ public final class KittenServer implements Closeable {
   /** Completes when the server is closed, or when a worker must stop. */
   private final CompletableFuture<Void> end = new CompletableFuture<>();
 
-  /** Receives what an operator should know. */
+  /**
+   * Receives the events of a server that should be shown to its operator, such as disk faults and
+   * delays of the start.
+   */
   public interface Listener {
     /** A master has refused the server's last worker for good. Called on any thread. */
     void mustStop(String reason);
@@ -62,7 +68,10 @@ public final class KittenServer implements Closeable {
      */
     default void diskChanged(Path directory, Optional<DiskFault> fault) {}
 
-    /** The same thing has kept the server from being ready for some seconds. */
+    /**
+     * Called when the server has not become ready for some seconds, always for the same reason,
+     * which {@code obstacle} describes.
+     */
     default void waits(String obstacle) {}
 
     /** The standby master cannot start; the workers go on without it. */
@@ -132,7 +141,7 @@ public final class KittenServer implements Closeable {
           return;
         }
       } catch (IOException e) {
-        // The start of this worker reports the cause.
+        // Try the next worker. This one reports the error when it starts.
       }
     }
   }
@@ -195,7 +204,7 @@ public final class KittenServer implements Closeable {
     try {
       return WorkerIdentity.hasJoined(ServerWorkers.directory(worker));
     } catch (IOException e) {
-      // The worker has data, and its start reports the cause.
+      // The identity file exists but cannot be read. The worker reports the error when it starts.
       return true;
     }
   }

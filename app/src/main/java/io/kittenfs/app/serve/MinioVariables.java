@@ -27,7 +27,10 @@ final class MinioVariables {
 
   private static final String BUCKETS = "KITTEN_BUCKETS";
 
-  /** Protection that KittenFS lacks: each variable, and the values that do not ask for it. */
+  /**
+   * The variables that turn on a security feature of MinIO that KittenFS lacks, each with a regular
+   * expression for the values that leave the feature off.
+   */
   private static final ImmutableMap<String, String> PROTECTIONS =
       ImmutableMap.of(
           "MINIO_KMS_AUTO_ENCRYPTION",
@@ -72,8 +75,8 @@ final class MinioVariables {
   private static final String WEBHOOK = "MINIO_NOTIFY_WEBHOOK_";
 
   /**
-   * The known variables for webhooks. Those for a queue are accepted, because the feed takes its
-   * place.
+   * Matches the known variables for webhooks. Those for MinIO's event queue are accepted but
+   * unused, because KittenFS reads undelivered events from its change feed.
    */
   private static final Pattern OF_WEBHOOK =
       Pattern.compile(WEBHOOK + "(ENABLE|ENDPOINT|AUTH_TOKEN|QUEUE_DIR|QUEUE_LIMIT|COMMENT)(_.+)?");
@@ -182,7 +185,11 @@ final class MinioVariables {
         && !read(environment, OPENID + "ENABLE").orElse("").matches("(?i)off|false|0");
   }
 
-  /** Reads the list of Bitnami's image, in which a policy may follow each name. */
+  /**
+   * Converts {@code MINIO_DEFAULT_BUCKETS} of Bitnami's MinIO image to bucket names separated by
+   * commas. There, a policy may follow each name; any but {@code none} and {@code private} is
+   * refused.
+   */
   private static String bucketNames(String list) {
     String names = list.replaceAll("[;,\\s]+", ",").replaceAll(":(none|private)\\b", "");
     if (names.contains(":")) {

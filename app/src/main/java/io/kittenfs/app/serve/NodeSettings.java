@@ -104,7 +104,8 @@ record NodeSettings(
           option.typeInfo().isBoolean()
               ? String.valueOf(option.<Object>getValue())
               : String.join(",", option.stringValues());
-      // An empty variable would mean the default, such as no secret.
+      // Refuse an empty flag: as a variable it would count as unset, and silently select the
+      // default, such as no secret.
       if (value.isBlank()) {
         throw new ParameterException(serve.commandLine(), option.longestName() + " needs a value.");
       }
@@ -119,7 +120,10 @@ record NodeSettings(
         .toList();
   }
 
-  /** A message about variables, with the flags that the user gave in their place. */
+  /**
+   * Replaces the names of environment variables in a message with the flags that the user gave for
+   * them.
+   */
   static String namingFlags(String message, CommandSpec serve) {
     String named = message;
     for (OptionSpec option : givenFlags(serve)) {
@@ -163,7 +167,7 @@ record NodeSettings(
   }
 
   /**
-   * A server whose workers follow its master.
+   * The settings of a server that starts its own master first, and then its workers.
    *
    * @param list the masters of {@code --join}, with commas between them
    * @param founds whether this machine is new in that list

@@ -21,7 +21,8 @@ import java.util.function.UnaryOperator;
  * @param host address to listen on; null to choose one
  * @param advertise its address behind NAT; empty if others reach one of its own
  * @param join empty without {@code --join}
- * @param own this machine in a list of several; empty if it is in none
+ * @param own the entry for this machine in a {@code --join} list of several machines; empty if
+ *     there is no such entry
  * @param masterPort 0 if it runs no master
  * @param workerPort 0 to choose one
  */
@@ -135,7 +136,10 @@ record Placement(
     return host == null && join.filter(JoinList::isLoopback).isPresent();
   }
 
-  /** Whether other machines should reach the nodes, as far as the address says. */
+  /**
+   * Whether the flags show that other machines should reach these nodes: by an advertised address,
+   * by a {@code --host} other than loopback or, without {@code --host}, by a list of machines.
+   */
   boolean isBeyondThisMachine() {
     return host == null
         ? hasList()
@@ -157,7 +161,8 @@ record Placement(
     }
     String name = address();
     Optional<InetAddress> outside = JoinList.resolve(name);
-    // The local address keeps the public name, which the certificate has.
+    // Label the local address with the public host name, because the TLS certificate is checked
+    // against that name.
     InetAddress inside =
         InetAddress.getByAddress(name, InetAddress.getByName(inside()).getAddress());
     return to ->

@@ -85,7 +85,8 @@ final class ServeProtection {
   }
 
   /**
-   * The flags that all nodes of this process share. Creates what they need.
+   * Returns the flags that all nodes of this process share, and creates the secret and the
+   * certificate if they are needed.
    *
    * @throws KittenException if the nodes cannot have this protection
    */
@@ -150,7 +151,10 @@ final class ServeProtection {
     }
   }
 
-  /** A mistyped secret can be corrected until the machine has joined. */
+  /**
+   * Whether the given secret may be stored: if none is stored yet, or if this machine has not yet
+   * joined the cluster of {@code --join}, so that a mistyped secret can be corrected.
+   */
   private boolean maySecretChange() throws IOException {
     return !Files.exists(home.secret()) || (placement.join().isPresent() && !home.hasJoined());
   }

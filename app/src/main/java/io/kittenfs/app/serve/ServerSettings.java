@@ -28,11 +28,11 @@ public record ServerSettings(
     Optional<DiskSet> disks) {
   /** The order in which the nodes start. */
   public enum Order {
-    /** The workers ask this master before those in their settings. */
+    /** The master starts first. The workers contact it before the masters in their own settings. */
     MASTER_FIRST,
     /**
-     * As {@link #MASTER_FIRST}, but the workers start only when the masters have founded their
-     * cluster.
+     * The master starts first, as with {@link #MASTER_FIRST}. The workers start only after the
+     * masters of all listed machines have founded their cluster.
      */
     AFTER_FOUNDING,
     /** The workers join another machine. The master is a standby, if it can start. */
@@ -46,7 +46,7 @@ public record ServerSettings(
     }
   }
 
-  /** A server whose directories are no set of disks. */
+  /** Creates the settings of a server that does not manage several disks. */
   public ServerSettings(
       Order order, Optional<MasterSettings> master, List<WorkerSettings> workers) {
     this(order, master, workers, Optional.empty());
@@ -60,7 +60,9 @@ public record ServerSettings(
         disks);
   }
 
-  /** The ports of its nodes, as far as they are chosen. */
+  /**
+   * The HTTP ports of the master and the workers. A node that takes any free port contributes 0.
+   */
   Set<Integer> ports() {
     return Stream.concat(
             master.stream().map(MasterSettings::http), workers.stream().map(WorkerSettings::http))

@@ -92,7 +92,9 @@ final class ServerWorkers implements Closeable {
     }
   }
 
-  /** Passes on what happens to a worker. */
+  /**
+   * Creates the supervisor of one worker, and forwards its events to the listener of the server.
+   */
   private final class Watched implements WorkerSupervisor.Listener {
     private final Path data;
     private final WorkerSupervisor worker;

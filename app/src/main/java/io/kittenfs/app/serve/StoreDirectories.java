@@ -16,7 +16,10 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Where a store lies on volumes that may be, or have been, the drives of MinIO. */
+/**
+ * Chooses the directory of the store on each volume: the volume itself or, if it is or was a drive
+ * of MinIO, a folder in it.
+ */
 final class StoreDirectories {
   /** The directory of the store on a drive of MinIO. No bucket can have this name. */
   static final String FOLDER = ".kittenfs-data";
@@ -38,7 +41,8 @@ final class StoreDirectories {
     List<Path> all = new ArrayList<>();
     for (Path volume : volumes) {
       Path folder = volume.resolve(FOLDER);
-      // A drive that is not mounted cannot show where its part of the store lies.
+      // Also consult the disk lists on the other volumes, because a drive that is not mounted
+      // cannot show which directory the store used on it.
       if (hasStore(volume) || listed.contains(volume.toAbsolutePath().normalize())) {
         all.add(volume);
       } else if (listed.contains(folder.toAbsolutePath().normalize())) {

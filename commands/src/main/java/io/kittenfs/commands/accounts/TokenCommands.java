@@ -56,7 +56,10 @@ public final class TokenCommands {
     return List.of(keys.ask("/tokens", TokenInfo[].class));
   }
 
-  /** The id of the token with this name or id. The old keys of a rotated one have only their id. */
+  /**
+   * Returns the id of the token with this name or id. After a rotation, the name refers to the new
+   * token, and the old one can be selected only by its id.
+   */
   private static String idOf(RemoteKeys keys, String name) throws IOException {
     return onlyId(
         keys,

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 
 /**
  * The commands for users, which are tokens with a name and a password, and for people who have
- * signed on.
+ * logged in through single sign-on.
  */
 @Command(
     name = "user",

@@ -143,8 +143,8 @@ final class Archive implements Closeable {
   private static TarArchiveEntry next(TarArchiveInputStream tar) throws IOException {
     TarArchiveEntry entry = tar.getNextEntry();
     if (entry != null && entry.getExtraPaxHeader(KEY) != null) {
-      // Tar would take a name that a NUL cuts off after a slash for a folder, and read its value as
-      // further entries.
+      // A key may contain a NUL after a slash. The tar reader would cut the name off there, take
+      // the entry for a directory, and read its value as further entries. So use a harmless name.
       entry.setName("value");
     }
     return entry;
@@ -167,7 +167,7 @@ final class Archive implements Closeable {
     return !runs.isEmpty();
   }
 
-  /** Opens each run of a part. */
+  /** Opens a reader for each run of values that belongs to this section of the backup. */
   List<Values> values(Section part, Closer closer) throws IOException {
     List<Values> opened = new ArrayList<>();
     for (String run : runs) {
@@ -178,7 +178,7 @@ final class Archive implements Closeable {
     return opened;
   }
 
-  /** Opens the list of a part. */
+  /** Opens the list of the keys in this section of the backup. */
   KeyList.Reader list(Section part) throws IOException {
     return lists.get(part).open();
   }
@@ -230,7 +230,10 @@ final class Archive implements Closeable {
       return SavedValue.read(line, entry, tar);
     }
 
-    /** Fails as {@link #read} does, but keeps nothing. */
+    /**
+     * Verifies the value that was found, without keeping its bytes. Fails in the same cases as
+     * {@link #read}.
+     */
     void check() throws IOException {
       SavedValue.check(entry, tar);
     }

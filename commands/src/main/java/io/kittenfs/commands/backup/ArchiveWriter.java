@@ -84,7 +84,10 @@ final class ArchiveWriter {
     endEntry(0);
   }
 
-  /** A name that tar takes for a file below its directory. */
+  /**
+   * Converts a key to an entry name that tar extracts as a regular file inside its target
+   * directory.
+   */
   private static String name(String key) {
     String name = PARENT.matcher(UNSAFE.replaceFrom(key, '_')).replaceAll("__");
     return name.endsWith("/") ? name + "value" : name;

@@ -115,7 +115,10 @@ public final class Backup extends ClientCommand {
     return Optional.of(file);
   }
 
-  /** The file gets its name only when it is complete and on the disk. */
+  /**
+   * Writes the backup to a new file, which gets its final name only when it is complete and synced
+   * to disk.
+   */
   private Manifest create(BackupRun run, Path file) throws IOException {
     Path directory = file.toAbsolutePath().getParent().toRealPath();
     PartFile.removeAbandoned(directory);

@@ -70,7 +70,7 @@ final class BackupRun {
         new SavedHistory(keys, folder, key -> !selection.excludes(key, folder), since, failures);
   }
 
-  /** Names the keys whose values {@link #write} would save. */
+  /** Passes each key whose value {@link #write} would save to {@code names}, and saves nothing. */
   void preview(Consumer<String> names) throws IOException {
     try (KeyList.Reader before = before()) {
       list(
@@ -149,7 +149,10 @@ final class BackupRun {
     return since.isPresent() ? since.get().list(Section.PRESENT) : new KeyList(NAME).open();
   }
 
-  /** Whether the earlier backup has this version in a first run, where all releases find it. */
+  /**
+   * Whether the earlier backup has saved this version in its first run (pass over the keys). Later
+   * runs do not count, because older releases of KittenFS read only the first.
+   */
   private static boolean has(KeyList.Reader before, KeyLine wanted) throws IOException {
     return before
         .find(wanted.key())
@@ -159,8 +162,9 @@ final class BackupRun {
   }
 
   /**
-   * Saves the values that the runs so far lack. Keys that are gone stay in the list, since their
-   * new names may be missed.
+   * Makes one pass over the keys, and saves the values that earlier passes have not saved. A key
+   * that has disappeared stays in the list: it may have been renamed, and the listing may miss its
+   * new name.
    */
   private void run(ArchiveWriter archive, int number, KeyList soFar, KeyList next)
       throws IOException {
@@ -283,7 +287,8 @@ final class BackupRun {
     try {
       return Strings.nullToEmpty(keys.about().cluster());
     } catch (IOException e) {
-      // A proxy may hide the route. The id only helps to notice a wrong file.
+      // A proxy may block GET /. The backup works without the cluster id, which only helps a
+      // restore to detect files from different stores.
       return "";
     }
   }

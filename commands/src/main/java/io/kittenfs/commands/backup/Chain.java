@@ -41,7 +41,10 @@ record Chain(List<Archive> archives, Predicate<String> isWanted) {
     return Iterables.getLast(archives);
   }
 
-  /** Visits a part of the last backup. All runs are sorted, so each is read once. */
+  /**
+   * Visits each wanted key in one section of the last backup, with the backup that has its value.
+   * The list and all runs are sorted by key, so each is read once.
+   */
   void visit(Section part, Visitor visitor) throws IOException {
     try (Closer closer = Closer.create();
         KeyList.Reader list = last().list(part)) {
@@ -104,7 +107,10 @@ record Chain(List<Archive> archives, Predicate<String> isWanted) {
     }
   }
 
-  /** Only the keys of the last backup are restored, so it must not have left out a wanted one. */
+  /**
+   * Fails if an earlier backup has a wanted key that the last backup's folder or exclusions do not
+   * cover. Only the keys of the last backup are restored, so that key would be omitted silently.
+   */
   private void requireWithinLast(Archive earlier) throws IOException {
     Manifest last = last().manifest().orElse(Manifest.DAMAGED);
     if (last.folder().isEmpty() && last.excluded().isEmpty()) {
@@ -135,8 +141,8 @@ record Chain(List<Archive> archives, Predicate<String> isWanted) {
   }
 
   /**
-   * Counts lines of a part. Fails if the chain lacks a value for them, since a backup made with
-   * {@code --since} has only some of its values.
+   * Counts the matching lines of one section. Fails if no backup of the chain has the value for one
+   * of them, which can happen because a backup made with {@code --since} omits unchanged values.
    */
   private long count(Section part, Predicate<KeyLine> which, Set<Archive> unused)
       throws IOException {

@@ -23,11 +23,12 @@ import java.util.Optional;
  * A key in a list of a backup.
  *
  * @param etag the version of its value; empty text if the value could not be read
- * @param times as they were when the list was written: an expiry can change without the version.
- *     Empty in backups that have only the header {@link Archive#EXPIRES}
- * @param ofFirstRun what earlier releases read instead, if the value is in a later run
- * @param fields those of {@link VersionDetails#CHANGING} as they were when the list was written;
- *     empty if only the entry of the value has them
+ * @param times the times of the key when the list was written, since an expiry can change without a
+ *     new version. Empty in backups that have only the header {@link Archive#EXPIRES}
+ * @param ofFirstRun if the value was saved in a later run (pass over the keys), the key's line from
+ *     the first run, which is all that earlier releases read; otherwise empty
+ * @param fields the header fields of {@link VersionDetails#CHANGING} at the time when the list was
+ *     written; empty if they are stored only in the value's tar entry
  * @param storedBy names the token that stored a value without a version; empty if that is unknown
  */
 @RecordBuilder
@@ -125,7 +126,10 @@ record KeyLine(
                     Optional.ofNullable(former.endedAt())))));
   }
 
-  /** This line with the origin and the fields that the list of histories has for its version. */
+  /**
+   * Returns this line with the details from the store's version listing: which tokens stored and
+   * ended the version, and its current header fields.
+   */
   KeyLine with(VersionEntry entry, Optional<VersionDetails> details) throws CommandFailure {
     StoredFields.requireTags(details.map(VersionDetails::fields).orElse(Map.of())::get);
     GivenOrigin origin =
@@ -154,7 +158,10 @@ record KeyLine(
     return times.version().filter(place -> place.kind() == kind).isPresent();
   }
 
-  /** Whether some run must have its value. */
+  /**
+   * Whether the backups must contain a value for this line. False for a delete marker, and for a
+   * key that could not be read.
+   */
   boolean hasValue() {
     return isSaved() && !is(GivenVersion.Kind.MARKER);
   }
@@ -164,8 +171,9 @@ record KeyLine(
   }
 
   /**
-   * This line as that of a later run, which replaces the former line of its key. The line of the
-   * first run is kept for earlier releases.
+   * Returns this line as the replacement for the key's former line, after a later run has saved a
+   * newer value. The line from the first run is kept inside it, because earlier releases read only
+   * that.
    */
   KeyLine replacing(Optional<KeyLine> former) {
     KeyLine first = former.map(line -> line.ofFirstRun.orElse(line)).orElse(ofUnsaved(key));

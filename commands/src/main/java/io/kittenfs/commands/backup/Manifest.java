@@ -15,15 +15,18 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * What a backup has beside values and lists.
+ * The description of a backup: its source, its scope, the saved settings, and what it omits. It is
+ * stored in the backup file next to the values and the lists of keys.
  *
  * @param cluster the id of its cluster; empty text if unknown
  * @param folder the prefix of its keys
  * @param excluded the patterns of its {@code --exclude}; none in backups of 1.0.0 and earlier
  * @param continues whether it was made with {@code --since}
  * @param settings tokens and bucket settings, as the master has sent them
- * @param omissions what it lacks, and other backups may have
- * @param gaps for each bucket whose whole history it has, what that history lacks
+ * @param omissions descriptions for the user of what this backup leaves out, although a backup
+ *     could contain it
+ * @param gaps for each bucket with versions that was saved whole, the time spans that are missing
+ *     from its saved history
  */
 record Manifest(
     String cluster,

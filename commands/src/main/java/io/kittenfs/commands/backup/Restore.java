@@ -257,7 +257,10 @@ public final class Restore extends ClientCommand {
     return contents;
   }
 
-  /** Also reads values that a later backup replaces, since an earlier one can be restored alone. */
+  /**
+   * Verifies the digests of the wanted values in all backups. That includes values that a later
+   * backup replaces, since an earlier backup can also be restored alone.
+   */
   private void check(Chain chain, Chain.Contents contents, FailureLog failures) throws IOException {
     for (Archive archive : chain.archives()) {
       for (Section part : Section.values()) {
@@ -303,13 +306,17 @@ public final class Restore extends ClientCommand {
     return Optional.empty();
   }
 
-  /** Returns whether the cluster has all of the saved histories now. */
+  /**
+   * Restores the current values, held values, delete markers and old versions, and prints a
+   * summary. Returns whether the store now has the complete saved history of each key.
+   */
   private boolean restore(RemoteKeys keys, Chain chain, FailureLog failures) throws IOException {
     boolean isDryRun = selection.isDryRun();
     RestoreTarget target =
         new RestoreTarget(keys, this::requireConsent, context().clock(), isOnlyMissing, isDryRun);
     RestoreRun run = new RestoreRun(chain, failures);
-    // First, because only a key that does not exist takes a held value.
+    // Restore the held values first, because the store accepts a held value only for a key that
+    // does not exist.
     Multiset<Outcome> held = run.forEach(Section.HELD, any -> true, target::hold);
     Multiset<Outcome> present =
         run.forEach(

@@ -25,7 +25,10 @@ final class RestoreRun {
   private record OfKey(String key, CompletableFuture<Boolean> areStored) {
     static final OfKey NONE = new OfKey("", CompletableFuture.completedFuture(true));
 
-    /** Makes a step wait for those versions, if its value must be stored after them. */
+    /**
+     * Wraps a step so that it first waits until the newer versions of this key are stored, if its
+     * value must be stored after them. The step fails if one of them has failed.
+     */
     Step before(Step step) {
       return value -> {
         if (value.followsNewerVersions() && !areStored.join()) {
@@ -57,7 +60,10 @@ final class RestoreRun {
         "the backup could not read it. Restore an earlier one with --missing.");
   }
 
-  /** Applies a step to some values of a part. */
+  /**
+   * Applies a step, on several threads, to each value in one section of the backup whose line
+   * matches {@code which}. Returns how often each outcome occurred.
+   */
   Multiset<Outcome> forEach(Section part, Predicate<KeyLine> which, Step step) throws IOException {
     Multiset<Outcome> outcomes = ConcurrentHashMultiset.create();
     AtomicReference<OfKey> last = new AtomicReference<>(OfKey.NONE);

@@ -24,7 +24,10 @@ import java.util.Optional;
 final class RestoreTarget {
   private static final int MAX_ATTEMPTS = 8;
 
-  /** A read is repeated, because the network may be why a value does not arrive. */
+  /**
+   * How often a value is read before it counts as damaged. A single failure may be caused by the
+   * network.
+   */
   private static final int READ_ATTEMPTS = 3;
 
   /** What a restore has done with a value. */
@@ -123,18 +126,25 @@ final class RestoreTarget {
   }
 
   /**
-   * Whether a refusal is the kind with which a cluster of format 6 refuses what it cannot store.
+   * Whether this may be the refusal of a cluster that is not upgraded yet (data format 6), and so
+   * cannot store some of the saved metadata.
    */
   private static boolean mayNeedUpgrade(CommandFailure refusal) {
     return refusal.is(ErrorCode.CONFLICT) || refusal.is(ErrorCode.INVALID_REQUEST);
   }
 
-  /** Whether a value names the restoring token instead of its saved one. */
+  /**
+   * Whether any restored value records the restoring token as its author, instead of the token that
+   * originally stored it.
+   */
   boolean hasLostAuthors() {
     return hasLostAuthors;
   }
 
-  /** Whether an old version was added without its hold. */
+  /**
+   * Whether any old version that was held in the backup was restored as an ordinary version,
+   * because the cluster is not upgraded.
+   */
   boolean hasLostHolds() {
     return hasLostHolds;
   }
@@ -199,8 +209,9 @@ final class RestoreTarget {
   }
 
   /**
-   * The value in a form that the cluster accepts. A cluster that is not upgraded takes no origins,
-   * and is recognized by a gap without an end in its history.
+   * Returns the value in a form that the cluster accepts. A cluster that is not upgraded does not
+   * accept the origin of a version (who stored it), so that is removed. Such a cluster is
+   * recognized by its version listing, which reports a gap without an end.
    */
   private synchronized SavedValue sendable(SavedValue value) throws IOException {
     if (value.times().equals(value.times().withoutOrigin())) {
@@ -303,7 +314,10 @@ final class RestoreTarget {
     }
   }
 
-  /** What is lost if a value that cannot be read is stored again. */
+  /**
+   * Describes what would be lost if an unreadable value were overwritten with its saved copy; empty
+   * if nothing would be.
+   */
   private Optional<String> lossByRepair(String key) throws IOException {
     return versions
         .keptFor(key)
@@ -328,7 +342,10 @@ final class RestoreTarget {
                 "the node does not tell now whether undo is on. Try again."));
   }
 
-  /** Makes a value the held one of its key, if the cluster has nothing of that key. */
+  /**
+   * Stores a saved value as the held value of its key. This succeeds only if the cluster has
+   * neither a current nor a former value for that key.
+   */
   Outcome hold(SavedValue value) throws IOException {
     try {
       Optional<ListingEntry> former = versions.keptFor(value.key());

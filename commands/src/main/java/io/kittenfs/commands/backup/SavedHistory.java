@@ -226,8 +226,8 @@ final class SavedHistory {
   }
 
   /**
-   * The time spans in which, according to an entry, the key had a value that a restore may not
-   * bring back.
+   * Returns the time spans in which this entry shows that its key had a value that a restore may be
+   * unable to bring back. They become gaps in the saved history.
    */
   private static List<Span> unsaved(Detailed listed) {
     List<Span> spans = new ArrayList<>();
@@ -322,7 +322,7 @@ final class SavedHistory {
     return held;
   }
 
-  /** How many held values the token may not read. */
+  /** The number of held values that were not saved, because the token may not read them. */
   long heldLeftOut() {
     return heldLeftOut;
   }

@@ -104,7 +104,10 @@ record SavedValue(
     return withTimes(times.with(GivenVersion.ofObject(storedBy)));
   }
 
-  /** Leaves out what a cluster of format 6 would refuse. */
+  /**
+   * Returns this value without the metadata that data format 7 introduced, which a cluster that
+   * still uses format 6 would refuse.
+   */
   SavedValue withoutFormat7() {
     return withTimes(times.withoutFormat7());
   }
@@ -114,7 +117,10 @@ record SavedValue(
     return withFields(Maps.filterKeys(fields, name -> !name.equals(RepresentationFields.LOCK)));
   }
 
-  /** Leaves out what a cluster of format 5 would refuse. */
+  /**
+   * Returns this value without the origin of its version (who stored it), which a cluster that
+   * still uses data format 5 would refuse.
+   */
   SavedValue withoutOrigin() {
     return withTimes(times.withoutOrigin());
   }
@@ -140,7 +146,10 @@ record SavedValue(
     return withTimes(new GivenTimes(times.modified(), Optional.empty(), Optional.of(old)));
   }
 
-  /** Fails as {@link #read} does, but keeps nothing. */
+  /**
+   * Verifies the digest of a tar entry, without keeping its bytes. Fails if the entry is damaged,
+   * as {@link #read} does.
+   */
   static void check(TarArchiveEntry entry, InputStream content) throws IOException {
     HashingInputStream bytes = new HashingInputStream(Hashing.sha256(), content);
     ByteStreams.exhaust(bytes);

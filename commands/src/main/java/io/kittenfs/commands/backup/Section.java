@@ -1,9 +1,15 @@
 package io.kittenfs.commands.backup;
 
-/** A section of a backup. Each part has a list of keys, and runs of values. */
+/**
+ * A section of a backup. Each section has a list of keys, and one or more runs. A run is the
+ * sequence of values that one pass over the keys has saved.
+ */
 enum Section {
   PRESENT("kittenfs-keys", "", "keys"),
-  /** One held value for each key, in the backups of 1.0.0, and of clusters that ran it. */
+  /**
+   * At most one held value for each key. Only backups made by KittenFS 1.0.0, or of clusters that
+   * ran it, have this section.
+   */
   HELD("kittenfs-held-keys", "held", "held versions"),
   /** Old versions, delete markers and held values, with their ids. */
   HISTORY("kittenfs-history-keys", "history-", "former versions");
@@ -19,14 +25,17 @@ enum Section {
   }
 
   /**
-   * The name of the tar entry with the list. A value whose key has the same name differs from that
-   * entry by its headers.
+   * The name of the tar entry with this section's list of keys. An object may have a key with the
+   * same name; its entry is told apart by its extended headers.
    */
   String list() {
     return list;
   }
 
-  /** The name of one of its runs. */
+  /**
+   * The name of this section's run with the given number, as it is stored in the header of each
+   * value.
+   */
   String run(int number) {
     return runs + number;
   }

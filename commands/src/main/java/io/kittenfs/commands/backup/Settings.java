@@ -66,10 +66,11 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
    * Restores all settings but quotas and event rules. Those wait until the keys are restored,
    * because a bucket may have been above its quota, and restored keys must cause no events.
    *
-   * @param isForced whether the cluster may be in use
+   * @param isForced whether to restore the settings even into a cluster that is in use
    * @return the settings that are due after the keys
-   * @throws CommandFailure if a repetition may succeed; once it had keys, the cluster would count
-   *     as in use
+   * @throws CommandFailure if the settings were not restored, but another attempt may succeed. The
+   *     restore must stop then, because a cluster that has keys counts as in use, and takes
+   *     settings only by force
    */
   Optional<SavedSettings> restore(
       SettingsDocument saved, boolean isForced, boolean isDryRun, PrintWriter messages)
@@ -102,7 +103,10 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
     }
   }
 
-  /** Restores what {@link #restore} has left for now. */
+  /**
+   * Restores the quotas and event rules, which {@link #restore} has postponed until the keys are
+   * restored.
+   */
   void restoreRest(SavedSettings rest, boolean isDryRun, PrintWriter messages) throws IOException {
     try {
       print(send(rest, true, isDryRun), isDryRun, messages);
@@ -125,8 +129,8 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
   }
 
   /**
-   * Sends the gaps of the restored histories. Until then, the cluster treats those histories as
-   * incomplete.
+   * Tells the cluster which time spans (gaps) are missing from the restored history of each bucket.
+   * Until this call, the cluster treats those histories as incomplete.
    */
   void restoreGaps(Map<String, List<Gap>> gaps) throws IOException {
     if (gaps.isEmpty()) {

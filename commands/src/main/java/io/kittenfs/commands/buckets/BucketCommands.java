@@ -280,7 +280,8 @@ public final class BucketCommands {
                       "A real bucket has the name " + past + ". Take another second.");
                 }
               });
-      // Fails if the history is incomplete, or the token may not read it.
+      // List the past bucket once as a check. That fails if the history is incomplete at that
+      // time, or the token may not read it.
       boolean unused = keys.isEmpty(past + "/");
       if (!BucketName.isValid(past)) {
         messages().println("This name is too long for S3. It works with kittenfs and under /kv.");
@@ -320,7 +321,7 @@ public final class BucketCommands {
         hasMore = step.more();
       }
       if (events == 0 && notices == 0) {
-        // Fails for a misspelt name.
+        // Nothing was dropped, so check that the bucket exists: its name may be misspelled.
         keys.ask(Call.of("GET", KvProtocol.BUCKETS + "/" + name()));
       }
       if (!isOnlyNotice) {

@@ -55,7 +55,10 @@ final class VersionFlags {
     }
   }
 
-  /** As {@link Days}, but a lock can be turned off, and cannot last for ever. */
+  /**
+   * Converts the days of {@code --lock} into the value of a query parameter. Unlike {@link Days},
+   * it accepts {@code none} to turn the lock off, and does not accept {@code forever}.
+   */
   static final class LockDays extends Days {
     @Override
     public String convert(String text) {

@@ -22,8 +22,9 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 
 /**
- * The steps of a plan that a command has selected. The same steps are counted, printed and run. Not
- * thread-safe.
+ * The planned changes to the keys of a folder, one step each, without the keys that {@code
+ * --exclude} matches. The steps are stored, so that a command runs exactly those that it has
+ * counted or printed. Not thread-safe.
  */
 final class FolderWork implements Closeable {
   private final ClientCommand command;
@@ -83,7 +84,8 @@ final class FolderWork implements Closeable {
   /**
    * Runs the steps, or prints them in a dry run.
    *
-   * @param isConfirmed whether the user has answered a question; then newer values stay
+   * @param isConfirmed whether the user has confirmed the counted steps; if so, keys that have
+   *     changed since they were counted are left alone
    */
   Result run(RemoteKeys keys, boolean isConfirmed) throws IOException {
     if (selection.isDryRun()) {
@@ -95,8 +97,10 @@ final class FolderWork implements Closeable {
   }
 
   /**
-   * Runs confirmed steps that destroy histories. A history can grow while its key keeps its ETag or
-   * has none, so a key stays unless a second plan finds no more of it than was counted.
+   * Runs confirmed steps that destroy the histories of keys. A condition on the ETag cannot protect
+   * new versions, because a history can grow while its key keeps its ETag or has none. So each key
+   * is compared with a second, fresh plan, and is skipped if that shows another version or more
+   * bytes than were counted.
    */
   Result runUnlessGrown(RemoteKeys keys, Iterator<FolderStep> secondPlan) throws IOException {
     PeekingIterator<FolderStep> fresh = Iterators.peekingIterator(secondPlan);

@@ -74,9 +74,10 @@ final class KeyChanges {
   }
 
   /**
-   * Runs a step, now or later.
+   * Adds a step to the current batch, and sends the batch if it is full.
    *
-   * @param isConfirmed as for {@link FolderStep#line}
+   * @param isConfirmed whether the user has confirmed the counted steps, which decides the
+   *     conditions in {@link FolderStep#line}
    */
   void add(FolderStep step, boolean isConfirmed) throws IOException {
     Map<String, Object> members = step.line(isConfirmed);
@@ -242,7 +243,8 @@ final class KeyChanges {
       }
     }
     if (!failures.isEmpty()) {
-      // The refusal of one key must not hide that another may have changed.
+      // Prefer a failure with an unknown outcome, so that the exit code shows that a key may have
+      // changed.
       throw Collections.max(
           failures, Comparator.comparing(it -> it.exitCode() == CommandFailure.UNKNOWN));
     }

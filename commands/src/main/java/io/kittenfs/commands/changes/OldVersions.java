@@ -16,8 +16,8 @@ import java.util.Iterator;
 import java.util.LongSummaryStatistics;
 
 /**
- * Removes the versions of a key or a folder that are not present: {@code kittenfs rm
- * --old-versions}.
+ * Implements {@code kittenfs rm --old-versions}: removes the old versions and delete markers of a
+ * key or a folder, and keeps the current objects.
  */
 record OldVersions(ClientCommand command, RemoteKeys keys, Selection selection, boolean asks) {
 

@@ -39,7 +39,10 @@ final class TokenTrace {
   /** When the first of those changes happened; null if there is none. */
   Instant begun;
 
-  /** The end of the last value that undo has dropped without a trace of who stored it. */
+  /**
+   * The end of the latest time span in which the key had a value that is no longer kept, and whose
+   * author is unknown.
+   */
   Instant forgottenUntil = Instant.EPOCH;
 
   private final Predicate<String> isToken;
@@ -60,7 +63,8 @@ final class TokenTrace {
     if (details.lost() != null) {
       forgottenUntil = Comparators.max(forgottenUntil, Instant.ofEpochMilli(details.lost().to()));
     }
-    // The end of a marker is the next entry itself.
+    // Count the end of a value as a change. A delete marker ends only when the next entry is
+    // stored, which has been counted already.
     if (!hasEnded
         && entry.value() != null
         && entry.endedAt() != null
@@ -81,7 +85,10 @@ final class TokenTrace {
     }
   }
 
-  /** Records the next older change, and returns whether the token has made it. */
+  /**
+   * Takes the key's next change into account, going back in time, and returns whether the token
+   * made it at or after the start time.
+   */
   private boolean note(String author, Instant time) {
     if (author != null && isToken.test(author) && !time.isBefore(since)) {
       begun = time;

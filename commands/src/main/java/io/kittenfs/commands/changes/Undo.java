@@ -87,7 +87,7 @@ public final class Undo extends ClientCommand {
    *
    * @param lost the keys that stay, because their value from before that time is no longer kept
    * @param notOlder the keys that stay, because their kept value is not the older one
-   * @param olderHeld the keys that hold an older value than the one that came back
+   * @param olderHeld the keys that also have a held value that is older than the restored one
    */
   private record Totals(long restored, long notOlder, long lost, long olderHeld, List<Gap> gaps) {}
 

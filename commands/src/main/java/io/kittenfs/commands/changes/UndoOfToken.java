@@ -48,12 +48,15 @@ final class UndoOfToken {
   private final Set<Gap> gaps = new LinkedHashSet<>();
   private final Set<String> others = new TreeSet<>();
 
-  /** The authors with the given name, each with its id. */
+  /**
+   * The tokens in the history that match the given name, each as its name and id. Several tokens
+   * can have the same name.
+   */
   private final Set<String> namesakes = new TreeSet<>();
 
   private final Map<String, List<Gap>> gapsOfBuckets = new HashMap<>();
 
-  /** When the oldest entry was stored that has no version id. */
+  /** When the oldest entry without a version id was stored. */
   private Instant oldestPlain = Instant.MAX;
 
   private TokenTrace trace;
@@ -78,7 +81,9 @@ final class UndoOfToken {
   int run(String folder, boolean isSure) throws IOException {
     try (FolderWork steps = new FolderWork(command, selection, folder)) {
       plan(folder, steps);
-      // A gap that begins in 1970 may only cover the time before the store existed.
+      // Find the gaps in the history that may hide changes of the token. A gap that begins in 1970
+      // may cover only the time before the store existed, so it counts only if an entry was stored
+      // before its end.
       List<Gap> blind =
           gaps.stream()
               .filter(
@@ -200,8 +205,9 @@ final class UndoOfToken {
   }
 
   /**
-   * Whether the key may have had a value just before the token's changes. A bucket with versions
-   * has fewer gaps than the whole store.
+   * Whether the history has a gap just before the token's changes, so that the key may have had a
+   * value that is unknown now. The gaps of the key's bucket are used where possible, because a
+   * bucket with versions has fewer than the whole store.
    */
   private boolean isInGap() throws IOException {
     Predicate<Gap> covers =

@@ -25,14 +25,20 @@ import java.util.Objects;
 record ClusterWork(RemoteKeys cluster, PrintWriter messages) {
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
-  /** Enough for all workers to report that their last moves have ended. */
+  /**
+   * How often the removal of a worker is tried, a second apart. That leaves enough time for all
+   * workers to report that their last moves have ended.
+   */
   private static final int REMOVAL_ATTEMPTS = 15;
 
   private interface Goal {
     boolean isReached(RebalanceStatus rebalance) throws IOException;
   }
 
-  /** What a rebalance does and waits for; empty text if nothing. */
+  /**
+   * Describes the progress of a rebalance and what it waits for. Returns an empty string if nothing
+   * is going on.
+   */
   static String describe(RebalanceStatus rebalance) {
     List<String> sentences = new ArrayList<>();
     if (isRunning(rebalance)) {
@@ -80,7 +86,10 @@ record ClusterWork(RemoteKeys cluster, PrintWriter messages) {
     return cluster.ask("/workers/" + index, WorkerStatus.class);
   }
 
-  /** How many keys only this worker has, as of its last report. */
+  /**
+   * Returns a sentence for the user about how many keys have their only copy on this worker, as of
+   * its last report.
+   */
   String describeLoss(WorkerStatus worker) throws IOException {
     boolean hasOnlyCopy =
         groups().stream()

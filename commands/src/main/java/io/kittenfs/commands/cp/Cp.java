@@ -116,7 +116,10 @@ public final class Cp extends ClientCommand {
         : new PastKeys(keys, at.time(context().clock())).walker(failures);
   }
 
-  /** The request for the one value that is printed. */
+  /**
+   * Builds the request for the value to print to standard output: the current one, or the version
+   * at the time of {@code --at}.
+   */
   private Call printed(RemoteKeys keys, String method, String source) throws IOException {
     return at == null
         ? Call.ofKey(method, source)
@@ -172,7 +175,10 @@ public final class Cp extends ClientCommand {
         : new Transfers(messages(), failures, "copied").run(transfers);
   }
 
-  /** The name of a folder, also of {@code .}; a link keeps its own. */
+  /**
+   * The name of a folder, with paths such as {@code .} resolved to the real name. For a symbolic
+   * link, the name of the link itself.
+   */
   private static Path name(Path folder) throws IOException {
     return (Files.isSymbolicLink(folder) ? folder : folder.toRealPath()).getFileName();
   }

@@ -18,7 +18,8 @@ import java.util.Optional;
  *
  * @param root the file must be inside this directory, even if links lead elsewhere; empty for a
  *     file that the user has named
- * @param folder empty if the user has chosen the name of the file
+ * @param folder the folder whose files are named after keys; empty if the user has chosen the name
+ *     of the file
  */
 public record Download(
     RemoteKeys keys,
@@ -84,7 +85,9 @@ public record Download(
     return true;
   }
 
-  /** Whether there is nothing to do. */
+  /**
+   * Whether the target file already exists under its exact name and has the content of the value.
+   */
   boolean exists() throws IOException {
     return (folder.isEmpty() || folder.get().has(file)) && hasValue(file, entry);
   }

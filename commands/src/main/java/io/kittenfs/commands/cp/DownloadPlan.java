@@ -41,7 +41,7 @@ final class DownloadPlan implements Closeable {
   private boolean isFile;
 
   /**
-   * @param folded the name of its file, as {@link TargetFolder#folded}
+   * @param folded the name of the key's file, normalized by {@link TargetFolder#folded}
    */
   private record Found(String folded, RemoteKeys.Spooled value) {}
 
@@ -95,7 +95,10 @@ final class DownloadPlan implements Closeable {
                     keys, it, root, file(it).orElseThrow(), Optional.of(folder), leftovers));
   }
 
-  /** Leaves out the keys that cannot have a file of their own. */
+  /**
+   * Plans a download for each key that can have a file of its own. A key that is no valid path, or
+   * that maps to the same file as another key, is reported as a failure.
+   */
   private void planFiles() throws IOException {
     AtomicReference<String> folded = new AtomicReference<>();
     Map<Path, String> keyOfFile = new HashMap<>();

@@ -6,7 +6,10 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Set;
 
-/** Removes what killed downloads have left, once in each folder. Thread-safe. */
+/**
+ * Deletes the temporary part files that killed downloads have left behind, once in each folder.
+ * Thread-safe.
+ */
 final class Leftovers {
   /**
    * The folders that were cleared last. Downloads go from folder to folder, so older ones can be
@@ -16,7 +19,10 @@ final class Leftovers {
       Collections.newSetFromMap(
           CacheBuilder.newBuilder().maximumSize(1_000).<Path, Boolean>build().asMap());
 
-  /** Clears the folder of a file. Call it before each write. */
+  /**
+   * Deletes the abandoned part files in the folder of this file, unless that was done already. Call
+   * it before each write.
+   */
   synchronized void removeBeside(Path file) {
     Path folder = file.toAbsolutePath().getParent();
     if (folder != null && cleared.add(folder)) {

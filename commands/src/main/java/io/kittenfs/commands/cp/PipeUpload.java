@@ -31,8 +31,9 @@ final class PipeUpload implements Body {
   private static final Duration MAX_SILENCE = Duration.ofSeconds(5);
 
   /**
-   * The wait for a signal after the input ends. Ctrl-C also ends the producer, and the end of its
-   * output may be noticed first.
+   * How long to wait for Ctrl-C after the input ends. Ctrl-C also stops the program that writes the
+   * pipe, and that end of input may arrive before the signal. Without the wait, truncated data
+   * would be stored.
    */
   private static final Duration SIGNAL_DELAY = Duration.ofMillis(500);
 

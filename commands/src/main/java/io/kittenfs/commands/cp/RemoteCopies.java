@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.LongAdder;
 
 /** Plans and runs a {@code cp} or {@code mv} within the cluster. */
 record RemoteCopies(ClientCommand command, RemoteKeys keys, CopyFlags flags, boolean isMove) {
-  /** The shortest time of a lifecycle rule. */
+  /** The smallest age at which a lifecycle rule can delete an object. */
   private static final Duration RULE_MINIMUM = Duration.ofDays(1);
 
   /** Copies or moves keys and folders to the last of these places, and returns the exit code. */
@@ -100,8 +100,8 @@ record RemoteCopies(ClientCommand command, RemoteKeys keys, CopyFlags flags, boo
   }
 
   /**
-   * Whether a key is skipped. A copy also skips the state of a mirror, because the copy of a mirror
-   * is no mirror.
+   * Whether a key is skipped because it is excluded. A copy also skips the internal state key of
+   * {@code kittenfs mirror}, so that the copied folder is not mistaken for a mirror's target.
    */
   private boolean isLeftOut(String key, String from) {
     return flags.selection().excludes(key, from)
@@ -126,7 +126,8 @@ record RemoteCopies(ClientCommand command, RemoteKeys keys, CopyFlags flags, boo
 
   private static void requireDistinct(Sequence<RemoteCopy> copies) throws IOException {
     try (SortedSpool<Use> uses = new SortedSpool<>(Use.class, Comparator.comparing(Use::key))) {
-      // The sources first, so that a target follows all other uses of its key.
+      // Add the sources first. The sort is stable, so a target then comes after any source with
+      // the same key.
       copies.forEach(copy -> uses.add(new Use(copy.source().key(), false)));
       copies.forEach(copy -> uses.add(new Use(copy.target(), true)));
       AtomicReference<String> last = new AtomicReference<>();

@@ -70,7 +70,10 @@ record RemoteCopy(RemoteKeys keys, RemoteKeys.Entry source, String target, boole
   private record Present(
       String digest, Map<String, String> fields, Instant modified, Optional<Instant> expires) {}
 
-  /** What the target has now; nothing for a token that may only write there. */
+  /**
+   * Reads the current metadata of the target key. Empty if the key does not exist, or if the token
+   * may not read it.
+   */
   private Optional<Present> present() throws IOException {
     try (Value head = keys.send("HEAD", target)) {
       return Optional.of(
@@ -94,7 +97,7 @@ record RemoteCopy(RemoteKeys keys, RemoteKeys.Entry source, String target, boole
     if (!present.modified().equals(inSeconds(limit))) {
       return present.modified().isBefore(limit);
     }
-    // Only a list has the milliseconds.
+    // The seconds are equal, and a HEAD shows nothing finer. Get the milliseconds from a listing.
     return keys.find(target).flatMap(it -> it.times().modified()).map(limit::isAfter).orElse(true);
   }
 
@@ -132,7 +135,7 @@ record RemoteCopy(RemoteKeys keys, RemoteKeys.Entry source, String target, boole
       if (!e.is(ErrorCode.FORBIDDEN) || times.modified().isEmpty()) {
         throw e;
       }
-      // The right safe_write cannot date a value back.
+      // A safe_write token may not set an earlier modification time, so copy without it.
       keys.copy(source, target, times.withoutModified());
     }
   }

@@ -91,7 +91,7 @@ public final class TargetFile {
     }
   }
 
-  /** Whether a file is known to have further names. */
+  /** Whether a file has more than one hard link. False if the file system does not report that. */
   public static boolean hasHardLinks(Path file) throws IOException {
     return hasUnixAttributes(file) && !Files.getAttribute(file, "unix:nlink").equals(1);
   }

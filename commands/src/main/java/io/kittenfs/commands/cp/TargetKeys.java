@@ -37,12 +37,18 @@ record TargetKeys(ClientCommand command, RemoteKeys keys, String to, boolean isS
     return new TargetKeys(command, keys, to, isSure);
   }
 
-  /** Whether a single value keeps its name, and goes below this place. */
+  /**
+   * Whether the target is a folder or the top level. A single value then keeps its name and is
+   * stored below it.
+   */
   boolean isFolder() {
     return to.equals(RemoteKeys.folder(to));
   }
 
-  /** For a single value: refuses a folder whose slash was forgotten. */
+  /**
+   * Refuses a target such as {@code kv:photos} if only a folder has that name, because the user has
+   * probably forgotten the final slash. Call it when a single value is copied.
+   */
   void requireNoFolderOfThatName() throws IOException {
     try {
       if (!isFolder() && !isSure && !keys.isEmpty(to + "/") && keys.find(to).isEmpty()) {

@@ -90,8 +90,9 @@ final class Transfers {
   }
 
   /**
-   * The progress bar, which is visible only on a terminal. Elsewhere, a fixed width avoids the
-   * search for a terminal.
+   * Creates the progress bar, which is visible only on a terminal. Without one, its output is
+   * discarded, and it gets a fixed width so that the library does not look for a terminal to
+   * measure.
    */
   private static ProgressBar progress(long bytes) {
     ProgressBarBuilder progress =

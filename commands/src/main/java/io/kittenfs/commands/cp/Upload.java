@@ -32,7 +32,10 @@ record Upload(RemoteKeys keys, Path file, String key, long size, RemoteKeys.Entr
     return file.toString();
   }
 
-  /** A pipe always counts as needed, because it can be read only once. */
+  /**
+   * Whether the store lacks this file's content. Always true for a pipe, because comparing its
+   * content would consume it.
+   */
   @Override
   public boolean isNeeded() throws IOException {
     return there == null

@@ -128,7 +128,8 @@ final class UploadPlan implements Closeable {
    * only write uploads without comparing. Call this once.
    */
   Sequence<Upload> uploads() throws IOException {
-    // The keys of a folder follow each other, so only the last lookups are of use.
+    // The files are sorted by key, so those of one folder are adjacent, and only the two most
+    // recent listings need to be kept.
     LoadingCache<String, KeyLookup> lookups =
         CacheBuilder.newBuilder()
             .concurrencyLevel(1)

@@ -19,7 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A copy below a prefix of a cluster, with all stored fields and the times that the token may set.
+ * The target of a mirror in a second cluster, below a key prefix. It keeps all stored header
+ * fields, and the times that the token is allowed to set.
  */
 final class ClusterTarget implements MirrorTarget {
   private final RemoteKeys source;

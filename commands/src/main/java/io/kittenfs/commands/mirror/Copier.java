@@ -22,15 +22,18 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Copies and deletes names in parallel, and keeps track of those that fail. Used by one thread. */
+/**
+ * Copies and deletes the objects of a mirror in parallel, and keeps track of those that fail. A
+ * name is a key without the mirrored prefix. Used by one thread.
+ */
 final class Copier implements AutoCloseable {
   static final int BATCH = 500;
 
   private static final int PARALLELISM = 8;
 
   /**
-   * Beyond so many failed names, those that the copy lacks are only counted: a listing of the
-   * source finds them again.
+   * Once this many failed names are recorded, further ones that the target lacks are only counted.
+   * A later listing of the source finds them again.
    */
   private static final int MAX_MISSING = 100;
 
@@ -50,8 +53,8 @@ final class Copier implements AutoCloseable {
   private final Set<String> justFailed = ConcurrentHashMap.newKeySet();
 
   /**
-   * Whether all failures that {@link #moreFailed} counts are as recent as those in {@link
-   * #justFailed}.
+   * Whether the failures that {@link #moreFailed} counts have happened as recently as those in
+   * {@link #justFailed}. If so, a retry need not list the source to try them again.
    */
   private boolean isCountFresh;
 
@@ -94,7 +97,8 @@ final class Copier implements AutoCloseable {
     try {
       copied.add(target.copy(entry, name) ? 1 : 0);
     } catch (CommandFailure e) {
-      // The feed reports a key again that was deleted or has expired meanwhile.
+      // Ignore the failure if the key was deleted or has expired meanwhile, because the feed will
+      // report that change too.
       if (!(e.is(ErrorCode.NOT_FOUND) || e.is(ErrorCode.GONE))
           || feed.keys().find(entry.key()).equals(Optional.of(entry))) {
         throw e;
@@ -137,7 +141,8 @@ final class Copier implements AutoCloseable {
   }
 
   private void copyMissing() throws IOException {
-    // The old count stays until all keys were seen.
+    // Keys that fail again are counted anew. Subtract the old count only after the whole listing,
+    // so that an interrupted one forgets no failure.
     long before = moreFailed.get();
     Map<String, RemoteKeys.Entry> batch = new HashMap<>();
     feed.keys()
@@ -158,8 +163,8 @@ final class Copier implements AutoCloseable {
   }
 
   /**
-   * Whether the copy may lack a name. A folder of that name does not show that a key with a slash
-   * was copied.
+   * Whether the target may lack this name. Always true for a name that ends in a slash: a local
+   * folder of that name may exist although its folder marker was never copied.
    */
   private boolean mayBeMissing(String name) throws IOException {
     return name.endsWith("/") || !target.contains(name);
@@ -220,7 +225,7 @@ final class Copier implements AutoCloseable {
         ClientCommand.printable("kv:" + feed.prefix() + name + ": " + failure.getMessage()));
   }
 
-  /** Lists the names that only the copy has. */
+  /** Lists the names that exist in the mirror's target, but not in the source. */
   void listExtras(MirrorTarget.Names extras) throws IOException {
     target.list(
         name -> {

@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Prints the changes that a copy would get. */
+/**
+ * Wraps the target of a mirror for {@code --dry-run}: prints the copies and deletions instead of
+ * making them.
+ */
 final class DryTarget implements MirrorTarget {
   private final MirrorTarget real;
   private final PrintWriter out;

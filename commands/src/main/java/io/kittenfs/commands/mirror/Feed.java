@@ -28,7 +28,10 @@ record Feed(RemoteKeys keys, String prefix) {
     return UPLOAD.matcher(key).matches();
   }
 
-  /** See {@code GET /kv:changes}. */
+  /**
+   * One page of changes, as {@code GET /kv:changes} returns it. {@code delayed} is present if a
+   * part of the store could not be read, and says why.
+   */
   record Page(
       List<Change> changes, String cursor, String cluster, boolean more, Optional<String> delayed) {
     /** Whether this page includes all changes that were acknowledged before it was requested. */

@@ -44,7 +44,7 @@ final class FolderLock implements Closeable {
     try (channel) {
       Files.deleteIfExists(file);
     } catch (IOException e) {
-      // The file does no harm without its lock.
+      // A lock file that is left behind is harmless, because it is no longer locked.
     }
   }
 }

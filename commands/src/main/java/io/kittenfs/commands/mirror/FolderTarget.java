@@ -22,7 +22,10 @@ import java.nio.file.attribute.FileTime;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** A copy in a folder. Of the stored fields, it keeps only the time of modification. */
+/**
+ * The target of a mirror in a local folder. Of an object's metadata, it keeps only the modification
+ * time.
+ */
 final class FolderTarget implements MirrorTarget {
   private static final Pattern RESERVED =
       Pattern.compile("(?is)" + Pattern.quote(MirrorState.NAME) + "(\\.next|\\.lock)?(/.*)?");
@@ -164,7 +167,7 @@ final class FolderTarget implements MirrorTarget {
     if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
       throw new CommandFailure(file + " is a folder");
     }
-    // Always a new file: the old one may also be in a snapshot of hard links.
+    // Write a new file instead of changing the old one, which may be hard-linked into a snapshot.
     boolean replaces = Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS);
     try (PartFile part = new PartFile(file.getParent(), replaces)) {
       Download.write(source.keys(), entry.call("GET"), part.out());
@@ -188,7 +191,10 @@ final class FolderTarget implements MirrorTarget {
     }
   }
 
-  /** Also removes folders that become empty and have no marker, since a key may take their name. */
+  /**
+   * Deletes a file or an empty folder. Also removes the parent folders that become empty and have
+   * no folder marker in the source, since a key may later need their name for a file.
+   */
   @Override
   public synchronized boolean delete(String name) throws IOException {
     requireState();

@@ -15,16 +15,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The newest changes that a copy has received. They show whether the source was set back to an
- * earlier state: such a source has lost the newest changes first, and its feed does not report
- * that.
+ * The newest changes that a mirror has applied. They show whether the source was rolled back to an
+ * earlier state, for example from a backup: such a source lacks the newest changes, but its feed
+ * does not report that.
  */
 record LastChanges(List<KeyState> all) {
   static final LastChanges NONE = new LastChanges(List.of());
 
   /**
-   * How many values are remembered, and how many deletions. One would be enough if its key could
-   * not change again.
+   * How many stored values are remembered, and how many deletions. A change is forgotten when its
+   * key changes again, so one alone would not be enough.
    */
   private static final int KEPT = 16;
 
@@ -59,8 +59,8 @@ record LastChanges(List<KeyState> all) {
   }
 
   /**
-   * These changes with the newest of further ones. Values with an expiry are left out, because they
-   * vanish before the feed reports it.
+   * Adds these changes to the remembered ones, and keeps only the newest. Values with an expiry are
+   * left out, because they vanish before the feed reports it, which would look like a rollback.
    */
   LastChanges with(List<Change> changes) {
     List<KeyState> both =
@@ -92,7 +92,10 @@ record LastChanges(List<KeyState> all) {
     }
   }
 
-  /** Fails if a key has another state now, and the feed after the cursor does not report it. */
+  /**
+   * Fails if the source was rolled back: a remembered key now has another state there, and the feed
+   * after the cursor reports no change of that key.
+   */
   void requireIn(Feed feed, String cursor) throws IOException {
     Set<String> unexplained = new HashSet<>();
     for (KeyState change : all) {

@@ -8,14 +8,15 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * How far a mirror is. The state is kept in the copy, so that both are lost together.
+ * The progress of a mirror. It is stored in the mirror's target (the copy), so that a target that
+ * is lost or replaced takes its state with it.
  *
  * @param cluster the id of the source; empty text before the first page
  * @param failed the names that could not be copied or deleted, and are tried again
  * @param moreFailed how many further keys could not be copied; the copy lacks their names
  * @param excluded the patterns whose keys may have changed before the cursor without being copied
- * @param completeAt the copy has all that the source had then, but for what is excluded; null
- *     before the first time
+ * @param completeAt the latest time as of which the copy has everything in the source, except what
+ *     is excluded; null until the first full copy is complete
  */
 record MirrorState(
     String cluster,

@@ -77,7 +77,8 @@ final class MirrorSteps {
     for (Change change : changesInScope(page)) {
       changes.put(name(change), change.value().map(RemoteKeys::entry));
     }
-    // A name that has failed may be one that could not be deleted.
+    // Without --delete, deleted keys stay in the copy as extra names. A failed name may also be a
+    // deletion that was not carried out.
     if (!scope.deletes() && (changes.containsValue(Optional.empty()) || copier.failures() > 0)) {
       expectExtras();
     }
@@ -98,8 +99,8 @@ final class MirrorSteps {
   }
 
   /**
-   * Saves the state before any change. That checks that the copy is still the same, and records
-   * what the copy is about to get.
+   * Saves the state before the copy is changed. Saving verifies that the target is still the same
+   * copy, and records the newest changes that it is about to receive.
    */
   private void printChanges(Map<String, Optional<RemoteKeys.Entry>> changes) throws IOException {
     try {
@@ -190,7 +191,8 @@ final class MirrorSteps {
         older = older.with(changesInScope(page));
       }
     } catch (CommandFailure e) {
-      // If a part of the source cannot be read, the rest is copied, and a later page checks.
+      // A part of the source is unavailable. Copy the rest now, and repeat the check for a
+      // rollback with a later page.
       if (page.isComplete() || !e.isTransient()) {
         throw e;
       }
@@ -225,7 +227,8 @@ final class MirrorSteps {
     if (names.isEmpty()) {
       return;
     }
-    // Fail if the names were missing from another cluster, or from one that has lost data.
+    // The names were not found in the source. Before deleting them, check that the source is still
+    // the same cluster, is fully readable, and has not lost data.
     if (feed.next(position, false).delayed().isPresent()) {
       throw CommandFailure.unavailable("A part of the source cannot be read.");
     }

@@ -6,8 +6,9 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * The copy of a mirror. Its names are keys without the prefix. Changes are durable when their
- * method returns. Thread-safe, except for reading and writing the state.
+ * The place to which a mirror writes its copy: a local folder, or a folder in a second cluster. Its
+ * names are the source's keys without the mirrored prefix. Changes are durable when their method
+ * returns. Thread-safe, except for reading and writing the state.
  */
 interface MirrorTarget extends Closeable {
   /** Receives names. */
@@ -18,7 +19,10 @@ interface MirrorTarget extends Closeable {
   /** The file or key with this name, as users write it. */
   String describe(String name);
 
-  /** Prepares for changes. Nothing changes before. */
+  /**
+   * Prepares the target for writing, for example by creating and locking its folder. The target is
+   * not modified before this call.
+   */
   void open() throws IOException;
 
   boolean contains(String name) throws IOException;
@@ -26,13 +30,16 @@ interface MirrorTarget extends Closeable {
   /** Whether a name has the value of a key. Fails if the copy cannot have that name. */
   boolean isCurrent(RemoteKeys.Entry entry, String name) throws IOException;
 
-  /** Gives a name the value of a key, unless it has it. Returns whether it was copied. */
+  /**
+   * Copies the value of a source key to this name in the target, unless it is already there.
+   * Returns whether it was copied.
+   */
   boolean copy(RemoteKeys.Entry entry, String name) throws IOException;
 
   /** Deletes a name, and returns whether there was something to delete. */
   boolean delete(String name) throws IOException;
 
-  /** Lists all names, also while they are deleted. */
+  /** Lists all names in the target. The receiver may delete names during the listing. */
   void list(Names names) throws IOException;
 
   /** The content of {@link MirrorState#NAME}. */

@@ -13,7 +13,10 @@ final class OtherContent {
   private final Scope scope;
   private final MirrorTarget target;
 
-  /** What the first run changes is named first. */
+  /**
+   * The lines for the objects that the first run would overwrite or delete. They are printed before
+   * those that it keeps.
+   */
   private final Lines changed = new Lines();
 
   private final Lines kept = new Lines();

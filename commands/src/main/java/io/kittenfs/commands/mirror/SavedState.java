@@ -8,8 +8,9 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The state that is saved in a copy. An unchanged state proves that the target is still the same
- * copy. Used by one thread.
+ * Reads and writes the state that a mirror keeps in its target. Finding the state unchanged proves
+ * that the target has not been replaced, and that no second mirror writes to it. Used by one
+ * thread.
  */
 final class SavedState {
   private final MirrorTarget target;

@@ -3,7 +3,7 @@ package io.kittenfs.commands.mirror;
 import io.kittenfs.commands.selection.Selection;
 
 /**
- * What a mirror may touch.
+ * Decides which names a mirror copies, and whether it may delete.
  *
  * @param prefix of the source
  */

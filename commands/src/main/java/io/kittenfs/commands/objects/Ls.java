@@ -228,7 +228,10 @@ public final class Ls extends ClientCommand {
         && page.prefixes().get(0).equals(wanted + "/");
   }
 
-  /** Unfinished uploads are left out of a list of all keys, unless it is in JSON. */
+  /**
+   * Whether a key is left out of the output. The keys of unfinished uploads are hidden when the
+   * whole store is listed, except with {@code --json}.
+   */
   private boolean isHidden(String key) {
     return !isJson && key(place).isEmpty() && key.startsWith(PartKey.PREFIX);
   }

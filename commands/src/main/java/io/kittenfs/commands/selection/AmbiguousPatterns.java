@@ -9,8 +9,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Refuses a pattern of {@code --exclude} whose brackets or braces may be meant literally, as 1.0.0
- * read them, if it would leave out further names as a choice.
+ * Refuses an {@code --exclude} pattern whose brackets or braces have two readings. KittenFS 1.0.0
+ * took them literally, as in {@code [draft]}; they also stand for a choice, as in a shell. The
+ * pattern is refused if the literal reading is plausible and the choice would exclude additional
+ * names.
  */
 public record AmbiguousPatterns(ClientCommand command, Selection selection) {
   /** Matches a word in brackets, such as [draft] or [2019], but not [ch] or [a-z]. */

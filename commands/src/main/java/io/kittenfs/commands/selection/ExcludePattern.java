@@ -51,7 +51,8 @@ public record ExcludePattern(String text, Pattern regex) {
   /**
    * Reads a pattern.
    *
-   * @throws TypeConversionException if it cannot mean what it says
+   * @throws TypeConversionException if it is empty or malformed, or uses the syntax of another
+   *     program
    */
   public static ExcludePattern parse(String text) {
     String glob = pathOf(text);
@@ -136,7 +137,9 @@ public record ExcludePattern(String text, Pattern regex) {
     return regex.matcher(name).find();
   }
 
-  /** Its brackets and braces that stand for a choice. */
+  /**
+   * The parts of this pattern that stand for a choice, such as {@code [a-z]} or <code>{a,b}</code>.
+   */
   List<String> choices() {
     return PART.matcher(text)
         .results()

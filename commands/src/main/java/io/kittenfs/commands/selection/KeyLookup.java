@@ -66,7 +66,10 @@ public final class KeyLookup {
     }
   }
 
-  /** As {@link #find}, but finds nothing if the token may not list. */
+  /**
+   * Looks up a key like {@link #find}, but returns empty instead of failing if the token may not
+   * list.
+   */
   public Optional<ListingEntry> findIfAllowed(String key) throws IOException {
     try {
       return find(key);
@@ -90,7 +93,10 @@ public final class KeyLookup {
     answers = 0;
   }
 
-  /** A key before this one, with hardly any other between them; empty text if there is none. */
+  /**
+   * Returns a key that sorts just before this one, so that a listing that starts after it reaches
+   * this key almost at once. Returns an empty string if there is no such key.
+   */
   private static String shortlyBefore(String key) {
     if (key.isEmpty()) {
       return key;

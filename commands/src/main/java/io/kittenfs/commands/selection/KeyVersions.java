@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The present values of keys, and their histories. Each list is in the order of its keys. */
+/**
+ * Queries the current values of keys and their histories (old versions, delete markers and values
+ * kept for undo). Each listing is sorted by key.
+ */
 public record KeyVersions(RemoteKeys keys) {
 
   private static final String DELETED = "deleted";
@@ -167,8 +170,8 @@ public record KeyVersions(RemoteKeys keys) {
   }
 
   /**
-   * Whether the cluster reports that undo keeps nothing. A node does not report that to every
-   * token. Empty if the node fails to answer now.
+   * Whether the cluster reports that undo keeps nothing. False if the node does not reveal that
+   * setting to this token. Empty if the node cannot answer at the moment.
    */
   public Optional<Boolean> isUndoOff() throws IOException {
     try {

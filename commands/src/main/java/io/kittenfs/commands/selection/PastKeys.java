@@ -70,12 +70,15 @@ public final class PastKeys {
     return List.copyOf(gaps);
   }
 
-  /** Whether a key without an entry may have had a value all the same. */
+  /**
+   * Whether a gap in the history covers this key, so that it may have had a value at that time
+   * although no entry was found.
+   */
   boolean isUnknown(String key) {
     return gaps.stream().anyMatch(gap -> gap.concerns(key));
   }
 
-  /** Names each folder or key that has a gap. */
+  /** Reports a failure for each folder or key whose history has a gap. */
   public static void report(Collection<Gap> gaps, FailureLog failures) {
     Multimaps.index(gaps, Gap::prefix)
         .asMap()

@@ -21,8 +21,9 @@ import java.util.Optional;
 import picocli.CommandLine.ParameterException;
 
 /**
- * Refuses patterns of {@code --exclude} that were written from outside the folder, as for tar or
- * rsync. They are matched against the names below it, so they would spare nothing.
+ * Refuses {@code --exclude} patterns that begin with the name or path of the source folder itself,
+ * as they would for tar or rsync. Here, patterns are matched against paths relative to that folder,
+ * so such a pattern would exclude nothing.
  */
 public record PatternCheck(ClientCommand command, RemoteKeys keys, Selection selection) {
   /**
@@ -50,7 +51,8 @@ public record PatternCheck(ClientCommand command, RemoteKeys keys, Selection sel
     for (ExcludePattern pattern : selection.excluded()) {
       for (String place : places) {
         Optional<String> below = partBelow(pattern, place);
-        // A folder may contain another of its own name.
+        // The pattern is valid after all if a source has a subfolder with that name, such as
+        // photos/photos/.
         if (below.isPresent() && !anyHasFolder(sources, pattern.segments().get(0))) {
           throw refusal(pattern, place, below.get());
         }

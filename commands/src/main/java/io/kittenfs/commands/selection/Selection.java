@@ -25,7 +25,10 @@ public final class Selection {
     return isDryRun;
   }
 
-  /** Whether keys must be listed, because a request for a whole folder only counts them. */
+  /**
+   * Whether the command must list the keys and handle them one by one. A dry run and {@code
+   * --exclude} need their names, but a single request for a whole folder only returns counts.
+   */
   public boolean needsNames() {
     return isDryRun || excludesAny();
   }
@@ -45,8 +48,8 @@ public final class Selection {
   }
 
   /**
-   * Whether a whole key is left out. A key that the user has named itself is matched by its last
-   * part.
+   * Whether a key is excluded. Patterns are matched against the key's path below the folder {@code
+   * named}. If the user has named the key itself, they are matched against its last segment.
    */
   public boolean excludes(String key, String named) {
     String folder = RemoteKeys.folder(named);

@@ -56,7 +56,9 @@ final class BlockReader {
     this.bufferBytes = shardBytes((int) Math.min(layout.blockBytes(), size));
   }
 
-  /** The loss of a version that has too few shards. */
+  /**
+   * Returns the exception for a version that cannot be read because too few of its shards are left.
+   */
   static Loss.Found tooFewShards(Layout layout, String why) {
     return layout.dataShards() < layout.distribution().size()
         ? Loss.PARITY.because("more shards are lost than the parity can replace: " + why)
@@ -107,7 +109,7 @@ final class BlockReader {
    * Compares the block with the shards that were not needed to read it.
    *
    * @return false if there is no such shard
-   * @throws Loss.Found if one does not fit
+   * @throws Loss.Found if such a shard does not match the block
    */
   boolean compareWithParity() throws Loss.Found {
     int length = shardBytes(blockBytes);
@@ -132,7 +134,10 @@ final class BlockReader {
     }
   }
 
-  /** Writes what the block would be if these were the numbers of its data shards. */
+  /**
+   * Writes the block under the assumption that the shards with the numbers in {@code order} are its
+   * data shards, in that order.
+   */
   void writeTo(OutputStream out, List<Integer> order) throws IOException {
     int length = shardBytes(blockBytes);
     for (int i = 0, left = blockBytes; left > 0; i++, left -= length) {

@@ -34,7 +34,10 @@ import java.util.Set;
 public record DriveWalk(List<Drive> drives, Visitor visitor, Findings findings) {
   private static final String FOLDER = "__XLDIR__";
 
-  /** The note for what MinIO has deleted or never acknowledged. */
+  /**
+   * The message for a remnant: data left on a few drives that MinIO has deleted, or whose write it
+   * never acknowledged.
+   */
   public static final String REMNANT =
       "not imported, because too few drives have it for MinIO to show it.";
 
@@ -79,7 +82,8 @@ public record DriveWalk(List<Drive> drives, Visitor visitor, Findings findings) 
 
   /**
    * @param failedAbove the drives on which a parent directory cannot be read
-   * @param isInObject whether the parent has an {@code xl.meta}, so that this may have its parts
+   * @param isInObject whether the parent directory has an {@code xl.meta}, so that this directory
+   *     may hold the part files of that object
    */
   private void enter(
       String key, List<Place> places, Map<Drive, Loss.Found> failedAbove, boolean isInObject)
@@ -115,7 +119,10 @@ public record DriveWalk(List<Drive> drives, Visitor visitor, Findings findings) 
     reportIfHidden(key + "/", failed, failedBelow);
   }
 
-  /** Enters each name once, with the first drive that has it. */
+  /**
+   * Walks the entries of a directory on all drives. Each name is visited once, when it is found on
+   * the first drive that has it.
+   */
   private void enterChildren(
       String key,
       List<Place> directories,
@@ -248,7 +255,7 @@ public record DriveWalk(List<Drive> drives, Visitor visitor, Findings findings) 
         Comparator.comparingLong((MinioVersion it) -> -it.facts().nanos())
             .thenComparing(MinioVersion::isMarker));
     List<MinioVersion> shown = new ArrayList<>();
-    // A version that MinIO was moving is in two pools.
+    // Skip duplicates: a version that MinIO was moving between pools is in both of them.
     Set<String> ids = new HashSet<>();
     for (MinioVersion version : versions) {
       if (version.state() == MinioVersion.State.REMNANT) {

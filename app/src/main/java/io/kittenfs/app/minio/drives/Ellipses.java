@@ -19,7 +19,8 @@ public final class Ellipses {
   private Ellipses() {}
 
   /**
-   * The directories that a name stands for. That of an existing store stands for itself.
+   * Returns the directories that a name with ranges stands for. The directory of an existing
+   * KittenFS store is taken literally, even if its name looks like a range.
    *
    * @throws KittenException if it has a range that cannot be used
    */
@@ -73,7 +74,7 @@ public final class Ellipses {
             + " disks.");
   }
 
-  /** The directories that some names stand for. */
+  /** Expands the ranges in each name, and returns all resulting directories in order. */
   public static List<Path> expandAll(List<Path> names) {
     return names.stream().flatMap(name -> expand(name).stream()).toList();
   }

@@ -12,6 +12,9 @@ public interface Findings {
   /** Reports a change that does not stop the import. */
   default void note(String name, String text) {}
 
-  /** As {@link #note}, for a text that may apply to many objects. They share one line. */
+  /**
+   * Reports a change that does not stop the import, like {@link #note}, but that may apply to many
+   * objects. All reports with the same text are printed as one line with a count.
+   */
   default void count(String name, String text) {}
 }

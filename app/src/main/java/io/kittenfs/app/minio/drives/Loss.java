@@ -26,8 +26,9 @@ public enum Loss implements WireName {
    */
   HEADERS,
   /**
-   * The proof by the ETag of an upload in parts, which {@code --no-compat} makes random. No refusal
-   * suggests it, because damage looks the same.
+   * The verification of a multipart object by its ETag, which is random if MinIO ran with {@code
+   * --no-compat}. No error message suggests accepting this kind, because a damaged object looks the
+   * same.
    */
   ETAGS,
   /** Files that MinIO has not written. */
@@ -67,7 +68,7 @@ public enum Loss implements WireName {
     return new Found(this, refusal.getMessage().replace(" Nothing was changed.", ""), refusal);
   }
 
-  /** Reads a name in any case. */
+  /** Converts a command-line argument to a kind of loss, ignoring case. */
   public static final class Name implements ITypeConverter<Loss> {
     @Override
     public Loss convert(String text) {

@@ -153,8 +153,8 @@ public final class MinioDrives {
   }
 
   /**
-   * Compares with MinIO's list of pools, because the drives of one pool do not name those of the
-   * others.
+   * Fails if MinIO's list of pools has more pools than the given drives belong to. The list is
+   * needed because the drives of one pool do not name those of the others.
    */
   private void requireAllPools() throws IOException {
     try {
@@ -182,7 +182,9 @@ public final class MinioDrives {
     return size() > 1;
   }
 
-  /** Names the drives that are not read. */
+  /**
+   * Reports a note for each drive that cannot be read, and one with the number of missing drives.
+   */
   public void reportFailed(Findings findings) {
     failed.forEach((path, why) -> findings.note(path.toString(), "is not read: " + why + "."));
     if (drives.size() < size()) {
@@ -244,7 +246,8 @@ public final class MinioDrives {
             Math.max(
                 most, found.filter(it -> it.getNameCount() == root.getNameCount() + depth).count());
       } catch (IOException | UncheckedIOException e) {
-        // The folder is missing, or the other drives have it.
+        // Skip this drive: the folder does not exist or cannot be read here, and the other drives
+        // are counted too.
       }
     }
     return most;
@@ -260,8 +263,8 @@ public final class MinioDrives {
   }
 
   /**
-   * The fingerprint of users and settings. With that of each key in each bucket, it adds up to the
-   * {@link #fingerprint()}.
+   * The fingerprint of users and bucket settings. Adding the fingerprints of all keys in all
+   * buckets to it gives {@link #fingerprint()}.
    */
   public long fingerprintOfSystem() throws IOException {
     long sum = fingerprint(SYSTEM + "/config/iam");
@@ -310,8 +313,8 @@ public final class MinioDrives {
   }
 
   /**
-   * Parses an object below {@link #SYSTEM} that has MessagePack after four bytes; a missing node if
-   * there is none.
+   * Parses an object below {@link #SYSTEM} that consists of a four-byte header and MessagePack.
+   * Returns Jackson's missing node if the object does not exist.
    */
   public JsonNode readMessage(String key) throws IOException {
     try {

@@ -81,7 +81,7 @@ public final class MinioHeaders {
   /**
    * The header fields that a version keeps in KittenFS.
    *
-   * @param object the name of the version in findings
+   * @param object the name under which problems with this version are reported
    */
   public static RepresentationFields of(String object, XlMeta.Version version, Findings findings) {
     return version.layout().isEmpty()
@@ -89,7 +89,10 @@ public final class MinioHeaders {
         : new MinioHeaders(object, version, findings).translate(checksum(version));
   }
 
-  /** All fields share one limit, so the most important come first. */
+  /**
+   * Translates all headers. The stored fields of an object share one size limit, so the most
+   * important ones are added first.
+   */
   private RepresentationFields translate(String checksum) {
     String etag = take("etag");
     boolean isMd5 = RecordedDigest.ofEtag(etag).isPresent();
@@ -222,7 +225,8 @@ public final class MinioHeaders {
         if ((type & known.getKey()) != 0) {
           byte[] sum = new byte[known.getValue().bytes()];
           bytes.get(sum);
-          // CRC-64 has no form for parts, whatever the bits say.
+          // A CRC-64 always covers the whole object, even if the type bits say that it was
+          // computed from the parts.
           boolean isOfParts = (type & (OF_PARTS | OF_WHOLE | CRC64)) == OF_PARTS;
           return known.getValue().name()
               + "="

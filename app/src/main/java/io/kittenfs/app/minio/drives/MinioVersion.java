@@ -30,7 +30,9 @@ import java.util.stream.Stream;
  */
 public record MinioVersion(
     Version facts, List<Shard> shards, State state, boolean mayHaveRandomParts) {
-  /** What the {@link Quorum} of the drives says. */
+  /**
+   * Whether enough drives have the version for MinIO to serve it, as decided by the {@link Quorum}.
+   */
   enum State {
     SERVED,
     /** The version may exist, but too few drives have it. */
@@ -67,7 +69,10 @@ public record MinioVersion(
     return key + (isNull() ? "" : " (version " + facts.id() + ")");
   }
 
-  /** Throws unless its bytes are plain, and enough of their files are there. */
+  /**
+   * Throws if this version cannot be read: too few drives agree on it, it is encrypted, compressed
+   * or in another storage tier, or too many of its part files are missing.
+   */
   public void requireReadable() throws Loss.Found {
     if (state != State.SERVED) {
       throw Loss.DAMAGED.because("too few drives agree on it.");
@@ -123,8 +128,9 @@ public record MinioVersion(
   }
 
   /**
-   * Writes its bytes. The last block is held back until all are proved, so that a receiver who
-   * knows the size never takes wrong bytes for the object.
+   * Writes the bytes of this version, and returns how they were verified. The last block is held
+   * back until all bytes are verified, so that a receiver that knows the size never accepts damaged
+   * data as a complete object.
    *
    * @throws Loss.Found if they cannot be read, or are wrong
    */
@@ -205,7 +211,8 @@ public record MinioVersion(
 
   /**
    * Whether an ETag may be random instead of an MD5. Older releases of MinIO add "-1" to a random
-   * ETag. Only a real upload in parts has an actual size.
+   * ETag, which then looks like that of an upload in one part. Only a real multipart upload has the
+   * internal header {@code x-minio-internal-actual-size}.
    */
   private boolean mayBeRandom(RecordedDigest digest) {
     return digest.algorithm().equals("md5")

@@ -1,6 +1,6 @@
 package io.kittenfs.app.minio.drives;
 
-/** What shows that the bytes of a version are those that MinIO was given. */
+/** How the import verified that the bytes of a version are those that were uploaded to MinIO. */
 public enum Proof {
   /** The bytes match the version's MD5, the MD5s of its parts, or its checksum. */
   DIGEST,

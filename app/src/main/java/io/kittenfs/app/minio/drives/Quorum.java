@@ -21,12 +21,15 @@ import java.util.function.Function;
  * @param unknown how many of them cannot say whether they have a key
  */
 record Quorum(int drives, int unknown) {
-  /** Whether something on so many drives was deleted, or was never acknowledged. */
+  /**
+   * Whether data that only {@code copies} drives have is a remnant: it was deleted, or its write
+   * was never acknowledged.
+   */
   boolean isRemnant(int copies) {
     return copies < half() && copies + unknown <= drives / 2;
   }
 
-  /** Whether something may exist although no drive shows it. */
+  /** Whether so many drives are unknown that a key may exist although no readable drive has it. */
   boolean mayHide() {
     return !isRemnant(0);
   }
@@ -43,7 +46,8 @@ record Quorum(int drives, int unknown) {
           largest(
               grouped(
                   ofId, it -> List.of(it.layout(), it.etag().isEmpty() ? it.nanos() : it.etag())));
-      // Tags and locks change without a new time, so only their majority shows which are newer.
+      // MinIO changes tags and locks without changing the version's time, so take those that most
+      // drives have.
       Version facts =
           largest(grouped(sameBytes, it -> List.of(it.nanos(), it.headers()))).get(0).version();
       int needed = facts.size() == 0 ? half() : facts.layout().orElseThrow().dataShards();

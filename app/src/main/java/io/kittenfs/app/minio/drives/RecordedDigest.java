@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
 /**
  * An ETag or a checksum that S3 defines for the whole of an object.
  *
- * @param algorithm as for {@link Checksum#of}
+ * @param algorithm the name of the algorithm, such as {@code md5} or {@code crc32}; see {@link
+ *     Checksum#of}
  * @param parts 0 for a digest of the bytes; otherwise the number of parts, over whose digests it
  *     was computed
  */
@@ -52,7 +53,7 @@ public record RecordedDigest(String algorithm, HashCode value, int parts) {
     return new Comparison(this, partSizes.iterator());
   }
 
-  /** A stream that passes its bytes to some comparisons. */
+  /** Returns a stream that passes all bytes written to it to each of these comparisons. */
   public static OutputStream feeding(List<Comparison> comparisons) {
     OutputStream all = OutputStream.nullOutputStream();
     for (Comparison comparison : comparisons) {

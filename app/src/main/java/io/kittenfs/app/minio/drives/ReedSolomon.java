@@ -4,7 +4,8 @@ import java.util.Arrays;
 import java.util.Map;
 
 /**
- * Computes any shard of a block from as many others as the block has data shards.
+ * Decodes MinIO's erasure code. If a block has k data shards, any of its shards can be computed
+ * from any k others.
  *
  * <p>In MinIO's code, the bytes at one offset of all shards are the values of one polynomial over
  * GF(2^8), and the shard with the number n has the value at n - 1. So a shard follows from the
@@ -19,7 +20,8 @@ final class ReedSolomon {
   private ReedSolomon() {}
 
   /**
-   * Fills the start of {@code result} with the shard that has a number.
+   * Computes the shard with the given number, and writes it to the first {@code length} bytes of
+   * {@code result}.
    *
    * @param known shards by their numbers
    */

@@ -25,7 +25,11 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.msgpack.core.MessagePackException;
 
-/** Reads one file {@code xl.meta}. Only numbers from it become parts of paths. */
+/**
+ * Reads one {@code xl.meta}, the file in which a MinIO drive lists the versions of an object. Paths
+ * are built only from numbers and UUIDs in it, so a damaged file cannot point outside the object's
+ * directory.
+ */
 record XlMeta(Drive drive, Path file) {
   static final String NAME = "xl.meta";
 
@@ -56,7 +60,8 @@ record XlMeta(Drive drive, Path file) {
    *
    * @param nanos its time, in nanoseconds since 1970
    * @param layout empty for a delete marker
-   * @param headers by their names in lower case, as is {@code internal}
+   * @param headers the headers of the version, by their names in lower case. {@code internal} has
+   *     MinIO's internal metadata in the same form
    */
   public record Version(
       String id,
@@ -163,7 +168,10 @@ record XlMeta(Drive drive, Path file) {
     return inline;
   }
 
-  /** Each entry is parsed when it is needed, since its tree is far larger than its bytes. */
+  /**
+   * Reads the version entries of format 3. Each entry is parsed only when the iteration reaches it,
+   * since its tree takes far more memory than its bytes.
+   */
   private Iterable<JsonNode> entriesWithHeaders(MessageReader list) throws IOException {
     long headerFormat = list.number();
     if (Math.max(headerFormat, list.number()) > 3) {
@@ -203,8 +211,9 @@ record XlMeta(Drive drive, Path file) {
   }
 
   /**
-   * MinIO's rule for reading the bytes from {@code xl.meta}. The flag alone is not enough, because
-   * releases before April 2024 drop it when an object is copied onto itself.
+   * Whether MinIO would read the bytes of this version from {@code xl.meta} instead of from part
+   * files. The inline-data flag alone does not decide that, because releases before April 2024 drop
+   * it when an object is copied onto itself.
    */
   private static boolean prefersInline(Version version, Path directory) {
     return version.internal().containsKey("x-minio-internal-inline-data")

@@ -9,7 +9,10 @@ import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.wire.TokenInfo;
 import java.io.IOException;
 
-/** Finds the members of disabled groups, to whom the import of 1.2.0 gave their other policies. */
+/**
+ * Reports the users who belong to a disabled MinIO group. They had no rights in MinIO, but the
+ * import of KittenFS 1.2.0 gave them the rights of their other policies.
+ */
 final class DisabledGroups {
   private DisabledGroups() {}
 

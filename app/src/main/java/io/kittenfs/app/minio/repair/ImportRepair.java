@@ -38,8 +38,8 @@ import java.util.stream.LongStream;
  */
 final class ImportRepair {
   /**
-   * A smaller object may equal the misread bytes of another one by chance, so it does not count as
-   * a copy.
+   * The smallest size at which an object counts as a copy of wrongly imported bytes. A smaller
+   * object may have the same bytes by chance.
    */
   private static final int MIN_BYTES_OF_COPY = 64;
 
@@ -66,8 +66,9 @@ final class ImportRepair {
   private final LongAdder absent = new LongAdder();
 
   /**
-   * When the store wrote an object that it has from the drives, so that all imported objects are
-   * older. The times on the drives cannot show that, since their newest objects may be gone.
+   * The earliest time at which the store wrote an object that came from the drives, in milliseconds
+   * since 1970. All imported objects have older modification times. The times on the drives cannot
+   * give this bound, since their newest objects may have been deleted.
    */
   private final LongAccumulator importMillis = new LongAccumulator(Math::min, Long.MAX_VALUE);
 
@@ -82,7 +83,8 @@ final class ImportRepair {
 
   void run() throws IOException {
     walk(this::compare);
-    // Otherwise the search would report each entry of a failed key as unknown.
+    // Stop if a comparison has failed. The search below would report each entry of that key as
+    // unknown.
     report.requireNoFailure();
     ListMultimap<HashCode, StoredEntry> copies = searchStore();
     if (!copies.isEmpty()) {

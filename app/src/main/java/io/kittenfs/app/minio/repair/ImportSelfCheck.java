@@ -16,9 +16,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
 
 /**
- * Checks imported objects without MinIO's files, against what 1.2.0 has copied from them: their
- * checksum, and the ETag of an upload in parts. That release computed any other ETag from the bytes
- * that it stored, so such an ETag proves nothing.
+ * Checks imported objects when MinIO's files are no longer available. It compares them with the
+ * digests that the import of KittenFS 1.2.0 copied from MinIO: the checksum, and the ETag of a
+ * multipart upload. That release computed any other ETag from the bytes that it stored, so such an
+ * ETag proves nothing.
  */
 final class ImportSelfCheck {
   private static final int PARALLELISM = 8;

@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A delete marker that nobody made. 1.2.0 put one above a version whose successor it left behind.
+ * A delete marker that no user created. The import of KittenFS 1.2.0 put one above a version when
+ * it could not import the next newer version, and so hid the object.
  *
  * @param hidden the version below it
  */

@@ -48,8 +48,8 @@ public final class RepairImport extends ClientCommand {
 
   @Override
   protected int run(RemoteKeys keys) throws IOException {
-    // Check for the admin right, which this route needs. Listings silently hide entries from other
-    // tokens.
+    // Fail early unless the token is an admin's: this request needs that permission. For any other
+    // token, listings would silently omit entries.
     keys.ask(Call.of("GET", "/settings:backup"));
     RepairReport report = new RepairReport(messages());
     if (drives.isEmpty()) {

@@ -34,7 +34,7 @@ final class RepairReport {
     this.failures = new FailureLog(messages);
   }
 
-  /** Counts a version without naming it. */
+  /** Counts the outcome for one version, without printing a line for it. */
   void count(Outcome outcome) {
     outcomes.add(outcome);
   }
@@ -44,7 +44,10 @@ final class RepairReport {
     print(outcome.wireName() + ": " + name + ": " + why);
   }
 
-  /** Names something other than a version that the operator must look at. */
+  /**
+   * Prints a finding that the operator must check and that concerns no single version, such as the
+   * rights of a user.
+   */
   void addDoubt(String name, String why) {
     hasDoubts = true;
     print("check: " + name + ": " + why);
@@ -58,7 +61,10 @@ final class RepairReport {
     messages.println(ClientCommand.printable(line));
   }
 
-  /** Runs a step, and names its failure. */
+  /**
+   * Runs a step. Its failure is printed under {@code name}, or, if other keys would fail too, kept
+   * to end the command.
+   */
   void attempt(String name, IoAction step) {
     try {
       step.run();
@@ -73,7 +79,10 @@ final class RepairReport {
     }
   }
 
-  /** Throws after a failure that the next key would meet as well. */
+  /**
+   * Throws if an earlier step failed in a way that affects all keys, such as an unreachable store
+   * or a missing permission.
+   */
   void requireUsableStore() throws CommandFailure {
     CommandFailure failure = fatal.get();
     if (failure != null) {

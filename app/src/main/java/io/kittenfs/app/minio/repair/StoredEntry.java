@@ -80,8 +80,9 @@ record StoredEntry(VersionEntry entry) {
   }
 
   /**
-   * Whether an import may have stored this entry. Without versions, the only trace is that it has
-   * an ETag of S3 and a time from before its write, which no S3 client can give it.
+   * Whether an import may have stored this entry. In a bucket without versioning, the only sign is
+   * that the entry has an S3 ETag and a modification time earlier than its write. No S3 client can
+   * set such a time.
    */
   boolean mayBeImported() {
     return hasIdOfMinio()
@@ -100,7 +101,8 @@ record StoredEntry(VersionEntry entry) {
       return false;
     }
     boolean isSameTime = millis() == version.millis();
-    // MinIO gives the id null to any number of objects, one after the other.
+    // Successive unversioned objects of a key all have the version id "null" in MinIO, so for that
+    // id the time must match too.
     return hasIdOfMinio() ? hasIdOf(version) && (isSameTime || !version.isNull()) : isSameTime;
   }
 
