@@ -249,7 +249,7 @@ class GeneratedPoliciesIT {
           // Two drawn policies seldom have much in common.
           policy +=
               " and "
-                  + (random.nextBoolean()
+                  + (random.nextInt(3) == 0
                       ? acceptedPolicy(ours, minio, "tried")
                       : allowAll(ours, minio));
         }
